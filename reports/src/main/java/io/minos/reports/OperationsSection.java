@@ -7,6 +7,7 @@ import io.minos.reports.plot.Spark;
 import io.minos.reports.plot.Units;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** How many operations of each kind there were, how long they took, and what went wrong. */
 record OperationsSection(Markup page, RunReport report) {
@@ -46,12 +47,20 @@ record OperationsSection(Markup page, RunReport report) {
     private void errors() {
         long most = report.judgement().counts().byError().values().stream().mapToLong(Long::longValue).max().orElse(1);
         page.leaf("h3", "Errors").open("div", "class", "scroll").open("table", "class", "narrow");
-        TableHead.write(page, "Error", ">Count", "");
+        Map<String, List<String>> texts = report.judgement().counts().errorTexts();
+        TableHead.write(page, Stream.of("Error", ">Count", "", "Commonest texts").limit(texts.isEmpty() ? 3 : 4)
+                .toArray(String[]::new));
         page.open("tbody");
         report.judgement().counts().byError().entrySet().stream().sorted(Map.Entry.<String, Long>comparingByValue().reversed().thenComparing(Map.Entry.comparingByKey())).forEach(error -> {
             page.open("tr").leaf("td", error.getKey()).leaf("td", Units.count(error.getValue()), "class", "number").open("td");
             Bar.draw(page, error.getValue(), most);
-            page.close().close();
+            page.close();
+            if (!texts.isEmpty()) {
+                page.open("td");
+                texts.getOrDefault(error.getKey(), List.of()).forEach(text -> page.leaf("div", text));
+                page.close();
+            }
+            page.close();
         });
         page.close().close().close();
     }

@@ -1,5 +1,6 @@
 package io.minos.checker.check;
 
+import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
@@ -32,7 +33,8 @@ final class Culprits {
     static Fingerprint fingerprint(String check, Anomaly anomaly, History history) {
         String what = anomaly.shape() == null ? anomaly.kind() : anomaly.shape();
         String operation = Optional.ofNullable(anomaly.impossible()).flatMap(impossible -> history.operation(impossible.operation()))
-                .map(culprit -> kind(culprit.f())).orElse(Fingerprint.NONE);
+                .map(culprit -> culprit.action() instanceof CustomAction custom ? (custom.readOnly() ? "read" : "write")
+                        : kind(culprit.f())).orElse(Fingerprint.NONE);
         return new Fingerprint(check, operation, what);
     }
 

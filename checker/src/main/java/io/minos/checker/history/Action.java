@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Action extends Value
         permits Action.OfKey, Action.Txn, Action.Range, Action.Compact, Action.Watch, Action.ReadAt, Action.Administration, Action.Other, LeaseAction, LockAction,
-        ApiCall, AuthCall, ElectionAction, ObjectAction, WorkloadAction {
+        ApiCall, AuthCall, ElectionAction, ObjectAction, WorkloadAction, CustomAction {
     /** What the history calls an action, as {@link Event#f()}, or a component, if not by its own name. */
     @Retention(RetentionPolicy.RUNTIME)
     @interface Name {

@@ -35,7 +35,7 @@ final class ActionParser {
     /** @throws MalformedEvent if a field is missing or of the wrong type */
     Action parse(JsonNode whole, String f, boolean ok) throws IOException {
         Form form = Form.named(f);
-        if (form == null) return new Action.Other(whole);
+        if (form == null) return CustomAction.fromJson(f, whole, ok);
         try (JsonParser json = (whole.isMissingNode() ? JsonNodeFactory.instance.objectNode() : whole).traverse()) {
             json.nextToken();
             FieldTypes.requireObject(json, "value");

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param said arguments at the invocation; arguments and answers at the completion
  * @param error why a completion is {@code fail} or {@code info}; a name from the client's error table
  * @param facts what the answer's header said
+ * @param errorText what the store, its client or its adapter said about the error
  */
-@JsonPropertyOrder({"index", "time", "process", "node", "type", "f", "value", "error", "facts"})
+@JsonPropertyOrder({"index", "time", "process", "node", "type", "f", "value", "error", "errorText", "facts"})
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Event(
         long index,
@@ -31,7 +32,14 @@ public record Event(
         String f,
         @JsonIgnore @Nullable Value said,
         @Nullable String error,
-        @Nullable Facts facts) {
+        @Nullable Facts facts,
+        @Nullable String errorText) {
+
+    /** Creates an event without an error's text. */
+    public Event(long index, long timeNanos, String process, @Nullable String node, Type type, String f,
+            @Nullable Value said, @Nullable String error, @Nullable Facts facts) {
+        this(index, timeNanos, process, node, type, f, said, error, facts, null);
+    }
     /** As a file has it. */
     @JsonCreator
     public Event(@JsonProperty("index") long index, @JsonProperty("time") long timeNanos, @JsonProperty("process") String process, @JsonProperty("node") @Nullable String node,

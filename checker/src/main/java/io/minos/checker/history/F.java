@@ -121,6 +121,9 @@ public final class F {
     public static final String RAFT_LOG = "raft-log";
     public static final String BROKEN_PROMISE = "broken-promise";
 
+    /** Stands for every {@link CustomAction} where a store says which operations it supports. */
+    public static final String CUSTOM = "custom";
+
     /** The requests that a store supports only if it says that it has etcd's whole API. */
     public static final Set<String> ONLY_ETCD = Stream.of(ApiCall.NAMES, AuthCall.NAMES, MaintenanceAction.NAMES,
             ElectionAction.NAMES, List.of(LEASE_TIME_TO_LIVE))

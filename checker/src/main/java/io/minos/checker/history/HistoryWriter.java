@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.internal.CustomJson;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryWriter implements Recorder, Closeable {
     static final int FLUSH_MILLIS = 50;
+    private static final int ERROR_TEXT_MAX = 300;
 
     /** It neither flushes nor closes after an event: a system call for each would take longer than the event. */
     private static final ObjectWriter JSON = HistoryFormat.MAPPER.writerFor(Event.class).without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
@@ -92,10 +94,22 @@ public final class HistoryWriter implements Recorder, Closeable {
 
     /** @throws HarnessFailure when the file takes no more; the run is then worth nothing and should stop */
     @Override
-    public synchronized Event record(String process, @Nullable String node, Event.Type type, String f, @Nullable Value value, @Nullable String error, Event.@Nullable Facts facts) {
+    public Event record(String process, @Nullable String node, Event.Type type, String f, @Nullable Value value, @Nullable String error, Event.@Nullable Facts facts) {
+        return append(process, node, type, f, value, error, facts, null);
+    }
+
+    @Override
+    public Event recordError(String process, String node, Event.Type type, String f, Value request, String error,
+            String text) {
+        return append(process, node, type, f, request, error, null,
+                text.isBlank() ? null : CustomJson.brief(text.strip(), ERROR_TEXT_MAX));
+    }
+
+    private synchronized Event append(String process, @Nullable String node, Event.Type type, String f,
+            @Nullable Value value, @Nullable String error, Event.@Nullable Facts facts, @Nullable String errorText) {
         if (closed) throw new HarnessFailure("The history " + file + " is closed; " + f + " of process " + process + " came too late.");
         if (failure != null) throw unwritable(failure);
-        Event event = new Event(nextIndex++, System.nanoTime() - startNanos, process, node, type, f, value, error, facts);
+        Event event = new Event(nextIndex++, System.nanoTime() - startNanos, process, node, type, f, value, error, facts, errorText);
         try {
             JSON.writeValue(json, event);
             json.writeRaw('\n');

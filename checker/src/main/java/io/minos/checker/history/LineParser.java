@@ -71,6 +71,7 @@ final class LineParser {
         String f = null;
         Value said = null;
         String error = null;
+        String errorText = null;
         Event.Facts facts = null;
         for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
             if (json.nextToken() == JsonToken.VALUE_NULL) continue;
@@ -86,13 +87,14 @@ final class LineParser {
                     if (said == null) return null;
                 }
                 case "error" -> error = FieldTypes.string(json, field);
+                case "errorText" -> errorText = FieldTypes.string(json, field);
                 case "facts" -> facts = facts(json);
                 default -> json.skipChildren();
             }
         }
         if (json.nextToken() != null) throw new MalformedEvent("more follows the event on the same line");
         Event event = new Event(required(index, "index"), required(time, "time"), required(process, "process"), node,
-                required(type, "type"), required(f, "f"), said, error, facts);
+                required(type, "type"), required(f, "f"), said, error, facts, errorText);
         if (process.equals(Event.NEMESIS) || process.equals(Event.RUNNER)) NoteFields.check(f, event.value());
         return event;
     }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param facts of the answer's header, when there was one
  * @param node the node that the client turned to
  * @param answeredBy the node that answered; it differs from {@code node} where the client was redirected to the leader
+ * @param errorText as in {@link Event}
  */
 public record Operation(
         long index,
@@ -25,7 +26,8 @@ public record Operation(
         Action action,
         @Nullable String error,
         Event.@Nullable Facts facts,
-        @Nullable String answeredBy) {
+        @Nullable String answeredBy,
+        @Nullable String errorText) {
     public static final long NEVER = Long.MAX_VALUE;
 
     /** Creates an operation that was not redirected. */
@@ -33,6 +35,19 @@ public record Operation(
             @Nullable String node, String f, Event.Type outcome, Action action, @Nullable String error,
             Event.@Nullable Facts facts) {
         this(index, completed, invokedNanos, completedNanos, process, node, f, outcome, action, error, facts, node);
+    }
+
+    /** Creates an operation without an error's text. */
+    public Operation(long index, long completed, long invokedNanos, long completedNanos, String process,
+            @Nullable String node, String f, Event.Type outcome, Action action, @Nullable String error,
+            Event.@Nullable Facts facts, @Nullable String answeredBy) {
+        this(index, completed, invokedNanos, completedNanos, process, node, f, outcome, action, error, facts, answeredBy,
+                null);
+    }
+
+    /** Returns the error with its text; null if there is no error. */
+    public @Nullable String errorInWords() {
+        return error == null || errorText == null ? error : error + ": " + errorText;
     }
 
     /** Returns whether another node answered than the one that the client turned to. */
@@ -92,6 +107,7 @@ public record Operation(
         if (node != null) line.append(" on ").append(node);
         if (redirected()) line.append(", answered by ").append(answeredBy);
         line.append(": ").append(says()).append(", ").append(ok() ? "ok" : failed() ? "failed" : "indeterminate");
+        if (errorText != null) line.append(" (").append(errorInWords()).append(')');
         if (revision() > 0) line.append(" at revision ").append(revision());
         return line.toString();
     }

@@ -98,7 +98,8 @@ final class Pairing {
                 foreign ? other(ok && completion != null ? completion : invocation) : values.action(invocation, ok && completion != null ? completion : null),
                 completion == null ? null : completion.error(),
                 completion == null ? null : completion.facts(),
-                ok && completion != null && completion.node() != null ? completion.node() : invocation.node());
+                ok && completion != null && completion.node() != null ? completion.node() : invocation.node(),
+                completion == null ? null : completion.errorText());
         operations.accept(operation);
         if (operation.action() instanceof Action.Watch watch && begun.responses() != null) {
             watches.add(new Ended(operation, watch, watch.stream().isEmpty() ? List.copyOf(begun.responses()) : begun.responses()));

@@ -15,4 +15,10 @@ public interface Recorder {
     default Event record(String process, @Nullable String node, Event.Type type, String f, @Nullable JsonNode value, @Nullable String error, Event.@Nullable Facts facts) {
         return record(process, node, type, f, value == null ? null : new Value.Json(value), error, facts);
     }
+
+    /** Records the completion of an operation with an error. A recorder may drop the error's text. */
+    default Event recordError(String process, String node, Event.Type type, String f, Value request, String error,
+            String text) {
+        return record(process, node, type, f, request, error, null);
+    }
 }

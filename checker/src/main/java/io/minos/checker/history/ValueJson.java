@@ -17,6 +17,7 @@ final class ValueJson {
     static JsonNode of(String f, Value value) {
         if (value instanceof Value.Json json) return json.node();
         if (value instanceof WatchStream.Message message) return message(message);
+        if (value instanceof CustomAction custom) return custom.toJson();
         return value instanceof Action.Other other ? other.value() : record(f, value);
     }
 

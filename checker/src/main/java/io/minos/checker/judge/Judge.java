@@ -11,6 +11,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.custom.CustomChecks;
 import io.minos.checker.internal.etcd.api.HeldBackRequests;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.RecordedFault;
@@ -29,6 +30,7 @@ import io.minos.checker.verdict.Judgement.Counts;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.WorkloadDefinition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,6 +43,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -69,6 +72,7 @@ public final class Judge {
     public static final String FAIL_FAST = "failFast";
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int ERROR_TEXTS_MAX = 3;
     private static final int OPERATIONS_PER_BUDGET = 100_000;
     /** For the cache of one search: half a GiB, or a quarter of a small heap, since two searches may run at a time. */
     private static final long WORDS_MAX = Math.min(64L << 20, Runtime.getRuntime().maxMemory() / Long.BYTES / 4);
@@ -78,6 +82,7 @@ public final class Judge {
     private final long wordsMax;
     private final boolean growing;
     private final List<String> proofs;
+    private final List<WorkloadDefinition> workloads;
 
     /**
      * @param executor where checks run; {@code Runnable::run} runs them one after the other on the caller's thread
@@ -89,25 +94,32 @@ public final class Judge {
 
     /** @param wordsMax for the cache of one search, in words of 8 bytes */
     public Judge(Executor executor, Duration timePerCheck, long wordsMax) {
-        this(executor, timePerCheck, wordsMax, false, List.of());
+        this(executor, timePerCheck, wordsMax, false, List.of(), List.of());
     }
 
-    private Judge(Executor executor, Duration timePerCheck, long wordsMax, boolean growing, List<String> proofs) {
+    private Judge(Executor executor, Duration timePerCheck, long wordsMax, boolean growing, List<String> proofs,
+            List<WorkloadDefinition> workloads) {
         this.executor = executor;
         this.timePerCheck = timePerCheck;
         this.wordsMax = wordsMax;
         this.growing = growing;
         this.proofs = proofs;
+        this.workloads = workloads;
     }
 
     /** Returns a judge that gives each check this one's time for every 100,000 operations that a history has begun. */
     public Judge growing() {
-        return new Judge(executor, timePerCheck, wordsMax, true, proofs);
+        return new Judge(executor, timePerCheck, wordsMax, true, proofs, workloads);
     }
 
     /** Returns a judge for which each of these checks is UNKNOWN if it only finds no anomaly, or does not run. */
     public Judge requiringProofs(List<String> checks) {
-        return new Judge(executor, timePerCheck, wordsMax, growing, List.copyOf(checks));
+        return new Judge(executor, timePerCheck, wordsMax, growing, List.copyOf(checks), workloads);
+    }
+
+    /** Returns a judge that takes models and checkers from these workloads, and not from a history's description. */
+    public Judge withWorkloads(List<WorkloadDefinition> definitions) {
+        return new Judge(executor, timePerCheck, wordsMax, growing, proofs, List.copyOf(definitions));
     }
 
     /** The verdict is the gravest of the checks'; no check at all, a history without operations, or a run that was aborted, is UNKNOWN. */
@@ -117,7 +129,8 @@ public final class Judge {
 
     /** Judges a recorded run by the checks that the registry chooses for it. */
     public Judgement judgeRun(History history, CheckContext context) {
-        return judge(history, CheckSelection.forRun(history, context), context.logs());
+        CheckSelection builtIn = CheckSelection.forRun(history, context);
+        return judge(history, CustomChecks.addTo(builtIn, history, workloads, timePerCheck), context.logs());
     }
 
     /**
@@ -270,6 +283,17 @@ public final class Judge {
         List<Operation> operations = history.operations().stream().filter(operation -> !operation.f().equals(F.WATCH)).toList();
         Map<String, Long> byError = new TreeMap<>();
         for (Operation operation : operations) if (operation.error() != null) byError.merge(operation.error(), 1L, Long::sum);
-        return new Counts(operations.size(), operations.stream().filter(Operation::ok).count(), operations.stream().filter(Operation::failed).count(), operations.stream().filter(Operation::indefinite).count(), byError);
+        return new Counts(operations.size(), operations.stream().filter(Operation::ok).count(), operations.stream().filter(Operation::failed).count(), operations.stream().filter(Operation::indefinite).count(), byError,
+                errorTexts(operations));
+    }
+
+    private static Map<String, List<String>> errorTexts(List<Operation> operations) {
+        Map<String, List<String>> texts = new TreeMap<>();
+        operations.stream().filter(operation -> operation.error() != null && operation.errorText() != null)
+                .collect(Collectors.groupingBy(Operation::error,
+                        Collectors.groupingBy(Operation::errorText, LinkedHashMap::new, Collectors.counting())))
+                .forEach((error, counts) -> texts.put(error, counts.keySet().stream()
+                        .sorted(Comparator.comparing(text -> -counts.get(text))).limit(ERROR_TEXTS_MAX).toList()));
+        return texts;
     }
 }

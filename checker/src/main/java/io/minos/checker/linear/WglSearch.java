@@ -111,7 +111,7 @@ final class WglSearch<S, A> {
             Span<A> span = spans.get(action);
             int before = pending.rankBlocker(action);
             String why = before == Pending.NONE
-                    ? model.describeAction(span.action()) + " is impossible: " + model.describe(state)
+                    ? model.describeAction(span.action()) + " is impossible: " + model.describeObstacle(state, span.action())
                     : model.describeAction(span.action()) + " has a higher revision than #" + spans.get(before).id() + " (" + model.describeAction(spans.get(before).action()) + "), which has not taken effect";
             blocked.add(new Finding.Blocked(span.id(), why));
         }

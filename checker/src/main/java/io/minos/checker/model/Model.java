@@ -59,6 +59,11 @@ public interface Model<S, A> {
     /** The state in words: {@code x is 5 (mod 7)}. */
     String describe(S state);
 
+    /** Returns why the action is impossible in this state, in words. */
+    default String describeObstacle(S state, A action) {
+        return describe(state);
+    }
+
     /** The action in words: {@code read x → 5}. */
     String describeAction(A action);
 

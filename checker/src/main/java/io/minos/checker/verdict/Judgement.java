@@ -185,9 +185,16 @@ public record Judgement(int formatVersion, Verdict verdict, String reason, Map<S
 
     public record LeaderChange(long timeNanos, String node, long term) {}
 
-    public record Counts(long operations, long ok, long fail, long info, Map<String, Long> byError) {
+    /** @param errorTexts the commonest texts of each error that has any */
+    public record Counts(long operations, long ok, long fail, long info, Map<String, Long> byError,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> errorTexts) {
         public Counts {
             byError = Parts.map(byError);
+            errorTexts = errorTexts == null ? Map.of() : Parts.map(errorTexts);
+        }
+
+        public Counts(long operations, long ok, long fail, long info, Map<String, Long> byError) {
+            this(operations, ok, fail, info, byError, Map.of());
         }
     }
 }

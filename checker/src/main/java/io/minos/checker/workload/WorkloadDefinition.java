@@ -18,8 +18,9 @@ import java.util.function.Predicate;
  * A workload: what clients do, how that is judged, and how it is drawn and shrunk.
  *
  * <p>Implement it with a public record. Its components are the parameters, by the same names in a scenario file, and
- * each is an {@code int}, a {@code boolean} or a {@link Duration}. Its constructor without arguments has their
- * defaults. Name the record in {@code META-INF/services/io.minos.checker.workload.WorkloadDefinition}. All methods are
+ * each is an {@code int}, a {@code boolean}, a {@link Duration}, a {@code String}, a list or a map of strings, or a
+ * {@code Path}, which is relative to the scenario file. Its constructor without arguments has their defaults.
+ * Name the record in {@code META-INF/services/io.minos.checker.workload.WorkloadDefinition}. All methods are
  * pure.
  */
 public interface WorkloadDefinition {
@@ -48,7 +49,9 @@ public interface WorkloadDefinition {
         /** Its checks hold of any prefix of a history, so they can judge the periods that no fault excuses. */
         CHECKED_PER_PERIOD,
         /** Its checks judge real runs, and no simulations. */
-        NOT_SIMULATED
+        NOT_SIMULATED,
+        /** Its check allows for writes that it is not shown, so Minos may probe a node with them. */
+        TOLERATES_PROBES
     }
 
     /**

@@ -1,12 +1,15 @@
 package io.minos.client.operation;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Event.Type;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.history.WorkloadAction;
+import io.minos.checker.history.internal.ArgumentDraw;
+import io.minos.checker.history.internal.CustomJson;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;
@@ -59,12 +62,29 @@ public final class RecordedStore {
 
     /** The caller must not use {@code process} again once an outcome was {@code Info}. */
     public CompletableFuture<Outcome<Answer>> perform(String process, Operation operation) {
+        if (operation.asked() instanceof CustomAction custom && custom.request() instanceof ArgumentDraw) {
+            return drawAndPerform(process, custom);
+        }
         recorder.record(process, node, Type.INVOKE, operation.f(), operation.asked(), null, null);
         CompletableFuture<Outcome<Answer>> sent = operation.asked() instanceof WorkloadAction own
                 ? proceed(process + "-requests", own, List.of()) : store.perform(operation);
         return sent.thenApply(outcome -> {
             complete(process, operation, outcome);
             return outcome;
+        });
+    }
+
+    /** The invocation must have its arguments, so the client is asked for them first. */
+    private CompletableFuture<Outcome<Answer>> drawAndPerform(String process, CustomAction undrawn) {
+        var draw = new CustomAction(undrawn.workload(), ArgumentDraw.REQUEST, undrawn.key(), true, undrawn.request(), null);
+        return store.perform(Operation.request(draw)).thenCompose(drawn -> {
+            if (drawn instanceof Outcome.Ok<Answer> ok && ok.value().told() instanceof CustomAction arguments) {
+                return perform(process, Operation.request(undrawn.withRequest(CustomJson.of(arguments.result()))));
+            }
+            Outcome<Answer> failed = Outcome.of(new CallError(ArgumentDraw.FAILED, true, drawn.problem().orElseThrow().toString()));
+            recorder.record(process, node, Type.INVOKE, undrawn.f(), undrawn, null, null);
+            complete(process, Operation.request(undrawn), failed);
+            return CompletableFuture.completedFuture(failed);
         });
     }
 
@@ -134,8 +154,9 @@ public final class RecordedStore {
             recorder.record(process, answeredBy, Type.OK, operation.f(), ok.value().told(), null, ok.value().factsIfAny());
         } else {
             Type type = outcome instanceof Outcome.Fail<Answer> ? Type.FAIL : Type.INFO;
-            String error = outcome.problem().map(CallError::name).orElseThrow();
-            recorder.record(process, node, type, operation.f(), operation.asked(), error, null);
+            CallError error = outcome.problem().orElseThrow();
+            recorder.recordError(process, node, type, operation.f(), operation.asked(), error.name(),
+                    Objects.requireNonNullElse(error.detail(), ""));
         }
     }
 

@@ -3,6 +3,7 @@ package io.minos.checker.check.told;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.workload.Promise;
+import io.minos.checker.interop.Format;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.Refusals;
@@ -30,11 +31,18 @@ final class TotalQueue implements Promise {
     private final Map<String, Value> values = new LinkedHashMap<>();
     private final List<Taken> taken;
     private boolean drainIsIndeterminate;
+    /** In a run of Minos, each of these may have taken a value. Jepsen's checker counts such a value as lost. */
+    private final long indeterminateDequeues;
+    /** A run has many queues, of which some get no value. Its own evidence demands a successful dequeue. */
+    private final boolean isOneOfMany;
     /** When the last drain, or the last dequeue that found nothing, began. */
     private long lastEmptied = Long.MIN_VALUE;
 
     TotalQueue(Recording recording) {
         taken = recording.each(this::told);
+        isOneOfMany = recording.format() == Format.MINOS;
+        indeterminateDequeues = !isOneOfMany ? 0 : recording.operations().stream()
+                .filter(operation -> operation.f().equals("dequeue") && !operation.ok() && !operation.failed()).count();
     }
 
     private @Nullable Taken told(Recorded operation) {
@@ -84,8 +92,10 @@ final class TotalQueue implements Promise {
                 ruling.anomaly("phantom", "#" + each.operation() + " took " + datum + ", which no operation enqueued.", datum.toString(), List.of(each.operation()), List.of());
             }
         }
+        boolean mayAllBeTaken = values.values().stream().filter(value -> value.lastAcknowledged <= lastEmptied)
+                .mapToLong(value -> Math.max(0, value.in - value.out)).sum() <= indeterminateDequeues;
         values.forEach((name, value) -> {
-            if (value.out >= value.in || drainIsIndeterminate || value.lastAcknowledged > lastEmptied) return;
+            if (mayAllBeTaken || value.out >= value.in || drainIsIndeterminate || value.lastAcknowledged > lastEmptied) return;
             String times = value.in == 1 ? "" : " " + value.in + " times, and it came out " + value.out;
             ruling.anomaly("lost", "#" + value.operation + " put in " + name + (times.isEmpty() ? ", which was never dequeued." : times + "."), name, List.of(value.operation), List.of());
         });
@@ -94,8 +104,8 @@ final class TotalQueue implements Promise {
         ruling.fact("acknowledged", in);
         ruling.fact("doubled", values.values().stream().filter(value -> value.out > value.asked).count());
         if (drainIsIndeterminate) ruling.doubt("a drain is indeterminate, so what it took is not known");
-        if (taken.isEmpty()) ruling.doubt("nothing was dequeued");
-        else if (values.values().stream().anyMatch(value -> value.out < value.in)) {
+        if (taken.isEmpty() && !isOneOfMany) ruling.doubt("nothing was dequeued");
+        else if (values.values().stream().anyMatch(value -> value.out < value.in && (!mayAllBeTaken || value.lastAcknowledged > lastEmptied))) {
             ruling.doubt("the queue was not drained after the last enqueue, so values may still be in it");
         }
         return Quantity.of(in, "value") + " were enqueued and dequeued";

@@ -4,9 +4,11 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.internal.OperationCatalog;
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import java.lang.ref.SoftReference;
 import java.lang.reflect.Modifier;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +17,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the workloads: those that come with Minos, and those that the thread's class loader has beside them. */
 public final class WorkloadRegistry implements OperationCatalog {
+    private static final List<Class<?>> PARAMETER_TYPES =
+            List.of(int.class, boolean.class, Duration.class, String.class, List.class, Map.class, Path.class);
     /** The values are soft, because a user's workload refers to its class loader. */
     private static final Map<ClassLoader, SoftReference<Map<String, WorkloadDefinition>>> FOUND =
             Collections.synchronizedMap(new WeakHashMap<>());
@@ -51,6 +56,43 @@ public final class WorkloadRegistry implements OperationCatalog {
     /** Returns the workload of this kind, with its defaults. */
     public static Optional<WorkloadDefinition> named(String name) {
         return Optional.ofNullable(byKind().get(name));
+    }
+
+    /**
+     * Returns the workload of this class, with its defaults.
+     *
+     * @throws IllegalArgumentException a clause, if the class cannot be used
+     */
+    public static CustomWorkload ofClass(String name) {
+        CustomWorkload workload = instance(name, CustomWorkload.class);
+        flaw(workload, all().stream().filter(other -> !other.getClass().isInstance(workload)).toList())
+                .ifPresent(flaw -> {
+                    throw new IllegalArgumentException("the workload " + name + " " + flaw);
+                });
+        return workload;
+    }
+
+    /**
+     * Creates an object of a user's class. A class of another type is not even initialized.
+     *
+     * @throws IllegalArgumentException a clause, if the class cannot be used
+     */
+    public static <T> T instance(String name, Class<T> type) {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        try {
+            Class<?> found = Class.forName(name, false, seesThisChecker(loader) ? loader : type.getClassLoader());
+            if (!type.isAssignableFrom(found)) {
+                throw new IllegalArgumentException("the class " + name + " is not a " + type.getSimpleName());
+            }
+            return type.cast(found.getConstructor().newInstance());
+        } catch (ClassNotFoundException e) {
+            throw new IllegalArgumentException("there is no class " + name + "; name its jar with --classpath", e);
+        } catch (ReflectiveOperationException | LinkageError e) {
+            boolean threw = e.getCause() != null || e instanceof LinkageError;
+            throw new IllegalArgumentException("the class " + name
+                    + (threw ? " cannot be created: " + Objects.requireNonNullElse(e.getCause(), e)
+                    : " must be public, and have a public constructor without arguments"), e);
+        }
     }
 
     @Override
@@ -97,8 +139,14 @@ public final class WorkloadRegistry implements OperationCatalog {
 
     private static Optional<String> flaw(WorkloadDefinition workload, Collection<WorkloadDefinition> others) {
         if (!(workload instanceof Record) || !Arrays.stream(workload.getClass().getRecordComponents())
-                .allMatch(part -> List.of(int.class, boolean.class, Duration.class).contains(part.getType()))) {
-            return Optional.of("must be a record whose components are of the types int, boolean or Duration");
+                .allMatch(part -> PARAMETER_TYPES.contains(part.getType()))) {
+            return Optional.of("must be a record whose components are of the types int, boolean, Duration, String,"
+                    + " List, Map or Path");
+        }
+        try {
+            if (workload instanceof CustomWorkload custom) custom.specification();
+        } catch (IllegalArgumentException e) {
+            return Optional.of("cannot be judged: " + e.getMessage());
         }
         String prefix = workload.prefix();
         if (workload.share() > 0 && (!prefix.matches("/?[^/]+/") || prefix.equals(Anomaly.PROBE_PREFIX))) {

@@ -157,7 +157,7 @@ public final class EnoughEvidence implements Check {
         byKind.forEach((kind, sent) -> {
             conditionalWrites(kind + " requests" + whose, sent, ruling);
             if (sent.size() <= UNANSWERED_MAX || sent.stream().anyMatch(EnoughEvidence::isAnswered)) return;
-            String error = sent.get(sent.size() - 1).error();
+            String error = sent.get(sent.size() - 1).errorInWords();
             ruling.doubt("none of " + sent.size() + " " + kind + " requests" + whose + " was answered" + (error == null ? "" : " (last error: " + error + ")"));
         });
     }

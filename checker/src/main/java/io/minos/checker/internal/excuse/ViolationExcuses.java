@@ -1,6 +1,7 @@
 package io.minos.checker.internal.excuse;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -52,7 +53,7 @@ public final class ViolationExcuses {
     /** Returns the keys that a request on registers, transactions or objects names. */
     private static List<String> keys(Action action) {
         return action instanceof Action.OfKey || action instanceof Action.Txn || action instanceof ObjectAction
-                ? action.effects().keys() : List.of();
+                || action instanceof CustomAction ? action.effects().keys() : List.of();
     }
 
     /** Returns the excuse by the last fault before the anomaly was observed, if it can have damaged its keys. */

@@ -4,6 +4,7 @@ import io.minos.checker.check.Check;
 import io.minos.checker.check.CrashLoop;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.events.EventIndex;
@@ -42,7 +43,7 @@ public final class RecoveryCheck implements Check {
 
         /** Returns the end of a sentence about the outage. */
         String ending() {
-            return last.error() == null ? "." : " (last error: " + last.error() + ").";
+            return last.error() == null ? "." : " (last error: " + last.errorInWords() + ").";
         }
     }
 
@@ -59,7 +60,8 @@ public final class RecoveryCheck implements Check {
         }
 
         boolean includes(Operation operation) {
-            return this == READS ? operation.action().readOnly() : !Changes.requested(operation).isEmpty();
+            return this == READS ? operation.action().readOnly() : !Changes.requested(operation).isEmpty()
+                    || (operation.action() instanceof CustomAction custom && !custom.readOnly());
         }
     }
 
@@ -85,7 +87,7 @@ public final class RecoveryCheck implements Check {
         List<Operation> since = history.operations().stream().filter(operation -> operation.invokedNanos() >= healed && needsQuorum(operation)).toList();
         String when = healed == 0 ? "although no fault was injected" : "after the last fault was healed";
         Map<String, List<Operation>> subjects = new LinkedHashMap<>();
-        subjects.put("", since.stream().filter(operation -> !Changes.requested(operation).isEmpty()).toList());
+        subjects.put("", since.stream().filter(Service.WRITES::includes).toList());
         for (String name : events.header().nodes()) {
             subjects.put(name, since.stream().filter(operation -> name.equals(operation.node())).toList());
         }
@@ -158,7 +160,8 @@ public final class RecoveryCheck implements Check {
 
     private static boolean needsQuorum(Operation operation) {
         Action action = operation.action();
-        return Told.isOfKeys(action) && !action.serializable() && !NO_SPACE.equals(operation.error());
+        return (Told.isOfKeys(action) || action instanceof CustomAction) && !action.serializable()
+                && !NO_SPACE.equals(operation.error());
     }
 
     private static Optional<Outage> outage(List<Operation> requests) {

@@ -5,8 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
+import io.minos.checker.history.internal.CustomJson;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.workload.CustomWorkload;
+import io.minos.checker.workload.Specification;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.checker.workload.WorkloadDefinition.KeyModel;
 import java.util.ArrayList;
@@ -24,6 +27,11 @@ public final class PlannedWorkloads {
     /** The field that has, by kind, the model of each workload's keys and the names of its checks. */
     public static final String WORKLOADS = "workloads";
 
+    /** The field of a {@link CustomWorkload} with its built-in model, or else its class and its parameters. */
+    public static final String JUDGED_BY = "judgedBy";
+    /** The check of a {@link CustomWorkload} is named by this and the workload's kind. */
+    public static final String CHECK_PREFIX = "workload-";
+
     private PlannedWorkloads() {}
 
     public static void write(WorkloadDefinition workload, ObjectNode run) {
@@ -34,6 +42,20 @@ public final class PlannedWorkloads {
         stated.put("keys", workload.keyModel().name().toLowerCase(Locale.ROOT));
         workload.checks().forEach(check ->
                 stated.withArrayProperty("checks").add(check.factory().apply(OptionalDouble.empty()).name()));
+        if (workload instanceof CustomWorkload custom) {
+            stated.withArrayProperty("checks").add(CHECK_PREFIX + custom.kind());
+            ObjectNode judgedBy = stated.putObject(JUDGED_BY);
+            if (custom.specification() instanceof Specification.BuiltIn builtIn) {
+                judgedBy.put("model", builtIn.model());
+            } else if (Stream.of(custom.getClass().getConstructors()).anyMatch(one -> one.getParameterCount() == 0)) {
+                judgedBy.put("class", custom.getClass().getName()).set("parameters", CustomJson.of(custom));
+            }
+        }
+    }
+
+    /** Returns a check that is UNKNOWN, and says "the workload", its kind and {@code why}. */
+    public static Check missingCheck(String name, String workload, String why) {
+        return new MissingCheck(name, workload, why);
     }
 
     /** Returns the model of the keys under each prefix. Older and hand-written histories state none. */

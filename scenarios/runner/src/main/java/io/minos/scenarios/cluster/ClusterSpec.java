@@ -1,5 +1,6 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -31,10 +32,17 @@ import java.util.stream.Stream;
  * @param fillsQuota whether a fault fills the store's quota, which then has to be small
  * @param bypass the traffic past the proxies for which the nodes were moved into namespaces
  * @param imposedFlags flags that this run needs and the scenario does not set
+ * @param workloads those of the run, whose requests probe a store that has no plain keys
  */
 public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path directory, Optional<URI> toxiproxy,
         RandomGenerator random, Set<FaultKind> faults, boolean fillsQuota, Optional<String> bypass,
-        Map<String, String> imposedFlags) {
+        Map<String, String> imposedFlags, List<WorkloadDefinition> workloads) {
+
+    public ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path directory, Optional<URI> toxiproxy,
+            RandomGenerator random, Set<FaultKind> faults, boolean fillsQuota, Optional<String> bypass,
+            Map<String, String> imposedFlags) {
+        this(program, cluster, directory, toxiproxy, random, faults, fillsQuota, bypass, imposedFlags, List.of());
+    }
 
     public ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path directory, Optional<URI> toxiproxy,
             RandomGenerator random, Set<FaultKind> faults, boolean fillsQuota) {
@@ -46,7 +54,7 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
             RandomGenerator random) {
         this(program, scenario.cluster(), directory, toxiproxy, random, kinds(scenario),
                 scenario.faults().stream().anyMatch(FaultSpec::fillsQuota), Optional.empty(),
-                imposedFlags(program, scenario));
+                imposedFlags(program, scenario), scenario.definitions());
     }
 
     private static Set<FaultKind> kinds(Scenario scenario) {
@@ -72,14 +80,15 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
         var moved = new Scenario.Cluster(cluster.target(), cluster.nodes(), cluster.flags(), cluster.diskBytes(),
                 Optional.of(new Hosts(List.of())), cluster.connections());
         return new ClusterSpec(program, moved, directory, toxiproxy, random, faults, fillsQuota, Optional.of(traffic),
-                imposedFlags);
+                imposedFlags, workloads);
     }
 
     /** Returns the same cluster with all clients on the JSON gateway, because the store serves nothing else. */
     ClusterSpec onGateway() {
         var changed = new Scenario.Cluster(cluster.target(), cluster.nodes(), cluster.flags(), cluster.diskBytes(),
                 cluster.hosts(), new Connections(OptionalInt.of(100), cluster.connections().tls()));
-        return new ClusterSpec(program, changed, directory, toxiproxy, random, faults, fillsQuota, bypass, imposedFlags);
+        return new ClusterSpec(program, changed, directory, toxiproxy, random, faults, fillsQuota, bypass, imposedFlags,
+                workloads);
     }
 
     /** Returns false if this kind needs devices, a spare node or a name server, and the cluster is made without. */

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.OmittedFields;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.CustomAction;
+import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.internal.events.RunHeader;
@@ -34,6 +36,7 @@ import io.minos.nemesis.fault.Restarts;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
 import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.internal.workload.WorkloadProbes;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.process.internal.ShutdownHook;
 import io.minos.scenarios.scenario.Hosts;
@@ -81,6 +84,7 @@ public class ManagedCluster implements SystemUnderTest {
     private final Roster roster;
     private final StoreNodes store;
     private final LeaderRedirect redirect;
+    private final WorkloadProbes probes;
     private final NodeLifecycle processes;
     private final Capabilities capabilities;
     private final ShutdownHook atShutdown;
@@ -109,6 +113,8 @@ public class ManagedCluster implements SystemUnderTest {
         Map<String, String> flags = new HashMap<>(spec.program().flagsWhenJudged());
         flags.putAll(spec.cluster().flags());
         store.useFlags(flags);
+        probes = new WorkloadProbes(spec.workloads());
+        store.useProbes(probes);
         spec.cluster().connections().gatewayPercent().ifPresent(store::useGateway);
         store.announceDirectAccess(placement::directAccess);
         processes = new NodeLifecycle(roster, store, placement);
@@ -155,7 +161,7 @@ public class ManagedCluster implements SystemUnderTest {
                         ProgramProfile.of(spec.program().profile()).judging(spec.program().name()).logs())
                 .with(WriteProbe.class,
                         new StoreWriteProbe(spec, roster, store, node -> connectDirectly(node, ANSWER_WITHIN),
-                                this::recorded))
+                                this::recorded, probes))
                 .with(Operators.class, store.operators())
                 .with(BackupRestorer.class, node -> new RestoredNode(roster.member(node).start().program(),
                         spec.directory().resolve("restored")).from(store.operators(), node));
@@ -223,8 +229,8 @@ public class ManagedCluster implements SystemUnderTest {
 
     /** Some nodes dial each other only for a request. A read changes nothing, so the history can do without it. */
     private void readAtEveryNode() {
-        var read = Operation.request(new Action.Read(OWN_PREFIX + "setup"));
-        if (answers(read)) {
+        var plain = Operation.request(new Action.Read(OWN_PREFIX + "setup"));
+        for (Operation read : answers(plain) ? List.of(plain) : probes()) {
             nodes().stream().map(node -> connect(node, FIRST_READ_WITHIN))
                     .map(client -> client.perform(read).whenComplete((outcome, failure) -> client.disconnect())).toList()
                     .forEach(CompletableFuture::join);
@@ -240,13 +246,18 @@ public class ManagedCluster implements SystemUnderTest {
     }
 
     @Override
+    public List<Operation> probes() {
+        return probes.get();
+    }
+
+    @Override
     public boolean answers(String f) {
         return spec.program().answers(f);
     }
 
     @Override
     public boolean answers(Operation operation) {
-        return answers(operation.f()) && spec.program().support().supports(operation)
+        return operation.asked() instanceof CustomAction ? answers(F.CUSTOM) : answers(operation.f()) && spec.program().support().supports(operation)
                 && store.answers(PlugInStore.adapt(operation, store));
     }
 

@@ -2,9 +2,11 @@ package io.minos.scenarios.cluster;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
+import io.minos.client.CallError;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import io.minos.nemesis.cluster.WriteProbe;
+import io.minos.scenarios.internal.workload.WorkloadProbes;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.StoreNodes;
 import java.io.IOException;
@@ -22,23 +24,33 @@ final class StoreWriteProbe implements WriteProbe {
     private final StoreNodes store;
     private final Function<String, Store> connection;
     private final Journal journal;
+    private final WorkloadProbes probes;
     private final AtomicLong written = new AtomicLong();
 
     /** @param connection connects to a node past all network faults */
     StoreWriteProbe(ClusterSpec spec, Roster roster, StoreNodes store, Function<String, Store> connection,
-            Journal journal) {
+            Journal journal, WorkloadProbes probes) {
         this.spec = spec;
         this.roster = roster;
         this.store = store;
         this.connection = connection;
         this.journal = journal;
+        this.probes = probes;
     }
 
     @Override
     public boolean takesWrites(String node) {
-        Store client = connection.apply(node);
-        return journal.perform(node, client, Operation.request(write("taken-by-" + node)))
-                .whenComplete((outcome, failure) -> client.disconnect()).join().success().isPresent();
+        return tryWrite(node).isEmpty();
+    }
+
+    /** Returns the error of a write. A store without plain keys gets a workload's probe, and without one no error. */
+    private Optional<CallError> tryWrite(String node) {
+        Optional<Operation> write = spec.program().answers(F.WRITE)
+                ? Optional.of(Operation.request(write("taken-by-" + node))) : probes.get().stream().findFirst();
+        return write.flatMap(request -> {
+            Store client = connection.apply(node);
+            return journal.perform(node, client, request).whenComplete((outcome, failure) -> client.disconnect()).join().problem();
+        });
     }
 
     private Action.Write write(String key) {
@@ -47,7 +59,7 @@ final class StoreWriteProbe implements WriteProbe {
 
     @Override
     public Optional<String> put(String node, String key, byte[] value) {
-        return store.put(node, key, value);
+        return spec.program().answers(F.WRITE) ? store.put(node, key, value) : tryWrite(node).map(CallError::toString);
     }
 
     /** While an alarm is raised, this also probes every node, because the load may send too little in that time. */

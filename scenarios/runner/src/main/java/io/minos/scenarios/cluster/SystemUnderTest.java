@@ -26,6 +26,11 @@ public interface SystemUnderTest extends ClusterLifecycle {
         return answers(operation.f());
     }
 
+    /** Returns the requests that show whether a node serves, for a store that does not support {@code read}. */
+    default List<Operation> probes() {
+        return List.of();
+    }
+
     /** The checks that have nothing to say about this store. */
     default List<String> notJudged() {
         return List.of();

@@ -7,10 +7,12 @@ import io.minos.checker.workload.OperationGenerator.Completion;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
+import io.minos.scenarios.internal.workload.GeneratorFailure;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Turns a workload's requests into the client's operations, and their outcomes into completions. */
-record ActionGenerator(OperationGenerator actions) implements Generator {
+record ActionGenerator(OperationGenerator actions, String prefix, long number) implements Generator {
     @Override
     public Step next(RandomGenerator random) {
         return next(random, 0);
@@ -18,8 +20,14 @@ record ActionGenerator(OperationGenerator actions) implements Generator {
 
     @Override
     public Step next(RandomGenerator random, long nowNanos) {
-        OperationGenerator.Step step = actions.next(random, nowNanos);
-        return new Step(operation(step.f(), step.request()), new ActionGenerator(step.next()));
+        return next(random, nowNanos, 0).orElseThrow();
+    }
+
+    @Override
+    public Optional<Step> next(RandomGenerator random, long nowNanos, int client) {
+        var context = new OperationGenerator.Context(random, nowNanos, client, prefix + 0, number);
+        return GeneratorFailure.guard(prefix, () -> actions.next(context)).map(step ->
+                new Step(operation(step.f(), step.request()), new ActionGenerator(step.next(), prefix, number + 1)));
     }
 
     private static Operation operation(String f, Action request) {
@@ -31,7 +39,8 @@ record ActionGenerator(OperationGenerator actions) implements Generator {
 
     @Override
     public Generator observe(Operation operation, Outcome<Answer> outcome) {
-        return new ActionGenerator(actions.observe(new Completion(operation.asked(),
-                outcome.success().map(Answer::told).orElse(null), outcome instanceof Outcome.Fail)));
+        var completion = new Completion(operation.asked(), outcome.success().map(Answer::told).orElse(null),
+                outcome instanceof Outcome.Fail);
+        return new ActionGenerator(GeneratorFailure.guard(prefix, () -> actions.observe(completion)), prefix, number);
     }
 }

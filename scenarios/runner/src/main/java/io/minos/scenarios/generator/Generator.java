@@ -6,6 +6,7 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -20,7 +21,12 @@ public interface Generator {
 
     /** Returns a workload's generator in the terms of the client. */
     static Generator of(OperationGenerator actions) {
-        return new ActionGenerator(actions);
+        return of(actions, "/");
+    }
+
+    /** Returns the same for a generator that takes its keys from the workload's prefix. */
+    static Generator of(OperationGenerator actions, String prefix) {
+        return new ActionGenerator(actions, prefix, 1);
     }
 
     Step next(RandomGenerator random);
@@ -28,6 +34,11 @@ public interface Generator {
     /** Returns the same as {@link #next(RandomGenerator)}, unless the generator times its requests by the load's clock. */
     default Step next(RandomGenerator random, long nowNanos) {
         return next(random);
+    }
+
+    /** Returns the next step for the client of this number, or nothing if the generator has none for it now. */
+    default Optional<Step> next(RandomGenerator random, long nowNanos, int client) {
+        return Optional.of(next(random, nowNanos));
     }
 
     /** Returns whether an operation outside its workload's prefix is this generator's, which then observes it. */

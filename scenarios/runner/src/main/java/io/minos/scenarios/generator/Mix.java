@@ -8,6 +8,7 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -43,14 +44,26 @@ public record Mix(List<Part> parts) implements Generator {
 
     @Override
     public Step next(RandomGenerator random, long nowNanos) {
+        return next(random, nowNanos, 0).orElseThrow();
+    }
+
+    /** If the part that is drawn has no step for this client, the following parts are asked. */
+    @Override
+    public Optional<Step> next(RandomGenerator random, long nowNanos, int client) {
         int ticket = random.nextInt(parts.stream().mapToInt(Part::share).sum());
         int index = 0;
         while (ticket >= parts.get(index).share()) {
             ticket -= parts.get(index).share();
             index++;
         }
-        Step step = parts.get(index).generator().next(random, nowNanos);
-        return new Step(step.operation(), with(index, step.next()));
+        for (int tried = 0; tried < parts.size(); tried++) {
+            int part = (index + tried) % parts.size();
+            Optional<Step> step = parts.get(part).generator().next(random, nowNanos, client);
+            if (step.isPresent()) {
+                return Optional.of(new Step(step.get().operation(), with(part, step.get().next())));
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.minos.scenarios.load;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.F;
+import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.WorkloadAction;
 import io.minos.checker.internal.etcd.api.ApiCheck;
 import io.minos.checker.internal.etcd.auth.AuthCheck;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
@@ -36,6 +39,8 @@ public final class LoadPlan<C> {
     private static final Duration REST_AFTER_INFO = Duration.ofMillis(400);
     /** How far behind its rate the load may fall before the arrears are dropped. */
     private static final Duration ARREARS_MAX = Duration.ofMillis(200);
+    private static final Duration ASK_AGAIN_AFTER = Duration.ofMillis(2);
+    private static final int DRAWS_MAX = 100_000;
 
     /** The client is busy until it is {@link #ended}. */
     public record Order<C>(C client, Operation operation) {}
@@ -46,6 +51,7 @@ public final class LoadPlan<C> {
     private final RandomGenerator random;
     private final Pace pace;
     private final CompactionSchedule compactions;
+    private final List<C> working;
     private final Deque<C> idle;
     private final PriorityQueue<Resting<C>> resting = new PriorityQueue<>(Comparator.comparingLong(Resting::untilNanos));
     private final Readers<C> readers;
@@ -91,6 +97,7 @@ public final class LoadPlan<C> {
         this.random = random;
         this.pace = new Pace(scenario.rate());
         this.generator = mix(scenario, supports);
+        this.working = clients.working();
         this.idle = new ArrayDeque<>(clients.working());
         this.readers = new Readers<>(clients.reading(), Duration.ofSeconds(1).toNanos() / Math.max(1, readsPerSecond(scenario)), nowNanos,
                 answers.test(Operation.request(new Action.Read("", true))));
@@ -121,24 +128,47 @@ public final class LoadPlan<C> {
         wake(nowNanos);
         Optional<Order<C>> order = readers.next(nowNanos, random).or(() -> sessions.next(nowNanos, random));
         if (order.isEmpty() && nowNanos >= dueNanos && !idle.isEmpty()) {
-            order = Optional.of(new Order<>(idle.remove(), operation(nowNanos)));
-            dueNanos = Math.max(dueNanos, nowNanos - ARREARS_MAX.toNanos()) + pace.intervalNanos(random);
+            order = work(nowNanos);
+            dueNanos = order.isEmpty() ? nowNanos + ASK_AGAIN_AFTER.toNanos()
+                    : Math.max(dueNanos, nowNanos - ARREARS_MAX.toNanos()) + pace.intervalNanos(random);
         }
         underWay += order.isPresent() ? 1 : 0;
         return order;
     }
 
-    private Operation operation(long nowNanos) {
+    /** Returns an order for the first idle client that the generators have a request for. */
+    private Optional<Order<C>> work(long nowNanos) {
+        for (Iterator<C> clients = idle.iterator(); clients.hasNext(); ) {
+            C client = clients.next();
+            Optional<Operation> operation = operation(nowNanos, working.indexOf(client));
+            if (operation.isPresent()) {
+                clients.remove();
+                return Optional.of(new Order<>(client, operation.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Operation> operation(long nowNanos, int client) {
         Optional<Action.Compact> compaction = compactions.next(nowNanos, revision, random);
         if (compaction.isPresent()) {
-            return Operation.request(compaction.get());
+            return compaction.map(Operation::request);
         }
-        Generator.Step step = generator.next(random, nowNanos);
-        while (!(step.operation().asked() instanceof WorkloadAction) && !answers.test(step.operation())) {
-            step = generator.next(random, nowNanos);
+        Optional<Generator.Step> step = generator.next(random, nowNanos, client);
+        for (int draws = 1; step.isPresent() && !isSupported(step.get().operation()); draws++) {
+            if (draws == DRAWS_MAX) {
+                throw new HarnessFailure("the workloads generate only requests that the store does not support, such as "
+                        + step.get().operation().asked().says());
+            }
+            step = generator.next(random, nowNanos, client);
         }
-        generator = step.next();
-        return step.operation();
+        step.ifPresent(taken -> generator = taken.next());
+        return step.map(Generator.Step::operation);
+    }
+
+    private boolean isSupported(Operation operation) {
+        return operation.asked() instanceof WorkloadAction || operation.asked() instanceof CustomAction
+                || answers.test(operation);
     }
 
     private void wake(long nowNanos) {

@@ -22,6 +22,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** A program whose input and output are messages, one a line, and whose errors go to a log. Thread-safe. */
 public final class TalkingProgram implements Closeable {
@@ -69,9 +70,14 @@ public final class TalkingProgram implements Closeable {
      *
      * @throws IOException it has ended, or closed its input
      */
-    public synchronized void send(Message message) throws IOException {
+    public void send(Message message) throws IOException {
+        sendLine(message.line());
+    }
+
+    /** Sends a line that is no message. */
+    public synchronized void sendLine(String line) throws IOException {
         OutputStream input = process.root().getOutputStream();
-        input.write((message.line() + "\n").getBytes(StandardCharsets.UTF_8));
+        input.write((line + "\n").getBytes(StandardCharsets.UTF_8));
         input.flush();
     }
 
@@ -83,6 +89,11 @@ public final class TalkingProgram implements Closeable {
      * @throws IllegalArgumentException it said something else; the message says what, for a person
      */
     public Optional<Message> next(Duration within) throws IOException {
+        return next(within, Message::parse);
+    }
+
+    /** Returns the next line as {@code parser} reads it, which throws a clause about a line that it cannot read. */
+    public <T> Optional<T> next(Duration within, Function<String, T> parser) throws IOException {
         String line;
         try {
             line = lines.poll(Math.max(0, within.toNanos()), TimeUnit.NANOSECONDS);
@@ -100,7 +111,7 @@ public final class TalkingProgram implements Closeable {
         }
         room.release(line.length());
         try {
-            return Optional.of(Message.parse(line));
+            return Optional.of(parser.apply(line));
         } catch (IllegalArgumentException e) {
             String shown = line.length() > SHOWN_MAX ? line.substring(0, SHOWN_MAX) + "…" : line;
             throw new IllegalArgumentException("printed \"" + shown + "\", which " + e.getMessage(), e);

@@ -221,7 +221,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             if (!lacking.isEmpty()) {
                 skipped.put(workload.kind(), "needs " + String.join(", ", lacking) + ", which the store does not support");
             }
-            CheckSelection.whyUnjudged(workload.kind(), asked.promises(), offer.notJudged(), offer::supports)
+            workload.definition().whyUnjudged(asked.promises(), offer.notJudged(), offer::supports)
                     .ifPresent(reason -> skipped.putIfAbsent(workload.kind(), "no check would apply to it: " + reason));
         }
         List<WorkloadDefinition> running =

@@ -1,5 +1,6 @@
 package io.minos.scenarios.policy;
 
+import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Fingerprint;
@@ -198,7 +199,7 @@ public final class PolicyFile {
     private static Map<String, Integer> checks(Fields top, String field) {
         Map<String, Integer> checks = runs(top, field);
         checks.keySet().forEach(check -> {
-            if (checkNames().stream().noneMatch(check::equalsIgnoreCase)) {
+            if (!check.startsWith(PlannedWorkloads.CHECK_PREFIX) && checkNames().stream().noneMatch(check::equalsIgnoreCase)) {
                 throw top.unknown(field, check, checkNames());
             }
         });
@@ -243,7 +244,7 @@ public final class PolicyFile {
 
     private static Waiver waiver(Fields fields) {
         Fingerprint fingerprint = fields.optional("fingerprint", "check/operation/what, as reports have it", Fingerprint::of).orElseThrow(() -> missing(fields, "fingerprint"));
-        if (!checkNames().contains(fingerprint.promise())) {
+        if (!fingerprint.promise().startsWith(PlannedWorkloads.CHECK_PREFIX) && !checkNames().contains(fingerprint.promise())) {
             throw fields.unknown("fingerprint", fingerprint.promise(), checkNames());
         }
         if (said(fields, "reason").equals("WHY") || said(fields, "owner").equals("WHO")) {

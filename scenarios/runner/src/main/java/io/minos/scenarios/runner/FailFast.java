@@ -8,11 +8,13 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.internal.threads.Daemons;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +32,13 @@ final class FailFast implements AutoCloseable {
 
     private final Path history;
     private final Thread thread;
-    private final Judge judge = new Judge(FailFast::runUnlessClosed, TIME_PER_CHECK, WORDS_MAX).growing();
+    private final Judge judge;
     private volatile @Nullable CheckResult violation;
     private volatile @Nullable String failure;
 
     /** Begins to judge the file, which another thread appends to. */
-    FailFast(Path history) {
+    FailFast(Path history, List<WorkloadDefinition> workloads) {
+        judge = new Judge(FailFast::runUnlessClosed, TIME_PER_CHECK, WORDS_MAX).growing().withWorkloads(workloads);
         this.history = history;
         thread = Daemons.start("fail-fast", this::judgeUntilClosed);
     }

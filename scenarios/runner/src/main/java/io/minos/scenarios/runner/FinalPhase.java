@@ -18,6 +18,7 @@ import io.minos.client.operation.Store;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.generator.Audit;
+import io.minos.scenarios.internal.workload.FinalOperations;
 import io.minos.scenarios.load.FinalReads;
 import io.minos.scenarios.load.LoadPlan;
 import java.io.IOException;
@@ -81,7 +82,8 @@ final class FinalPhase implements LoadDriver {
         this.shared = system.facts().containsKey(RevisionMonotonic.SHARED);
         this.recorder = recorder;
         this.ids = ids;
-        this.prefixes = Stream.concat(prefixes.stream(), Stream.of(SystemUnderTest.OWN_PREFIX)).toList();
+        this.prefixes = !system.answers(F.READ) ? List.of()
+                : Stream.concat(prefixes.stream(), Stream.of(SystemUnderTest.OWN_PREFIX)).toList();
     }
 
     /**
@@ -142,9 +144,11 @@ final class FinalPhase implements LoadDriver {
     /** Sends a write and a read together, so that the history shows for how long each of them has failed. */
     private CompletableFuture<Boolean> serves(String node) {
         String key = SystemUnderTest.OWN_PREFIX + node;
-        return send(node, system::connect, timeout, Operation.request(new Action.Write(key, "recovered-" + written++)))
-                .thenCombine(send(node, system::connect, timeout, Operation.request(new Action.Read(key))),
-                        (write, read) -> write.success().isPresent() && read.success().isPresent());
+        List<Operation> probes = !system.answers(F.READ) ? system.probes() : List.of(
+                Operation.request(new Action.Write(key, "recovered-" + written++)), Operation.request(new Action.Read(key)));
+        return probes.stream()
+                .map(probe -> send(node, system::connect, timeout, probe).thenApply(outcome -> outcome.success().isPresent()))
+                .reduce(CompletableFuture.completedFuture(true), (one, other) -> one.thenCombine(other, Boolean::logicalAnd));
     }
 
     /** Restarts what is dead, and probes the nodes that are down. */
@@ -168,7 +172,9 @@ final class FinalPhase implements LoadDriver {
     }
 
     private void readBack(String node) {
-        attempt(node, system::connect, timeout, Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + node)));
+        if (system.answers(F.READ)) {
+            attempt(node, system::connect, timeout, Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + node)));
+        }
     }
 
     /** Returns whether all nodes that are still down, or a majority of the cluster, are in a crash loop. */
@@ -236,6 +242,31 @@ final class FinalPhase implements LoadDriver {
             Thread.sleep(REREAD_MILLIS);
             last = System.nanoTime() > alikeDeadline;
             states.forEach((prefix, byNode) -> byNode.replaceAll((node, before) -> readOnce(node, new Operation.FinalRead(prefix, true)).orElse(before)));
+        }
+    }
+
+    /** Sends the final operations of a user's workload. They are many, so each node keeps its client while it answers. */
+    void perform(FinalOperations operations) throws InterruptedException {
+        Map<String, RecordedStore> clients = new HashMap<>();
+        Map<String, String> processes = new HashMap<>();
+        try {
+            operations.perform(system.nodes(), (node, request) -> {
+                long deadline = System.nanoTime() + READ_WITHIN.toNanos();
+                do {
+                    Optional<Answer> answer = clients
+                            .computeIfAbsent(node, any -> new RecordedStore(recorder, system.connectDirectly(node, READ_TIMEOUT), node))
+                            .perform(processes.computeIfAbsent(node, any -> ids.next()), Operation.request(request)).join().success();
+                    if (answer.isPresent()) {
+                        return answer.map(Answer::told);
+                    }
+                    clients.remove(node).disconnect();
+                    processes.remove(node);
+                    Thread.sleep(REST_MILLIS);
+                } while (!down.contains(node) && System.nanoTime() - deadline < 0);
+                return Optional.empty();
+            });
+        } finally {
+            clients.values().forEach(RecordedStore::disconnect);
         }
     }
 

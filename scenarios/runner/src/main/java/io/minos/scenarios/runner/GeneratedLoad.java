@@ -5,17 +5,20 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.etcd.EtcdWorkload;
+import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.internal.workload.FinalOperations;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -34,6 +37,9 @@ final class GeneratedLoad implements TimedLoad {
         @Override
         public void describe(ObjectNode facts) {
             system.notJudged().forEach(check -> facts.withArray(CheckSelection.NOT_JUDGED).add(check));
+            if (!system.answers(F.READ)) {
+                facts.put(FinalReads.NO_KEYS, true);
+            }
         }
 
         @Override
@@ -126,6 +132,7 @@ final class GeneratedLoad implements TimedLoad {
 
     @Override
     public void readFinalState(boolean recovered) throws InterruptedException {
+        List<FinalOperations> ofOwnWorkloads = clients().finalOperations();
         disconnect();
         for (WorkloadDefinition workload : scenario.definitions()) {
             if (workload instanceof EtcdWorkload own && own.service().isPresent()) {
@@ -136,6 +143,9 @@ final class GeneratedLoad implements TimedLoad {
         }
         Thread.sleep(scenario.promises().waitBeforeFinalReads().toMillis());
         finals.readFinalState(recovered);
+        for (FinalOperations operations : ofOwnWorkloads) {
+            finals.perform(operations);
+        }
         finals.readKeySpaces(scenario.keySpaces());
         if (recovered) {
             if (scenario.comparesHashes()) {

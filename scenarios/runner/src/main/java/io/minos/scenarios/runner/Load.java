@@ -3,11 +3,13 @@ package io.minos.scenarios.runner;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.workload.CustomWorkload;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.generator.Audit;
+import io.minos.scenarios.internal.workload.FinalOperations;
 import io.minos.scenarios.load.LoadPlan;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
@@ -43,6 +45,7 @@ final class Load implements AutoCloseable {
     /** The clients that have sent a request since the load resumed. A write from before the heal shows nothing. */
     private final Set<ClientProcess> resumed = new HashSet<>();
     private final DriverGauge gauge;
+    private final List<FinalOperations> finalOperations;
     private final long startNanos;
     private long worked;
     private boolean wrote;
@@ -51,6 +54,8 @@ final class Load implements AutoCloseable {
     Load(Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids, RandomGenerator random, Progress progress) {
         this.scenario = scenario;
         this.progress = progress;
+        finalOperations = scenario.definitions().stream().filter(CustomWorkload.class::isInstance)
+                .map(workload -> new FinalOperations((CustomWorkload) workload)).toList();
         List<String> nodes = system.nodes();
         connections = new SharedConnections(scenario.concurrency(), node -> system.connect(node, scenario.timeout()));
         for (int i = 0; i < scenario.concurrency(); i++) {
@@ -117,6 +122,10 @@ final class Load implements AutoCloseable {
             return;
         }
         progress.completed(outcome);
+        if (!(outcome instanceof Outcome.Fail)) {
+            finalOperations.forEach(finals ->
+                    finals.observe(outcome.success().map(Answer::told).orElseGet(completion.operation()::asked)));
+        }
         wrote |= resumed.contains(completion.by()) && outcome.success().map(Answer::told).filter(response -> response.effects().isWrite()).isPresent();
         if (working.contains(completion.by())) {
             gauge.ended(completion.nanos(), outcome);
@@ -140,6 +149,10 @@ final class Load implements AutoCloseable {
     /** Returns how many requests the clients that share the load have sent. */
     long sent() {
         return worked;
+    }
+
+    List<FinalOperations> finalOperations() {
+        return finalOperations;
     }
 
     /** As {@link LoadPlan#audits}. */

@@ -14,6 +14,7 @@ import io.minos.checker.registry.CheckContext;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultJournal;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.ForeignHistory;
@@ -39,6 +40,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -108,6 +110,7 @@ public final class Run {
     public Judgement perform() throws IOException, InterruptedException {
         ObjectNode facts = facts();
         try (var runner = new Runner(options.directory(), system, facts, progress)) {
+            runner.judgeBy(scenario.definitions());
             try {
                 record(runner, runner::setUp);
             } catch (IOException notStarted) {
@@ -160,9 +163,16 @@ public final class Run {
 
     /** Judges what a run directory holds, and writes the reports into it. */
     public static Judgement judge(Path directory, Map<String, Supplier<Stream<String>>> logs, Duration timePerCheck) throws IOException {
+        return judge(directory, logs, timePerCheck, List.of());
+    }
+
+    /** Does the same with the models and checkers of a scenario's workloads. */
+    public static Judgement judge(Path directory, Map<String, Supplier<Stream<String>>> logs, Duration timePerCheck,
+            List<WorkloadDefinition> workloads) throws IOException {
         ExecutorService threads = Executors.newFixedThreadPool(Math.max(1, Runtime.getRuntime().availableProcessors()));
         try {
-            Judgement judgement = judge(directory, Reports.history(directory), logs, new Judge(threads, timePerCheck).growing());
+            Judgement judgement = judge(directory, Reports.history(directory), logs,
+                    new Judge(threads, timePerCheck).growing().withWorkloads(workloads));
             report(directory, judgement, logs);
             return judgement;
         } finally {
@@ -278,7 +288,7 @@ public final class Run {
         Recorder recorder = runner.recorder();
         var schedule = new FaultSchedule(scenario.faults(), injected, load.state(), scenario.duration(), progress, clock);
         var evidence = new LoadEvidence(scenario, options.directory().resolve(Reports.HISTORY), progress);
-        try (FailFast failFast = options.failFast() ? new FailFast(options.directory().resolve(Reports.HISTORY)) : null) {
+        try (FailFast failFast = options.failFast() ? new FailFast(options.directory().resolve(Reports.HISTORY), scenario.definitions()) : null) {
             var brake = new Brake(scenario.experiment().abort(), system, progress, recorder, schedule, runner.notices());
             var stopped = new AtomicBoolean();
             BooleanSupplier isOver = () -> {

@@ -7,6 +7,7 @@ import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.ProcessIds;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,7 @@ final class Runner implements Closeable {
     private final boolean ownsAssertions;
     private final ProcessIds ids = new ProcessIds();
     private @Nullable StatusProbe probe;
+    private List<WorkloadDefinition> workloads = List.of();
     private boolean stopped;
 
     /**
@@ -63,6 +66,11 @@ final class Runner implements Closeable {
         ownsAssertions = shared == null;
         assertions = shared == null ? AssertionCollector.open(directory) : shared;
         assertions.recordIn(recorder);
+    }
+
+    /** Names the workloads whose own models and checkers judge the history. */
+    void judgeBy(List<WorkloadDefinition> definitions) {
+        workloads = definitions;
     }
 
     FaultNotices notices() {
@@ -168,7 +176,7 @@ final class Runner implements Closeable {
     Judgement judgeRecorded(Duration timePerCheck, boolean keepData) throws IOException {
         closeHistory();
         progress.phase("judging");
-        Judgement judgement = Run.judge(directory, cluster.logs(), timePerCheck);
+        Judgement judgement = Run.judge(directory, cluster.logs(), timePerCheck, workloads);
         if (keepData || judgement.verdict() != Verdict.VALID) {
             cluster.keepData();
         }

@@ -46,8 +46,10 @@ public record Programs(String name, Path directory, Template start, Template ada
     public static final String WATCH = "watch";
     public static final String LEASE = "lease";
     public static final String LOCK = "lock";
-    static final List<String> SPEECHES =
-            List.of(LIN_KV, TXN_RW_REGISTER, G_SET, TXN_LIST_APPEND, DELETE, BANK, COUNTER, WATCH, LEASE, LOCK);
+    private static final List<String> WITHOUT_KEYS = List.of("total-queue", "fifo-queue", "kafka", "unique-ids");
+    static final List<String> SPEECHES = Stream.concat(
+            Stream.of(LIN_KV, TXN_RW_REGISTER, G_SET, TXN_LIST_APPEND, DELETE, BANK, COUNTER, WATCH, LEASE, LOCK),
+            WITHOUT_KEYS.stream()).toList();
 
     /** The store that is described in a scenario file, as a target: this and the file. */
     public static final String TARGET = "program:";
@@ -163,7 +165,7 @@ public record Programs(String name, Path directory, Template start, Template ada
         }));
         if (!cluster.has("speaks")) {
             return Set.of(LIN_KV);
-        } else if (!speaks.contains(LIN_KV) && !speaks.contains(TXN_RW_REGISTER)) {
+        } else if (!speaks.contains(LIN_KV) && !speaks.contains(TXN_RW_REGISTER) && !WITHOUT_KEYS.containsAll(speaks)) {
             throw cluster.complaint(cluster.pathOf("speaks"), "must have " + LIN_KV + " or " + TXN_RW_REGISTER + ", since Minos reads and writes keys to see whether a node serves");
         }
         return speaks;

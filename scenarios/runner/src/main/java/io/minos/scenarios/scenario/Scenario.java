@@ -7,6 +7,7 @@ import io.minos.checker.internal.etcd.api.ApiCheck;
 import io.minos.checker.internal.liveness.AvailabilityCheck;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.verdict.Measure;
+import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -170,6 +171,7 @@ public record Scenario(
     /** Of all keys that its workloads write, except for {@link #keySpaces} and the keys that services make. */
     public List<String> writtenPrefixes() {
         return workloads(Workload.Writing.class).map(Workload::definition)
+                .filter(workload -> !(workload instanceof CustomWorkload))
                 .filter(workload -> !(workload instanceof EtcdWorkload own)
                         || (own.keySpaces().isEmpty() && own.service().isEmpty()))
                 .map(WorkloadDefinition::prefix).toList();

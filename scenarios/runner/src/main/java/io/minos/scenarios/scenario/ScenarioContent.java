@@ -29,7 +29,7 @@ public final class ScenarioContent {
                 + ConfiguredFile.ofTarget(performed.cluster().target()).map(ConfiguredFile::query).orElse("");
         Map<String, String> flags = new TreeMap<>(cluster.flags());
         flags.putAll(performed.cluster().flags());
-        return ScenarioText.of(written.with(Map.of(
+        String text = ScenarioText.of(written.with(Map.of(
                 "name", "scenario",
                 "description", "",
                 "seed", OptionalLong.empty(),
@@ -38,5 +38,6 @@ public final class ScenarioContent {
                 "compactEvery", performed.compactEvery(),
                 "faults", written.faults().stream().filter(fault -> performed.faultKinds().contains(fault.kind()))
                         .toList()))).toString();
+        return WorkloadForm.withoutPaths(text, performed.definitions());
     }
 }

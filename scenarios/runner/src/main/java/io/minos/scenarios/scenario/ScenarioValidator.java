@@ -1,6 +1,8 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.registry.CheckRegistry;
+import io.minos.checker.workload.CustomWorkload;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.scenarios.store.Backends;
@@ -36,7 +38,9 @@ public final class ScenarioValidator {
         for (int i = 0; i < scenario.faults().size(); i++) {
             check(scenario.faults().get(i), "faults[" + i + "]");
         }
-        List<String> checks = CheckRegistry.names();
+        List<String> checks = new ArrayList<>(CheckRegistry.names());
+        scenario.definitions().stream().filter(CustomWorkload.class::isInstance)
+                .forEach(workload -> checks.add(PlannedWorkloads.CHECK_PREFIX + workload.kind()));
         for (int i = 0; i < scenario.checks().size(); i++) {
             String name = scenario.checks().get(i);
             if (!checks.contains(name)) {

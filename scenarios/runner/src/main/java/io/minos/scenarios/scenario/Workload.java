@@ -75,7 +75,7 @@ public sealed interface Workload {
         /** Returns the generator for a store that supports these operations. */
         default Generator generator(Predicate<String> supports) {
             return definition() instanceof WireWorkload wire ? wire.clientGenerator(supports)
-                    : Generator.of(definition().generator(supports));
+                    : Generator.of(definition().generator(supports), prefix());
         }
 
         default Duration leases() {

@@ -2,12 +2,17 @@ package io.minos.scenarios.scenario;
 
 import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.scenarios.internal.workload.AdapterWorkload;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** How a scenario file has a workload: its kind, then the components of its record by their names, each with a default. */
 final class WorkloadForm {
@@ -25,13 +30,33 @@ final class WorkloadForm {
     }
 
     static Workload read(Fields.Element element) {
-        String kind = element.node().path(KIND).asText("");
-        Record byDefault = (Record) WorkloadRegistry.named(kind)
-                .orElseThrow(() -> anyFields(element).unknown(KIND, kind, kinds()));
-        List<String> allowed = new ArrayList<>(List.of(KIND));
-        allowed.addAll(Components.of(byDefault).keySet());
-        return Fields.of(element.file(), element.path(), element.node(), allowed).made(fields -> Workload.of(
-                (WorkloadDefinition) Components.changed(byDefault, (name, value) -> value(fields, name, value))));
+        Record byDefault = (Record) anyFields(element).made(WorkloadForm::defaults);
+        List<String> allowed = Stream.concat(Stream.of(KIND), Components.of(byDefault).keySet().stream()).distinct().toList();
+        return Fields.of(element.file(), element.path(), element.node(), allowed).made(fields -> {
+            var workload = (WorkloadDefinition) Components.changed(byDefault, (name, value) -> value(fields, name, value));
+            if (workload instanceof AdapterWorkload defined) {
+                defined.flaw().ifPresent(flaw -> {
+                    throw new IllegalArgumentException(flaw);
+                });
+            }
+            return Workload.of(workload);
+        });
+    }
+
+    /** The kind is the name of a class, or one that Minos knows, or one that these fields define. */
+    private static WorkloadDefinition defaults(Fields fields) {
+        String kind = fields.isText(KIND) ? fields.text(KIND, "") : "";
+        if (kind.contains(".")) {
+            try {
+                return WorkloadRegistry.ofClass(kind);
+            } catch (IllegalArgumentException e) {
+                throw fields.complaint(fields.pathOf(KIND), "cannot be used: " + e.getMessage());
+            }
+        }
+        Optional<WorkloadDefinition> known = WorkloadRegistry.named(kind);
+        Set<String> parameters = known.map(workload -> Components.of((Record) workload).keySet()).orElse(Set.of());
+        return AdapterWorkload.DEFINING_FIELDS.stream().anyMatch(field -> fields.has(field) && !parameters.contains(field))
+                ? AdapterWorkload.defaults() : known.orElseThrow(() -> fields.unknown(KIND, kind, kinds()));
     }
 
     /** Whatever it has: the kind is what is wrong with it. */
@@ -44,8 +69,19 @@ final class WorkloadForm {
     private static Object value(Fields fields, String name, Object byDefault) {
         if (byDefault instanceof Integer number) {
             return fields.integer(name, number);
+        } else if (byDefault instanceof Boolean truth) {
+            return fields.truth(name, truth);
+        } else if (byDefault instanceof Duration duration) {
+            return fields.duration(name, duration);
+        } else if (byDefault instanceof Path path) {
+            return Path.of(fields.file()).toAbsolutePath().resolveSibling(fields.text(name, path.toString())).normalize();
+        } else if (!fields.has(name)) {
+            return byDefault;
+        } else if (byDefault instanceof List) {
+            // A command is usually written as one text.
+            return fields.isText(name) ? Template.words(fields.text(name)) : fields.list(name, Fields.Element::text);
         }
-        return byDefault instanceof Boolean truth ? fields.truth(name, truth) : fields.duration(name, (Duration) byDefault);
+        return byDefault instanceof Map ? fields.texts(name) : fields.text(name);
     }
 
     /** Returns the kind, and the fields that differ from their defaults. */
@@ -59,13 +95,24 @@ final class WorkloadForm {
     }
 
     private static Map<String, Object> written(WorkloadDefinition workload, Predicate<String> omittedAtDefault) {
-        Map<String, Object> defaults = Components.of((Record) WorkloadRegistry.named(workload.kind()).orElseThrow());
-        Map<String, Object> fields = new LinkedHashMap<>(Map.of(KIND, workload.kind()));
+        Optional<WorkloadDefinition> known = WorkloadRegistry.named(workload.kind()).filter(workload.getClass()::isInstance);
+        String kind = known.isPresent() ? workload.kind() : workload.getClass().getName();
+        Map<String, Object> defaults = Components.of((Record) known.orElseGet(
+                () -> workload instanceof AdapterWorkload ? AdapterWorkload.defaults() : WorkloadRegistry.ofClass(kind)));
+        Map<String, Object> fields = new LinkedHashMap<>(Map.of(KIND, kind));
         Components.of((Record) workload).forEach((name, value) -> {
             if (!omittedAtDefault.test(name) || !value.equals(defaults.get(name))) {
-                fields.put(name, value instanceof Duration duration ? YamlText.duration(duration) : value.toString());
+                fields.put(name, value instanceof Duration duration ? YamlText.duration(duration)
+                        : value instanceof List || value instanceof Map ? value : value.toString());
             }
         });
         return fields;
+    }
+
+    /** Returns the text of a scenario without its workloads' paths, which differ from one checkout to another. */
+    static String withoutPaths(String text, List<WorkloadDefinition> workloads) {
+        return workloads.stream().flatMap(workload -> Components.of((Record) workload).values().stream())
+                .filter(Path.class::isInstance).map(path -> YamlText.quoted(path.toString()))
+                .reduce(text, (shorter, path) -> shorter.replace(path, "path"));
     }
 }

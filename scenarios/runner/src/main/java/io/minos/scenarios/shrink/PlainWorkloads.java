@@ -3,6 +3,7 @@ package io.minos.scenarios.shrink;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Workload;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +25,8 @@ final class PlainWorkloads {
         Components.of(options).forEach((name, value) -> {
             // A switch is never turned on, since it may trigger a known bug that the run had avoided.
             Object plain = value instanceof Boolean ? Boolean.FALSE : defaults.get(name);
-            if (defaults.containsKey(name) && !Objects.equals(value, plain)) {
+            boolean isOption = value instanceof Boolean || value instanceof Integer || value instanceof Duration;
+            if (isOption && defaults.containsKey(name) && !Objects.equals(value, plain)) {
                 extras.put(name, plain);
             }
         });

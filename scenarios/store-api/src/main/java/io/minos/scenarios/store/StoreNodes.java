@@ -44,6 +44,12 @@ public interface StoreNodes extends Closeable {
      */
     default void useFlags(Map<String, String> flags) {}
 
+    /**
+     * Offers requests of the run's own workloads that disturb no check: a write and then a read, or fewer. A store
+     * without plain keys can use them for {@link #serves}. It is called before any node starts.
+     */
+    default void useProbes(Supplier<List<Operation>> probes) {}
+
     /** Sets the share of the clients that use etcd's JSON gateway, 0 to 100. It is called before any node starts. */
     default void useGateway(int percent) {}
 

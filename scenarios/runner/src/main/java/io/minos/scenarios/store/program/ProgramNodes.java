@@ -4,7 +4,6 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.client.CallError;
-import io.minos.client.Outcome;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import io.minos.nemesis.network.DirectAccess;
@@ -64,6 +63,7 @@ final class ProgramNodes implements StoreNodes {
     /** The nodes that refused their last trial as temporarily unavailable. */
     private final Set<String> refusing = ConcurrentHashMap.newKeySet();
     private volatile boolean leaderOnly;
+    private volatile Supplier<List<Operation>> probes = List::of;
     /** The nodes that have ever passed a trial. */
     private final Set<String> served = ConcurrentHashMap.newKeySet();
     private volatile DirectAccess direct = DirectAccess.UNWATCHED;
@@ -82,6 +82,11 @@ final class ProgramNodes implements StoreNodes {
     @Override
     public void announceDirectAccess(Supplier<DirectAccess> to) {
         direct = to.get();
+    }
+
+    @Override
+    public void useProbes(Supplier<List<Operation>> ofWorkloads) {
+        probes = ofWorkloads;
     }
 
     private NodePlace place(String node) {
@@ -175,7 +180,8 @@ final class ProgramNodes implements StoreNodes {
         String key = SystemUnderTest.OWN_PREFIX + "first-" + node;
         String value = "w" + tried.incrementAndGet();
         Store store = connect(node, place(node).client(), TRY_WITHIN);
-        for (Operation operation : List.of(Operation.request(new Action.Write(key, value)), Operation.request(new Action.Read(key)),
+        for (Operation operation : !Requests.hasKeys(programs.speaks()) ? probes.get() : List.of(
+                Operation.request(new Action.Write(key, value)), Operation.request(new Action.Read(key)),
                 Operation.request(new Action.Cas(key, value, "w" + tried.incrementAndGet())))) {
             Optional<CallError> error = isAsked(operation) ? journal.perform(node, store, operation).join().problem() : Optional.empty();
             if (error.filter(ErrorCode.NOT_SUPPORTED::is).isPresent() && operation.f().equals(F.CAS)) {
@@ -208,8 +214,10 @@ final class ProgramNodes implements StoreNodes {
         if (!commands.listens(place(node).client())) {
             return false;
         }
-        Outcome<?> outcome = connect(node, place(node).client(), within).perform(Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + "first-" + node))).join();
-        return outcome.problem().filter(AdapterStore::isSilence).isEmpty();
+        Optional<Operation> probe = !Requests.hasKeys(programs.speaks()) ? probes.get().stream().reduce((write, read) -> read)
+                : Optional.of(Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + "first-" + node)));
+        return probe.flatMap(request -> connect(node, place(node).client(), within).perform(request).join().problem())
+                .filter(AdapterStore::isSilence).isEmpty();
     }
 
     /** Of stores that speak HTTP. */

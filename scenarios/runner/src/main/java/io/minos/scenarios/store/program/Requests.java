@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
@@ -44,8 +45,12 @@ record Requests(Conversation adapter, Set<String> speaks, Written written) {
             Programs.LOCK, List.of(F.LEASE_GRANT, F.LEASE_KEEP_ALIVE, F.LEASE_REVOKE, F.LOCK_TRY, F.LOCK_RELEASE));
 
     static boolean supports(Set<String> speaks, String f) {
-        return List.of(F.READ, F.WRITE, F.FINAL_READ).contains(f)
-                || speaks.stream().anyMatch(word -> OPERATIONS.get(word).contains(f));
+        return f.equals(F.CUSTOM) || (List.of(F.READ, F.WRITE, F.FINAL_READ).contains(f) && hasKeys(speaks))
+                || speaks.stream().anyMatch(word -> OPERATIONS.getOrDefault(word, List.of(word)).contains(f));
+    }
+
+    static boolean hasKeys(Set<String> speaks) {
+        return speaks.contains(Programs.LIN_KV) || speaks.contains(Programs.TXN_RW_REGISTER);
     }
 
     /**
@@ -72,6 +77,8 @@ record Requests(Conversation adapter, Set<String> speaks, Written written) {
         } else if (asked instanceof Action.Delete delete) {
             adapter.askUnless(Message.body("delete").put(KEY, delete.key()), ErrorCode.KEY_DOES_NOT_EXIST);
             return delete;
+        } else if (asked instanceof CustomAction custom) {
+            return new CustomRequests(adapter).perform(custom);
         } else if (asked instanceof ObjectAction object) {
             return new ObjectRequests(this).told(object);
         } else if (asked instanceof LeaseAction || asked instanceof LockAction) {

@@ -1,8 +1,11 @@
 package io.minos.scenarios.cli.internal.run;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.HistoryReader;
+import io.minos.checker.internal.custom.CustomChecks;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cli.internal.CheckTimeOption;
@@ -15,10 +18,12 @@ import io.minos.scenarios.internal.run.Destination;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.segment.SegmentJudge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
@@ -51,20 +56,30 @@ public final class RecheckCommand extends StoreCommand {
     @Option(names = "--out", paramLabel = "DIR", description = "Write the reports to this new or empty directory.")
     private @Nullable Path out;
 
+    @Option(names = "--scenario", paramLabel = "FILE",
+            description = "Take the models and checkers of your own workloads from this scenario. Required if they "
+                    + "are programs.")
+    private @Nullable Path scenario;
+
     @Override
     protected int perform() throws Exception {
         boolean isLong = LongRunReports.isLongRun(directory);
         if (!isLong && !Files.isRegularFile(Reports.history(directory))) {
             throw new ScenarioException("there is no run in " + directory + ": it has no " + Reports.HISTORY);
         }
+        List<WorkloadDefinition> workloads = scenario == null ? List.of() : ScenarioFile.read(scenario).definitions();
         try {
+            if (!isLong) {
+                // An UNKNOWN for lack of a model must not replace the run's verdict.
+                HistoryReader.run(Reports.history(directory)).ifPresent(run -> CustomChecks.require(run, workloads));
+            }
             if (out != null || !guarantees.isEmpty()) {
                 if (isLong) {
                     throw new ScenarioException("--out and other guarantees do not apply to a long run; give the directory of one of its segments");
                 }
-                return checkBeside();
+                return checkBeside(workloads);
             }
-            Judgement judgement = isLong ? checkSegments() : Run.judge(directory, RunLogs.in(directory), checkTime.time());
+            Judgement judgement = isLong ? checkSegments() : Run.judge(directory, RunLogs.in(directory), checkTime.time(), workloads);
             Conclusion.print(terminal(), judgement, directory);
             if (LongRunReports.isSegment(judgement)) {
                 terminal().println("This is one segment. The reports of its long run change only if you recheck that run.");
@@ -76,9 +91,9 @@ public final class RecheckCommand extends StoreCommand {
     }
 
     /** A gate reads the run's result, which must stay that of the guarantees that the run stated. */
-    private int checkBeside() throws IOException {
+    private int checkBeside(List<WorkloadDefinition> workloads) throws IOException {
         RunHistory run = new RunHistory(directory, guarantees);
-        Judge judge = new Judge(ForkJoinPool.commonPool(), checkTime.time()).growing();
+        Judge judge = new Judge(ForkJoinPool.commonPool(), checkTime.time()).growing().withWorkloads(workloads);
         Path reports = out == null ? null : Destination.empty(out);
         Judgement judgement = run.judge(judge);
         if (reports == null) {

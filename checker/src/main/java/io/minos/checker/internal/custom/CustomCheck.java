@@ -1,0 +1,167 @@
+package io.minos.checker.internal.custom;
+
+import io.minos.checker.check.Check;
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.check.Ruling;
+import io.minos.checker.check.told.NamedCheck;
+import io.minos.checker.history.CustomAction;
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.internal.ArgumentDraw;
+import io.minos.checker.history.internal.CustomJson;
+import io.minos.checker.internal.evidence.RecordedCheck;
+import io.minos.checker.internal.workload.PlannedWorkloads;
+import io.minos.checker.interop.Recording;
+import io.minos.checker.interop.Refusals;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.linear.Crew;
+import io.minos.checker.linear.justintime.JustInTime;
+import io.minos.checker.linear.zones.UniqueValues;
+import io.minos.checker.registry.CheckRegistry;
+import io.minos.checker.registry.ModelDefinition;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.HistoryChecker;
+import io.minos.checker.workload.HistoryChecker.Entry;
+import io.minos.checker.workload.NondeterministicModel;
+import io.minos.checker.workload.Specification;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Judges operations by a user's {@link Specification}. */
+public final class CustomCheck implements Check {
+    /** A step of a model takes microseconds, and the start of a model's program a second or two. */
+    private static final Duration STEP_MAX = Duration.ofSeconds(20);
+
+    private final String name;
+    private final Supplier<Specification> specifications;
+    private final Function<History, List<Entry<CustomAction>>> operations;
+    private final Duration timeMax;
+
+    private CustomCheck(String name, Supplier<Specification> specifications,
+            Function<History, List<Entry<CustomAction>>> operations, Duration timeMax) {
+        this.name = name;
+        this.specifications = specifications;
+        this.operations = operations;
+        this.timeMax = timeMax;
+    }
+
+    /** Returns the check of a workload of a run. One call of a checker may take {@code timeMax}. */
+    static Check ofRun(String kind, Supplier<Specification> specifications, Duration timeMax) {
+        return new CustomCheck(PlannedWorkloads.CHECK_PREFIX + kind, specifications, history -> entries(kind, history),
+                timeMax);
+    }
+
+    /** Returns the check of another tool's history. */
+    public static Check of(Recording recording, Specification specification, Duration timeMax) {
+        return new CustomCheck(specification.getClass().getName(), () -> specification,
+                history -> JepsenTerms.entries(recording), timeMax);
+    }
+
+    private static List<Entry<CustomAction>> entries(String kind, History history) {
+        long finalIndex = history.phaseIndex("final").orElse(Long.MAX_VALUE);
+        List<Entry<CustomAction>> entries = new ArrayList<>();
+        for (Operation one : history.operations(CustomAction.class)) {
+            CustomAction action = (CustomAction) one.action();
+            if (action.workload().equals(kind) && !action.key().startsWith(Anomaly.PROBE_PREFIX)
+                    && !ArgumentDraw.FAILED.equals(one.error())) {
+                entries.add(new Entry<>(one.index(), one.completed(), one.process(),
+                        Objects.requireNonNullElse(one.node(), ""), action.key(), action, one.outcome(),
+                        CustomJson.of(action.result()), one.index() > finalIndex));
+            }
+        }
+        return entries;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public CheckResult check(History history, Budget budget) {
+        Specification specification = specifications.get();
+        try (Closeable program = specification instanceof Closeable closeable ? closeable : null) {
+            return check(specification, operations.apply(history), history, budget);
+        } catch (UserCode.Defect | HarnessFailure defect) {
+            return new CheckResult(name, "", Verdict.UNKNOWN, String.valueOf(defect.getMessage()), List.of(), 0,
+                    Map.of(CheckResult.CRASHED, true), 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // RequestTypes gives each of them the type of request that it declares.
+    private CheckResult check(Specification specification, List<Entry<CustomAction>> entries, History history,
+            Budget budget) {
+        Optional<String> unfinished = whyUnfinished(entries, history);
+        if (specification instanceof Specification.BuiltIn builtIn) {
+            return byBuiltIn(builtIn.model(), entries, unfinished, history, budget);
+        } else if (specification instanceof HistoryChecker<?> checker) {
+            var ruling = new Ruling(name, "The workload's checker finds no violation.", history);
+            var code = new UserCode("the checker", timeMax);
+            // A checker would take what the final operations have not read for lost.
+            unfinished.ifPresent(reason -> ruling.doubt(reason + ", so the checker was not run"));
+            return unfinished.isPresent() ? ruling.result("") : code.supervise(
+                    () -> new CheckerRun((HistoryChecker<Object>) checker, code).check(entries, history, ruling, budget));
+        }
+        var ruling = new Ruling(name, "Every operation takes effect atomically between its invocation and its response,"
+                + " as the workload's model describes it.", history);
+        var code = new UserCode("the model", Collections.min(List.of(timeMax, STEP_MAX)));
+        unfinished.ifPresent(ruling::doubt);
+        return code.supervise(() -> new ModelSearch((NondeterministicModel<Object, Object>) specification, code)
+                .check(entries, history, ruling, budget));
+    }
+
+    private CheckResult byBuiltIn(String model, List<Entry<CustomAction>> entries, Optional<String> unfinished,
+            History history, Budget budget) {
+        ModelDefinition definition = CheckRegistry.model(model)
+                .orElseThrow(() -> new UserCode.Defect("there is no built-in model " + model));
+        var settings = new ModelDefinition.Settings(List.of(Guarantees.of(history).isolation()), NamedCheck.Terms.NONE,
+                Refusals.of(entries.stream().map(entry -> entry.request().name()).collect(Collectors.toSet())),
+                new UniqueValues(JustInTime.both()), Optional.empty(), Crew.ALONE);
+        CheckResult result = new RecordedCheck(JepsenTerms.recording(entries, definition, history), false,
+                recording -> definition.factory().apply(recording, settings)).check(history, budget);
+        var ruling = new Ruling(name, result.promise(), history);
+        // The invariants take the last reads of any history for final ones.
+        if (unfinished.isEmpty() || definition.method() != ModelDefinition.Method.INVARIANT
+                || history.phaseIndex("done").isPresent()) {
+            ruling.include(result);
+        }
+        unfinished.ifPresent(ruling::doubt);
+        result.facts().forEach(ruling::fact);
+        if (result.verdict() == Verdict.UNKNOWN) ruling.doubt(result.reason());
+        return ruling.result(result.reason());
+    }
+
+    /** The final operations on a node end with a success, unless the run has given the node up. */
+    private static Optional<String> whyUnfinished(List<Entry<CustomAction>> entries, History history) {
+        if (history.phaseIndex("load").isEmpty()) return Optional.empty();
+        if (history.phaseIndex("done").isEmpty() || history.phaseIndex("final").isEmpty()) {
+            return Optional.of("the run ended before its final operations");
+        }
+        Map<String, Operation> last = new TreeMap<>();
+        long finalIndex = history.phaseIndex("final").getAsLong();
+        Set<String> keys = entries.stream().map(Entry::key).collect(Collectors.toSet());
+        history.operations(CustomAction.class).stream()
+                .filter(one -> one.index() > finalIndex && keys.contains(one.action().firstKey()))
+                .forEach(one -> last.put(String.valueOf(one.node()), one));
+        return last.values().stream().filter(one -> !one.ok()).findFirst()
+                .map(one -> one.node() + " did not answer the final " + one.says() + " (" + one.errorInWords() + ")");
+    }
+}

@@ -1,0 +1,67 @@
+package io.minos.checker.internal.custom;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.check.ExcusingCheck;
+import io.minos.checker.check.Guarantees;
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.History;
+import io.minos.checker.history.internal.CustomJson;
+import io.minos.checker.internal.discovery.WorkloadRegistry;
+import io.minos.checker.internal.workload.PlannedWorkloads;
+import io.minos.checker.registry.CheckSelection;
+import io.minos.checker.workload.CustomWorkload;
+import io.minos.checker.workload.Specification;
+import io.minos.checker.workload.WorkloadDefinition;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Finds the models and checkers of a run's {@link CustomWorkload}s. */
+public final class CustomChecks {
+    private CustomChecks() {}
+
+    /**
+     * Returns the selection with a check for each such workload of the history.
+     *
+     * @param given the workloads of the scenario. Others are created as the history describes them, which never starts
+     *     a program, because a history may come from anywhere.
+     */
+    public static CheckSelection addTo(CheckSelection selection, History history, List<WorkloadDefinition> given,
+            Duration timeMax) {
+        return new CheckSelection(selection.checks().stream().map(check -> {
+            if (!check.name().startsWith(PlannedWorkloads.CHECK_PREFIX)) return check;
+            String kind = check.name().substring(PlannedWorkloads.CHECK_PREFIX.length());
+            try {
+                return ExcusingCheck.around(CustomCheck.ofRun(kind, specification(kind, history.run(), given), timeMax),
+                        ExcusingCheck.Scope.WHOLE_HISTORY, true, Guarantees.of(history));
+            } catch (IllegalArgumentException e) {
+                return PlannedWorkloads.missingCheck(check.name(), kind, "cannot be checked: " + e.getMessage());
+            }
+        }).toList(), selection.skipped());
+    }
+
+    /** Throws a {@link HarnessFailure} if a workload of this run cannot be checked. */
+    public static void require(JsonNode run, List<WorkloadDefinition> given) {
+        run.path(PlannedWorkloads.WORKLOADS).forEachEntry((kind, stated) -> {
+            try {
+                if (stated.has(PlannedWorkloads.JUDGED_BY)) specification(kind, run, given);
+            } catch (IllegalArgumentException e) {
+                throw new HarnessFailure("the workload " + kind + " cannot be checked: " + e.getMessage(), e);
+            }
+        });
+    }
+
+    private static Supplier<Specification> specification(String kind, JsonNode run, List<WorkloadDefinition> given) {
+        for (WorkloadDefinition workload : given) {
+            if (workload instanceof CustomWorkload custom && custom.kind().equals(kind)) return custom::specification;
+        }
+        JsonNode judgedBy = run.path(PlannedWorkloads.WORKLOADS).path(kind).path(PlannedWorkloads.JUDGED_BY);
+        if (judgedBy.has("model")) return () -> new Specification.BuiltIn(judgedBy.get("model").asText());
+        if (!judgedBy.has("class")) {
+            throw new IllegalArgumentException("a program judges it, and Minos starts no program for a history alone;"
+                    + " use recheck with --scenario FILE");
+        }
+        Class<? extends CustomWorkload> type = WorkloadRegistry.ofClass(judgedBy.get("class").asText()).getClass();
+        return CustomJson.to(judgedBy.path("parameters"), type)::specification;
+    }
+}

@@ -1,0 +1,46 @@
+package io.minos.checker.internal.workload.queue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.CustomAction;
+import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.workload.Generators;
+import io.minos.checker.workload.OperationGenerator;
+import java.util.Optional;
+
+/** Appends distinct messages to logs and polls them, and reads every log from its start on every node after the load. */
+public record KafkaWorkload(int share, int logs, int operationsPerLog) implements ModelWorkload {
+    record Send(long message) {}
+
+    @CustomAction.ReadOnly
+    record Poll(long offset) {}
+
+    public KafkaWorkload {
+        WorkloadBounds.within("logs", logs, 1, 1_000);
+        WorkloadBounds.within("operationsPerLog", operationsPerLog, 2, 10_000);
+    }
+
+    public KafkaWorkload() {
+        this(2, 3, 200);
+    }
+
+    @Override
+    public OperationGenerator generator() {
+        OperationGenerator send = Generators.of(context -> new Send(context.number()));
+        return Generators.independent(logs, Generators.limit(operationsPerLog, Generators.mix(send, send, consumer())));
+    }
+
+    /** The limit ends the polls of a log that keeps returning one message. */
+    @Override
+    public Optional<OperationGenerator> finalGenerator() {
+        return Optional.of(Generators.until(polled -> !ModelWorkload.result(polled).has(0),
+                Generators.limit(operationsPerLog + 1, consumer())));
+    }
+
+    /** Polls from behind the last message that any poll of the log has returned. */
+    private static OperationGenerator consumer() {
+        return Generators.stateful(0L, (offset, context) -> new Poll(offset), (offset, completion) -> {
+            JsonNode messages = ModelWorkload.result(completion);
+            return Math.max(offset, messages.path(messages.size() - 1).path(0).asLong(-1) + 1);
+        });
+    }
+}

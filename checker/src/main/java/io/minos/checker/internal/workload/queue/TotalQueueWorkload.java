@@ -1,0 +1,15 @@
+package io.minos.checker.internal.workload.queue;
+
+import io.minos.checker.internal.workload.WorkloadBounds;
+
+/** Queues that deliver every value at least once, in any order. */
+public record TotalQueueWorkload(int share, int queues, int operationsPerQueue) implements QueueWorkload {
+    public TotalQueueWorkload {
+        WorkloadBounds.within("queues", queues, 1, 1_000);
+        WorkloadBounds.within("operationsPerQueue", operationsPerQueue, 2, 10_000);
+    }
+
+    public TotalQueueWorkload() {
+        this(2, 3, 200);
+    }
+}

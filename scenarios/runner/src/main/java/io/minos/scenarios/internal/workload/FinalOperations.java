@@ -1,0 +1,99 @@
+package io.minos.scenarios.internal.workload;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.CustomAction;
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.workload.CustomWorkload;
+import io.minos.checker.workload.Generators;
+import io.minos.checker.workload.OperationGenerator;
+import io.minos.checker.workload.OperationGenerator.Completion;
+import io.minos.checker.workload.OperationGenerator.Context;
+import io.minos.checker.workload.OperationGenerator.Step;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Reads every object of a {@link CustomWorkload} on every node after the load. Without that, the loss of an object
+ * that the load has retired would go unseen. For one thread.
+ */
+public final class FinalOperations {
+    private static final int READS_PER_KEY_MAX = 8;
+    private static final int REQUESTS_PER_KEY_MAX = 100_000;
+    /** The load never reaches these numbers, and they fit in an {@code int}. */
+    private static final long FIRST_NUMBER = 1_000_000_000;
+
+    /** Sends a request until it succeeds. */
+    public interface Sender {
+        /** Returns the response, or nothing if the node is given up. */
+        Optional<Action> send(String node, Action request) throws InterruptedException;
+    }
+
+    private final CustomWorkload workload;
+    /** The latest distinct reads of each key. */
+    private final Map<String, Set<CustomAction>> reads = new LinkedHashMap<>();
+    private final Map<String, CustomAction> lastReadByName = new TreeMap<>();
+    private final SplittableRandom random = new SplittableRandom(0);
+    private long number = FIRST_NUMBER;
+
+    public FinalOperations(CustomWorkload workload) {
+        this.workload = workload;
+    }
+
+    /** Takes note of a request of the load, or of its response if it has one. */
+    public void observe(Action action) {
+        if (!(action instanceof CustomAction custom) || !custom.workload().equals(workload.kind())) return;
+        Set<CustomAction> ofKey = reads.computeIfAbsent(custom.key(), key -> new LinkedHashSet<>());
+        if (custom.readOnly() && custom.result() != null) {
+            lastReadByName.put(custom.name(), custom);
+            ofKey.add(custom.withRequest(custom.request()));
+            if (ofKey.size() > READS_PER_KEY_MAX) ofKey.remove(ofKey.iterator().next());
+        }
+    }
+
+    public void perform(List<String> nodes, Sender sender) throws InterruptedException {
+        for (int i = 0; i < nodes.size(); i++) {
+            for (String key : reads.keySet()) {
+                OperationGenerator generator = workload.finalGenerator().orElse(repeatedReads(key, i, nodes.size()));
+                if (!exhaust(generator, key, nodes.get(i), sender)) break;
+            }
+        }
+    }
+
+    /** The nodes divide a key's reads among themselves, and each gets at least one. */
+    private OperationGenerator repeatedReads(String key, int node, int nodes) {
+        List<CustomAction> all = new ArrayList<>(reads.get(key));
+        lastReadByName.forEach((name, read) -> {
+            if (all.stream().noneMatch(own -> own.name().equals(name))) {
+                all.add(new CustomAction(read.workload(), name, key, true, read.request(), null));
+            }
+        });
+        return Generators.phases(IntStream.range(0, all.isEmpty() ? 0 : Math.max(nodes, all.size()))
+                .filter(i -> i % nodes == node).mapToObj(i -> all.get(i % all.size()))
+                .map(read -> Generators.limit(1, Generators.of(context -> read))).toArray(OperationGenerator[]::new));
+    }
+
+    /** Returns whether the node has answered every request. */
+    private boolean exhaust(OperationGenerator first, String key, String node, Sender sender) throws InterruptedException {
+        OperationGenerator generator = first;
+        for (int sent = 0; sent < REQUESTS_PER_KEY_MAX; sent++) {
+            OperationGenerator current = generator;
+            var context = new Context(random, System.nanoTime(), 0, key, ++number);
+            Step step = GeneratorFailure.guard(workload.prefix(), () -> current.next(context)).orElse(null);
+            if (step == null) return true;
+            Optional<Action> response = sender.send(node, step.request());
+            if (response.isEmpty()) return false;
+            generator = GeneratorFailure.guard(workload.prefix(),
+                    () -> step.next().observe(new Completion(step.request(), response.get(), false)));
+        }
+        throw new HarnessFailure("the final generator of the workload " + workload.kind() + " has not ended after "
+                + REQUESTS_PER_KEY_MAX + " requests on " + key + "; give it a limit");
+    }
+}
