@@ -41,7 +41,9 @@ public enum Capability {
     /** A snapshot can be restored into a new node. */
     BACKUPS,
     /** The user's shell commands can reach the nodes. */
-    COMMANDS;
+    COMMANDS,
+    /** A standby can be promoted. A store has this only if it declares that operator action. */
+    STANDBYS;
 
     /** Returns the capabilities that depend on the store as well as on the place. */
     public static Set<Capability> ofStores() {

@@ -1,5 +1,6 @@
 package io.minos.nemesis.fault;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
@@ -14,6 +15,7 @@ import io.minos.nemesis.internal.disk.PowerCut;
 import io.minos.nemesis.internal.disk.ReadOnlyDisk;
 import io.minos.nemesis.internal.etcd.Failpoint;
 import io.minos.nemesis.internal.members.ExtraMember;
+import io.minos.nemesis.internal.members.Failover;
 import io.minos.nemesis.internal.members.HandOver;
 import io.minos.nemesis.internal.members.Housekeeping;
 import io.minos.nemesis.internal.members.MemberChange;
@@ -132,7 +134,9 @@ public enum FaultKind {
     /** One thread of each target is stopped, and its others go on. */
     STALL_THREAD(ThreadStall.DEFINITION),
     /** The targets get only {@code percent} of one processor. */
-    CPU_THROTTLE(CpuThrottle.DEFINITION);
+    CPU_THROTTLE(CpuThrottle.DEFINITION),
+    /** The primary is killed and a standby is promoted; healing lets the old primary join as a new standby. */
+    FAILOVER(Failover.DEFINITION);
 
     /** By kind; found out once, since many runs may ask. */
     private static final Map<FaultKind, Optional<String>> MISSING = new ConcurrentHashMap<>();
@@ -155,7 +159,7 @@ public enum FaultKind {
     /** What it breaks, as a heading for this kind and its like. */
     public String heading() {
         // Some faults end a process, and yet people look for them under members or disks.
-        boolean ofMembers = needs().contains(Capability.MEMBERS) || needs().contains(Capability.RESTARTS);
+        boolean ofMembers = definition.has(FaultTrait.CHANGES_MEMBERS) || needs().contains(Capability.RESTARTS);
         return (ofMembers ? Part.MEMBERSHIP : needsData() ? Part.DISK : definition.part()).heading();
     }
 
@@ -238,6 +242,9 @@ public enum FaultKind {
 
     /** Whom it is for if nobody says: any node, or all where one after the other has its turn. */
     public Target usualTarget() {
+        if (needs().contains(Capability.STANDBYS)) {
+            return new Target.Leader();
+        }
         return needs().contains(Capability.RESTARTS) ? new Target.All() : new Target.Any();
     }
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -95,6 +96,13 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
     /** Returns the other kinds whose work it does and whose needs it has, as a torn write has those of a power cut. */
     public List<FaultKind> includedKinds() {
         return kind == FaultKind.IO_POINT ? IoPointSpec.of(parameters).includedKinds() : List.of();
+    }
+
+    /** Returns the parameter by which it promotes a learner, if that is true. */
+    public Optional<String> promotingParameter() {
+        return kind.parameters().stream().map(Parameter::name)
+                .filter(name -> (name.equals("learner") || name.equals("promote")) && value(name, Boolean.class))
+                .findFirst();
     }
 
     /** Returns whether it fills the store's quota, where the store has one. */

@@ -86,7 +86,8 @@ public final class Nemesis {
             history.tell(moments::observe);
             history.tell(lastingKeys::observe);
         }
-        this.cluster = cluster.with(MomentSources.class, moments).with(LastingKeys.class, lastingKeys);
+        Capabilities observed = cluster.with(MomentSources.class, moments).with(LastingKeys.class, lastingKeys);
+        this.cluster = cluster.find(MomentSources.Reporter.class).map(more -> more.stackOn(observed)).orElse(observed);
         journal = new FaultJournal(recorder);
         this.random = random;
         targets = new Targets(cluster, (kind, node) -> unhealed().stream().anyMatch(active -> active.spec().kind() == kind && active.targets().contains(node)), this::allowed);

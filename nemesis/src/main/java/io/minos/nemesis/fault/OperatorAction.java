@@ -18,6 +18,17 @@ public enum OperatorAction {
     COMPACT,
     DEFRAGMENT;
 
+    /** Returns what a trigger calls it. */
+    public Moment.Work work() {
+        return switch (this) {
+            case ADD_MEMBER, ADD_LEARNER, REMOVE_MEMBER, PROMOTE -> Moment.Work.MEMBERSHIP_CHANGE;
+            case TRANSFER_LEADER -> Moment.Work.LEADERSHIP_TRANSFER;
+            case SNAPSHOT -> Moment.Work.SNAPSHOT;
+            case COMPACT -> Moment.Work.COMPACTION;
+            case DEFRAGMENT -> Moment.Work.DEFRAGMENTATION;
+        };
+    }
+
     /** Returns its name in scenario files. */
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -5,6 +5,7 @@ import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.Devices;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.network.Way;
 import io.minos.nemesis.process.HostNeed;
@@ -82,6 +83,7 @@ public final class FaultDefinition {
         private final Set<FaultTrait> traits = EnumSet.noneOf(FaultTrait.class);
         private final Set<Mechanism> mechanisms = EnumSet.noneOf(Mechanism.class);
         private Function<Map<String, String>, FaultFacts> byParameters = given -> FaultFacts.of();
+        private Optional<OperatorAction> action = Optional.empty();
         private Reach reach = FaultDefinition::links;
         private HostNeed need = HostNeed.NONE;
         private Optional<DrawRule> drawRule = Optional.empty();
@@ -109,6 +111,12 @@ public final class FaultDefinition {
         /** Declares what the fault needs of the cluster. */
         public Builder needs(Capability... all) {
             Collections.addAll(capabilities, all);
+            return this;
+        }
+
+        /** Names the action that it needs of a store that declares each by itself. */
+        public Builder performs(OperatorAction needed) {
+            action = Optional.of(needed);
             return this;
         }
 
@@ -223,6 +231,10 @@ public final class FaultDefinition {
 
     public Set<Capability> capabilities() {
         return Collections.unmodifiableSet(stated.capabilities);
+    }
+
+    public Optional<OperatorAction> action() {
+        return stated.action;
     }
 
     public HostNeed need() {

@@ -217,7 +217,7 @@ class CampaignCommandTest {
     void campaigns_of_other_suites_are_kept_apart() {
         campaign(FIRST, "one");
         assertThatThrownBy(() -> campaign(SECOND, "one")).isInstanceOf(ScenarioException.class)
-                .hasMessage("--out " + directory.resolve("one") + " has a campaign of another suite or shard; give another one");
+                .hasMessage(directory.resolve("one") + " has a campaign of another suite or shard; give another directory");
         suite = Suites.of(directory, "scenarios: [smoke]", "seeds: 1");
         campaign(Shard.WHOLE, "two");
 

@@ -7,6 +7,7 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Membership;
+import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
@@ -23,7 +24,7 @@ import java.util.function.Consumer;
 public final class ExtraMember implements Fault {
     private static final Parameter<Boolean> PROMOTE = Parameters.flag("promote", "true");
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, ExtraMember::new, PROMOTE)
-            .needs(Capability.MEMBERS, Capability.SPARE_NODE)
+            .needs(Capability.MEMBERS, Capability.SPARE_NODE).performs(OperatorAction.ADD_LEARNER)
             .traits(FaultTrait.CHANGES_MEMBERS, FaultTrait.ADDS_NODE)
             .drawn(Role.EXCLUSIVE.of(1.5, RANDOM).with("promote", "true", "false"))
             .says("An operator adds a learner, which may become a voter, and removes it again.");

@@ -6,13 +6,13 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
-import io.minos.nemesis.internal.trigger.MomentSources;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /** The leader is asked to hand over, to the target if that is another node. There is nothing to heal. */
 public final class HandOver implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, it -> new HandOver(it.cluster(), it.targets().get(0)))
-            .needs(Capability.LEADER, Capability.OPERATORS)
+            .needs(Capability.LEADER, Capability.OPERATORS).performs(OperatorAction.TRANSFER_LEADER)
             .drawn(Role.OPERATION.of(3, FOLLOWER))
             .says("Leadership is transferred, to the target if another node leads.");
 
@@ -40,7 +40,7 @@ public final class HandOver implements Fault {
     public void inject(Consumer<Evidence> seen) throws IOException {
         String leader = cluster.leader().orElseThrow(() -> new IOException("nobody leads"));
         String next = target.equals(leader) ? follower(leader) : target;
-        String said = MomentSources.send(cluster, Moment.Work.LEADERSHIP_TRANSFER, "move-leader", leader, next,
+        String said = DeclaredOperators.announced(cluster, Moment.Work.LEADERSHIP_TRANSFER, "move-leader", leader, next,
                 () -> cluster.get(Operators.class).handOver(leader, next));
         boolean handedOver = Deadline.await(LEADS_WITHIN, () -> cluster.leader().filter(next::equals).isPresent());
         Optional<String> now = cluster.leader();

@@ -9,6 +9,7 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.DrawRule.Role;
@@ -17,7 +18,6 @@ import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Parameters;
-import io.minos.nemesis.internal.trigger.MomentSources;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -28,15 +28,15 @@ public final class Housekeeping implements Fault {
     private static final int KEPT_MAX = 1_000_000;
     private static final Parameter<Integer> KEEP = Parameters.whole("keep", "200", 0, KEPT_MAX);
     public static final FaultDefinition COMPACT = of(it -> (operators, node) -> operators.compact(node, KEEP.in(it.spec().parameters())), KEEP)
-            .needs(Capability.OPERATORS)
+            .needs(Capability.OPERATORS).performs(OperatorAction.COMPACT)
             .drawn(Role.OPERATION.of(2, RANDOM).with("keep", "1", "20", "200"))
             .says("The store compacts all but its latest revisions.");
     public static final FaultDefinition DEFRAGMENT = of(it -> Operators::defragment)
-            .needs(Capability.OPERATORS)
+            .needs(Capability.OPERATORS).performs(OperatorAction.DEFRAGMENT)
             .drawn(Role.OPERATION.of(3, LEADER, FOLLOWER, ALL))
             .says("The targets' databases are defragmented, during which a node may not serve.");
     public static final FaultDefinition SNAPSHOT = of(it -> (operators, node) -> snapshot(it, operators, node))
-            .needs(Capability.OPERATORS)
+            .needs(Capability.OPERATORS).performs(OperatorAction.SNAPSHOT)
             .drawn(Role.OPERATION.of(1, RANDOM))
             .says("A snapshot of the targets' databases is taken, and checked by its hash.");
 
@@ -60,7 +60,8 @@ public final class Housekeeping implements Fault {
     }
 
     private static String snapshot(Injection it, Operators operators, String node) throws IOException {
-        return MomentSources.send(it.cluster(), Moment.Work.SNAPSHOT, "snapshot", node, node, () -> operators.snapshot(node));
+        return DeclaredOperators.announced(it.cluster(), Moment.Work.SNAPSHOT, "snapshot", node, node,
+                () -> operators.snapshot(node));
     }
 
     @Override

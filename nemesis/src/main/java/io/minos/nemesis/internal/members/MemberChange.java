@@ -8,6 +8,7 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.Membership;
+import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.DrawRule.Role;
@@ -28,12 +29,12 @@ public final class MemberChange implements Fault {
     /** Whether the new member learns first, and votes when it has caught up. */
     public static final Parameter<Boolean> LEARNER = Parameters.flag("learner", "false");
     public static final FaultDefinition REPLACE = FaultDefinition.breaking(Part.PROCESS, it -> new MemberChange(it, true, LEARNER.in(it.spec().parameters())), LEARNER)
-            .needs(Capability.FILES, Capability.MEMBERS)
+            .needs(Capability.FILES, Capability.MEMBERS).performs(OperatorAction.REMOVE_MEMBER)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
             .drawn(Role.EXCLUSIVE.of(3, LEADER, FOLLOWER).with("learner", "true", "false").ifNodeCanBeLost())
             .says("An operator removes the targets and adds new members in their place.");
     public static final FaultDefinition REMOVE = FaultDefinition.breaking(Part.PROCESS, it -> new MemberChange(it, false, false))
-            .needs(Capability.FILES, Capability.MEMBERS)
+            .needs(Capability.FILES, Capability.MEMBERS).performs(OperatorAction.REMOVE_MEMBER)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
             .drawn(Role.EXCLUSIVE.of(1.5, LEADER, FOLLOWER).ifNodeCanBeLost())
             .says("An operator removes the targets, and later adds new members.");

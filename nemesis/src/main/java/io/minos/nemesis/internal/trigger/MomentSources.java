@@ -32,6 +32,11 @@ public final class MomentSources {
         String send() throws IOException;
     }
 
+    /** Provides capabilities that report their requests here, and so can be created only after this object. */
+    public interface Reporter {
+        Capabilities stackOn(Capabilities cluster);
+    }
+
     /** A request that has been sent. */
     private final class Request {
         private final Moment.Work work;

@@ -31,8 +31,11 @@ import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Membership;
 import io.minos.nemesis.fault.Nemesis;
+import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.fault.Restarts;
+import io.minos.nemesis.internal.members.DeclaredOperators;
+import io.minos.nemesis.internal.trigger.MomentSources;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
 import io.minos.scenarios.files.Sha256;
@@ -165,7 +168,10 @@ public class ManagedCluster implements SystemUnderTest {
                 .with(Operators.class, store.operators())
                 .with(BackupRestorer.class, node -> new RestoredNode(roster.member(node).start().program(),
                         spec.directory().resolve("restored")).from(store.operators(), node));
-        return store.membership().map(members -> all.with(Membership.class, members)).orElse(all);
+        Set<OperatorAction> declared = spec.program().operatorActions();
+        return store.operatorActions().filter(actions -> !declared.isEmpty())
+                .map(actions -> all.with(MomentSources.Reporter.class, new DeclaredOperators.Declaration(declared, actions)))
+                .or(() -> store.membership().map(members -> all.with(Membership.class, members))).orElse(all);
     }
 
     /** Returns what faults can do to this cluster. */

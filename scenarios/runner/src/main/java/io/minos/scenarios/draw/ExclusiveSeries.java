@@ -34,7 +34,7 @@ final class ExclusiveSeries {
     static List<FaultSpec> of(Dice dice, Setup setup, List<FaultRecipe> allowed, List<FaultRecipe> detected) {
         List<FaultRecipe> left = new ArrayList<>(allowed.stream()
                 .filter(recipe -> recipe.isExclusive() && recipe.own().isEmpty() && recipe.applies().test(setup))
-                .toList());
+                .filter(recipe -> !recipe.kind().usualTarget().needsLeader()).toList());
         List<FaultRecipe> series = new ArrayList<>(dice.some(left.stream().filter(detected::contains).toList(), DETECTED_MAX));
         // The sooner a bit flips, the less likely it is that a snapshot covers its record.
         series.sort(Comparator.comparing(recipe -> !recipe.kind().definition().has(FaultTrait.CORRUPTS_FILES)));

@@ -158,11 +158,11 @@ final class FaultDraw {
         return crash(moment, start) + 100;
     }
 
-    /** One crash does not go beyond a store's guarantees while its members change. */
+    /** One crash does not go beyond a store's guarantees while its members change, unless it has lost its primary. */
     private void crashInMemberChange(FaultKind kind, long start) {
         List<MomentRecipe> fitting = MomentRecipe.RECIPES.stream()
                 .filter(moment -> moment.causes().contains(kind) && canCome(moment)).toList();
-        if (!fitting.isEmpty() && !crashes.isEmpty() && dice.chance(0.4)) {
+        if (!fitting.isEmpty() && !crashes.isEmpty() && kind != FaultKind.FAILOVER && dice.chance(0.4)) {
             crash(dice.weighted(fitting, MomentRecipe::weight), start - 100);
         }
     }

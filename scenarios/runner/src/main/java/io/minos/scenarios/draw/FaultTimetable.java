@@ -60,7 +60,9 @@ final class FaultTimetable {
     void add(FaultRecipe recipe, List<Target> targets, Trigger trigger, long length) {
         Map<String, String> parameters = recipe.parameters().draw(dice, setup);
         for (Target target : targets) {
-            faults.add(new FaultSpec(recipe.kind(), target, parameters, trigger, Duration.ofMillis(length), true));
+            var fault = new FaultSpec(recipe.kind(), target, parameters, trigger, Duration.ofMillis(length), true);
+            faults.add(fault.promotingParameter().filter(name -> !setup.offer().promotesLearners())
+                    .map(name -> fault.with(name, "false")).orElse(fault));
             overheadMillis += recipe.overheadMillis();
         }
     }

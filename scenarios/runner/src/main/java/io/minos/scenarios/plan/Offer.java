@@ -32,6 +32,11 @@ public interface Offer {
         return true;
     }
 
+    /** Returns false if the store's members can be changed, but it cannot add a learner and promote it. */
+    default boolean promotesLearners() {
+        return true;
+    }
+
     /** Returns the checks for which the store or the cluster provides no basis. */
     default List<String> notJudged() {
         return List.of();
@@ -69,6 +74,11 @@ public interface Offer {
             @Override
             public boolean reveals(Moment trigger) {
                 return first.reveals(trigger) && other.reveals(trigger);
+            }
+
+            @Override
+            public boolean promotesLearners() {
+                return first.promotesLearners() && other.promotesLearners();
             }
 
             @Override

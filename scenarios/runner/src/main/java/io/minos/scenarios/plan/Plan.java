@@ -296,6 +296,10 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
 
     /** Refuses a fault whose trigger or commands need what this cluster cannot tell. */
     private static void requireInputs(String scenario, FaultSpec fault, Offer offer) {
+        fault.promotingParameter().filter(parameter -> !offer.promotesLearners()).ifPresent(parameter -> {
+            throw new ScenarioException(scenario + ": this " + fault.kind().text() + " needs the operator actions"
+                    + " add-learner and promote; declare them, or give it the parameter " + parameter + ": false");
+        });
         for (FaultKind included : fault.includedKinds()) {
             offer.lacks(included).ifPresent(lack -> {
                 throw new ScenarioException(scenario + ": this " + fault.kind().text() + " includes " + included.text()
@@ -310,7 +314,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             if (offer.lacks(need).isPresent()
                     && fault.parameters().values().stream().anyMatch(line -> Placeholders.has(line, placeholder))) {
                 throw new ScenarioException(scenario + ": a command cannot have {" + placeholder
-                        + "} here, since Minos does not start the nodes; {node} and {host} are known");
+                        + "} here, since Minos does not start the nodes; {node}, {host} and {port} are known");
             }
         });
     }

@@ -1,7 +1,9 @@
 package io.minos.scenarios.plan;
 
 import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.OperatorAction;
 import io.minos.scenarios.internal.etcd.EtcdPhrases;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.store.StoreKind;
@@ -17,11 +19,14 @@ public final class StoreOffer implements Offer {
     private final Set<Capability> capabilities;
     private final Predicate<String> operations;
     private final Optional<StoreProgram> installed;
+    /** If the store declares any, they alone decide what operators can do. */
+    private final Set<OperatorAction> actions;
 
     private StoreOffer(Set<Capability> capabilities, Predicate<String> operations, Optional<StoreProgram> installed) {
         this.capabilities = capabilities;
         this.operations = operations;
         this.installed = installed;
+        this.actions = installed.map(StoreProgram::operatorActions).orElse(Set.of());
     }
 
     public static StoreOffer of(StoreProgram program) {
@@ -35,7 +40,35 @@ public final class StoreOffer implements Offer {
     }
 
     @Override
+    public Optional<Lack> lacks(FaultKind kind) {
+        Optional<OperatorAction> needed = kind.definition().action();
+        if (needed.isPresent() && !actions.isEmpty() && !actions.contains(needed.get())) {
+            return undeclared(needed.get());
+        }
+        return Offer.super.lacks(kind);
+    }
+
+    private static Optional<Lack> undeclared(OperatorAction action) {
+        return Lack.byNature("needs the operator action " + action.text() + ", which the store does not declare");
+    }
+
+    @Override
+    public boolean promotesLearners() {
+        return !actions.contains(OperatorAction.REMOVE_MEMBER)
+                || actions.containsAll(Set.of(OperatorAction.ADD_LEARNER, OperatorAction.PROMOTE));
+    }
+
+    @Override
     public Optional<Lack> lacks(Capability capability) {
+        if (capability == Capability.STANDBYS) {
+            boolean promotes = installed.isEmpty() ? capabilities.contains(capability)
+                    : actions.contains(OperatorAction.PROMOTE) && !actions.contains(OperatorAction.ADD_LEARNER);
+            return promotes ? Optional.empty()
+                    : Lack.byNature("needs an operator action that promotes a standby, which the store does not have");
+        } else if (!actions.isEmpty() && (capability == Capability.MEMBERS || capability == Capability.OPERATORS)) {
+            return capability == Capability.OPERATORS || actions.contains(OperatorAction.REMOVE_MEMBER)
+                    ? Optional.empty() : undeclared(OperatorAction.REMOVE_MEMBER);
+        }
         boolean hidesLeader = capability == Capability.LEADER && !installed.map(StoreProgram::tellsLeader).orElse(true);
         if (hidesLeader || (Capability.ofStores().contains(capability) && !capabilities.contains(capability))) {
             return Lack.byNature("needs " + describe(capability) + ", which the store does not have");
@@ -48,7 +81,8 @@ public final class StoreOffer implements Offer {
             case CLOCKS -> "a request that shows the node's wall clock";
             case NAMES -> "a configuration that names its peers by host name";
             case LEADER -> "a request that names the leader";
-            case MEMBERS -> EtcdPhrases.MEMBERSHIP_API;
+            case MEMBERS -> EtcdPhrases.MEMBERSHIP_API + " or an operator action";
+            case OPERATORS -> EtcdPhrases.MAINTENANCE_API + " or an operator action";
             case FAILPOINTS -> "gofail's failpoints";
             default -> EtcdPhrases.MAINTENANCE_API;
         };
@@ -61,6 +95,11 @@ public final class StoreOffer implements Offer {
 
     @Override
     public boolean reveals(Moment trigger) {
+        Optional<Moment.Work> work = trigger instanceof Moment.During during ? Optional.of(during.work())
+                : trigger instanceof Moment.After after ? Optional.of(after.work()) : Optional.empty();
+        if (work.isPresent() && !actions.isEmpty()) {
+            return actions.stream().anyMatch(action -> action.work() == work.get());
+        }
         return trigger instanceof Moment.Recovered || installed.map(program -> program.tells(trigger)).orElse(true);
     }
 

@@ -59,10 +59,12 @@ public record NodeLayout(List<String> peerPorts, Map<String, AddressList> lists,
         return Stream.concat(names().stream(), Stream.of("data")).toList();
     }
 
-    static NodeLayout read(Fields cluster) {
+    static NodeLayout read(Fields cluster, List<String> settings) {
         List<String> ports = ports(cluster);
         Map<String, AddressList> lists = lists(cluster, ports);
-        return new NodeLayout(ports, lists, files(cluster, new NodeLayout(ports, lists, Map.of()).namesWithData()));
+        List<String> names = new ArrayList<>(new NodeLayout(ports, lists, Map.of()).namesWithData());
+        names.addAll(settings);
+        return new NodeLayout(ports, lists, files(cluster, names));
     }
 
     private static List<String> ports(Fields cluster) {

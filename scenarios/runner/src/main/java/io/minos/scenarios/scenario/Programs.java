@@ -1,11 +1,18 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.checker.internal.profile.ProfileException;
 import io.minos.nemesis.disk.IoTracer;
+import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.process.Placeholders;
+import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.store.internal.StoreSettings;
+import java.net.MalformedURLException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,11 +38,14 @@ import java.util.stream.Stream;
  * @param leaderOnly whether the scenario says that followers refuse requests
  * @param noStackTraces whether the scenario says that every stack trace in a node's log is a bug
  * @param profile the file with the store's profile
+ * @param commands the others, by names such as {@code join}, {@code snapshot}, {@code snapshot.evidence} and, for the
+ *     role of a node, {@code n1.start}
+ * @param startsBeforeAdding whether a new node must be running before it is added
  */
 public record Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
         Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
         Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly, boolean noStackTraces,
-        Optional<Path> profile) {
+        Optional<Path> profile, Map<String, Template> commands, boolean startsBeforeAdding) {
     public static final String LIN_KV = "lin-kv";
     public static final String TXN_RW_REGISTER = "txn-rw-register";
     public static final String G_SET = "g-set";
@@ -55,19 +65,28 @@ public record Programs(String name, Path directory, Template start, Template ada
     public static final String TARGET = "program:";
     static final List<String> FIELDS = Stream.concat(
             Stream.of("name", "start", "adapter", "ready", "leader", "speaks", "setup", "version", "timeouts", "leaderOnly", "noStackTraces",
-                    "profile"),
+                    "profile", "join", "roles", "operators"),
             NodeLayout.FIELDS.stream()).toList();
 
     private static final Map<String, Duration> DEFAULT_TIMEOUTS = new TreeMap<>(Map.of(
-            "setup", Duration.ofSeconds(60), "ready", Duration.ofSeconds(5),
+            "setup", Duration.ofSeconds(60), "operators", Duration.ofSeconds(15), "ready", Duration.ofSeconds(5),
             "leader", Duration.ofSeconds(3), "version", Duration.ofSeconds(10)));
     private static final String WRITE_AND_RUN = ShellScripts.read(Programs.class, "write-and-run.sh");
 
     public Programs {
         speaks = Set.copyOf(speaks);
         timeouts = Map.copyOf(timeouts);
+        commands = Map.copyOf(commands);
     }
 
+    /** Creates a store without roles and operator actions. */
+    public Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
+            Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
+            Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly, boolean noStackTraces,
+            Optional<Path> profile) {
+        this(name, directory, start, adapter, ready, leader, speaks, layout, setup, version, timeouts, leaderOnly,
+                noStackTraces, profile, Map.of(), false);
+    }
     /** Creates a store without a profile. */
     public Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
             Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
@@ -95,27 +114,128 @@ public record Programs(String name, Path directory, Template start, Template ada
         return Objects.requireNonNull(timeouts.get(command), command);
     }
 
+    /** Returns the command that the node's role has in place of the cluster's {@code start}, {@code adapter} or {@code ready}. */
+    public Optional<Template> ofRole(String node, String field) {
+        return Optional.ofNullable(commands.get(node + "." + field));
+    }
+
+    /** Returns whether a command or a file has this placeholder. */
+    public boolean uses(String placeholder) {
+        Stream<String> words = Stream.of(Stream.of(start, adapter), ready.stream(), leader.stream(), setup.stream(),
+                commands.values().stream()).flatMap(each -> each).flatMap(command -> command.words().stream());
+        return Stream.concat(words, layout.files().values().stream()).anyMatch(text -> Placeholders.has(text, placeholder));
+    }
+
     static boolean areIn(Fields cluster) {
         return FIELDS.stream().anyMatch(cluster::has);
     }
 
     /** @param cluster the fields of a scenario's cluster */
     static Programs read(String name, Path file, Fields cluster) {
-        for (String other : List.of("target", "flags")) {
-            if (cluster.has(other)) {
-                throw cluster.complaint(cluster.pathOf(other), "is not for a store that is described by start, which has its flags");
-            }
+        if (cluster.has("target")) {
+            throw cluster.complaint(cluster.pathOf("target"), "is not for a store that is described by "
+                    + (cluster.has("start") ? "start" : FIELDS.stream().filter(cluster::has).findFirst().orElse("start")));
         }
         Path directory = file.toAbsolutePath().normalize().getParent();
-        NodeLayout layout = NodeLayout.read(cluster);
-        return new Programs(name(cluster, name), directory, required(cluster, "start", layout.namesWithData()),
-                required(cluster, "adapter", NodeLayout.NODE_NAMES), template(cluster, "ready", layout.names()),
-                template(cluster, "leader", layout.names()), speeches(cluster), layout,
-                template(cluster, "setup", layout.names()), template(cluster, "version", List.of()),
+        Optional<Path> profile = cluster.optionalText("profile").map(path -> profile(cluster, directory, path));
+        List<String> settings = settings(cluster, profile);
+        NodeLayout layout = NodeLayout.read(cluster, settings);
+        List<String> names = both(layout.names(), settings);
+        List<String> ofStart = both(both(layout.namesWithData(), settings), List.of("flags"));
+        List<String> ofAdapter = both(NodeLayout.NODE_NAMES, settings);
+        Map<String, Template> commands = roles(cluster, Map.of("start", ofStart, "adapter", ofAdapter, "ready", names));
+        template(cluster, "join", ofStart).ifPresent(join -> commands.put("join", join));
+        Fields operators = cluster.section("operators", both(
+                Stream.of(OperatorAction.values()).map(OperatorAction::text).toList(), List.of("members", "startsBeforeAdding")));
+        commands.putAll(operators(cluster, operators, names));
+        var programs = new Programs(name(cluster, name), directory, required(cluster, "start", ofStart),
+                required(cluster, "adapter", ofAdapter), template(cluster, "ready", names),
+                template(cluster, "leader", names), speeches(cluster), layout,
+                template(cluster, "setup", names), template(cluster, "version", List.of()),
                 timeouts(cluster), cluster.truth("leaderOnly", false), cluster.truth("noStackTraces", false),
-                cluster.optionalText("profile").map(path -> profile(cluster, directory, path)));
+                profile, commands, operators.truth("startsBeforeAdding", false));
+        settings.forEach(setting -> programs.requireUsed(cluster, setting));
+        return programs;
     }
 
+    private static List<String> both(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+
+    /** Returns the names of the settings that the profile declares. */
+    private static List<String> settings(Fields cluster, Optional<Path> profile) {
+        Set<String> names = new TreeSet<>();
+        try {
+            if (profile.isPresent()) {
+                StoreSettings declared = ProgramProfile.of(Optional.of(profile.get().toUri().toURL())).settings();
+                names.addAll(declared.imposed().keySet());
+                declared.draw().forEach(choices -> choices.forEach(choice -> names.addAll(choice.keySet())));
+            }
+        } catch (ProfileException | MalformedURLException e) {
+            throw new ScenarioException(String.valueOf(e.getMessage()));
+        }
+        cluster.texts("flags").keySet().stream().filter(flag -> !names.contains(flag)).findFirst().ifPresent(flag -> {
+            throw cluster.complaint(cluster.pathOf("flags"), "has " + flag
+                    + ", which is not among the settings of the store's profile" + Spelling.hint(flag, names));
+        });
+        return List.copyOf(names);
+    }
+
+    /** A hunt would count a setting as covered although it never reached the store. */
+    private void requireUsed(Fields cluster, String setting) {
+        if (setting.matches("flags|keep|via-.*") || layout.namesWithData().contains(setting)) {
+            throw cluster.complaint(cluster.pathOf("profile"),
+                    "must give the setting " + setting + " another name, since {" + setting + "} has a meaning already");
+        } else if (!uses(setting) && !uses("flags")) {
+            throw cluster.complaint(cluster.pathOf("profile"), "has the setting " + setting + ", which reaches no node;"
+                    + " put {" + setting + "} into a command or a file, or {flags} into start");
+        }
+    }
+
+    /** @param names the placeholders of each command that a role may have */
+    private static Map<String, Template> roles(Fields cluster, Map<String, List<String>> names) {
+        Map<String, Template> commands = new TreeMap<>();
+        Set<String> assigned = new HashSet<>();
+        Fields roles = cluster.section("roles", cluster.namesIn("roles"));
+        for (String name : cluster.namesIn("roles")) {
+            Fields role = roles.mapping(name, List.of("nodes", "start", "adapter", "ready"));
+            List<String> nodes = role.list("nodes", Fields.Element::text);
+            if (nodes.isEmpty() || !nodes.stream().allMatch(node -> node.matches("n[1-9]") && assigned.add(node))) {
+                throw role.complaint(role.pathOf("nodes"), "must list nodes that have no other role, such as [n1, n2]");
+            }
+            new TreeMap<>(names).forEach((field, allowed) -> template(role, field, allowed)
+                    .ifPresent(command -> nodes.forEach(node -> commands.put(node + "." + field, command))));
+        }
+        return commands;
+    }
+
+    private static Map<String, Template> operators(Fields cluster, Fields operators, List<String> ofNode) {
+        Map<String, Template> commands = new TreeMap<>();
+        template(operators, "members", ofNode).ifPresent(members -> commands.put("members", members));
+        List<String> names = both(ofNode, List.of("data", "keep", "via-name", "via-id", "via-host", "via-port"));
+        for (OperatorAction action : Stream.of(OperatorAction.values()).filter(one -> operators.has(one.text())).toList()) {
+            String field = action.text();
+            String needed = switch (action) {
+                case ADD_MEMBER, ADD_LEARNER -> "remove-member";
+                case REMOVE_MEMBER -> "members";
+                case PROMOTE -> operators.has("add-learner") ? "members" : "leader";
+                case TRANSFER_LEADER -> "leader";
+                case SNAPSHOT, COMPACT, DEFRAGMENT -> "";
+            };
+            Fields owner = needed.equals("leader") ? cluster : operators;
+            if (!needed.isEmpty() && owner.optionalText(needed).isEmpty()) {
+                throw operators.complaint(operators.pathOf(field), "needs " + owner.pathOf(needed)
+                        + (needed.equals("remove-member") ? ", which undoes it" : ", which shows its effect"));
+            } else if (needed.isEmpty() && !operators.isText(field)) {
+                Fields proved = operators.mapping(field, List.of("run", "evidence"));
+                commands.put(field, required(proved, "run", names));
+                template(proved, "evidence", names).ifPresent(evidence -> commands.put(field + ".evidence", evidence));
+            } else {
+                commands.put(field, required(operators, field, names));
+            }
+        }
+        return commands;
+    }
     private static String name(Fields cluster, String otherwise) {
         String name = cluster.text("name", otherwise);
         if (cluster.has("name") && !name.matches("[A-Za-z0-9-]{1,200}")) {

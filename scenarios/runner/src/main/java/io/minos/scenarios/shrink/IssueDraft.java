@@ -16,6 +16,7 @@ import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.text.Demand;
 import io.minos.reports.text.Sighting;
+import io.minos.scenarios.internal.parameters.ConfiguredFile;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
@@ -24,7 +25,6 @@ import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.YamlText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -243,12 +243,9 @@ final class IssueDraft {
 
     /** Returns the file that has the commands of a store behind an adapter, or of a Maelstrom program. */
     private Optional<String> description() {
-        String[] target = run.scenario().cluster().target().split(":", 2);
         try {
-            return List.of("program", "maelstrom").contains(target[0]) && target.length == 2
-                    ? Optional.of(ScenarioFile.text(Path.of(target[1])))
-                            .filter(text -> text.length() <= DESCRIPTION_MAX)
-                    : Optional.empty();
+            return ConfiguredFile.ofTarget(run.scenario().cluster().target())
+                    .map(source -> ScenarioFile.text(source.path())).filter(text -> text.length() <= DESCRIPTION_MAX);
         } catch (ScenarioException gone) {
             return Optional.empty();
         }
@@ -263,7 +260,8 @@ final class IssueDraft {
         description().ifPresent(text -> add("`target` names this file, whose `cluster` says how the nodes are started."
                         + " It is shown as it was during shrinking, and any workloads and faults in it are not used:",
                 DraftText.block("yaml", text)));
-        add(DraftText.block("sh", "minos " + mutant + "run scenario.yaml"),
+        add(DraftText.block("sh", "minos " + mutant + "run scenario.yaml"
+                        + (run.fact("command").contains(" --classpath ") ? " --classpath CLASSPATH" : "")),
                 "Minos " + DraftText.prose(run.fact("version")) + " starts the nodes, runs the load and the faults, and"
                         + " checks the responses. The bug has recurred if it ends with `INVALID`, and its"
                         + " `result.json` lists " + DraftText.code(run.fingerprint().toString())

@@ -72,7 +72,7 @@ public final class CampaignDirectory implements AutoCloseable {
         } catch (HarnessFailure e) {
             throw new ScenarioException(e.getMessage());
         } catch (IOException e) {
-            throw new ScenarioException("nothing can be written to " + FileProblem.in(e).orElseGet(() -> directory + ": " + e.getMessage()) + "; give another --out");
+            throw new ScenarioException("nothing can be written to " + FileProblem.in(e).orElseGet(() -> directory + ": " + e.getMessage()) + "; give another directory");
         }
     }
 
@@ -108,7 +108,7 @@ public final class CampaignDirectory implements AutoCloseable {
             // this process has it
         }
         channel.close();
-        throw new ScenarioException("another campaign is running in " + directory + "; let it end, or give another --out");
+        throw new ScenarioException("another campaign is running in " + directory + "; let it end, or give another directory");
     }
 
     private void takeUp() throws IOException {
@@ -116,9 +116,9 @@ public final class CampaignDirectory implements AutoCloseable {
         if (Files.exists(file)) {
             CampaignState earlier = CampaignState.read(file);
             if (!earlier.continues(campaign)) {
-                throw new ScenarioException("--out " + directory + (earlier.isHunt()
-                        ? " has a hunt of another store, build or shard, or with other options; give another one"
-                        : " has a campaign of another suite or shard; give another one"));
+                throw new ScenarioException(directory + (earlier.isHunt()
+                        ? " has a hunt of another store, build or shard, or with other options; give another directory"
+                        : " has a campaign of another suite or shard; give another directory"));
             }
             if (campaign.isHunt()) {
                 campaign = campaign.withRuns(union(Stream.of(earlier, campaign), campaign.shard()))
@@ -129,7 +129,7 @@ public final class CampaignDirectory implements AutoCloseable {
                     .collect(Collectors.toMap(CampaignRun::name, run -> run, (first, second) -> first));
             campaign = campaign.with(run -> invalid.getOrDefault(run.name(), run));
         } else if (!entries(directory).stream().allMatch(entry -> entry.endsWith(LOCK))) {
-            throw new ScenarioException("--out " + directory + " is not empty; give a directory that is new or empty, or one of this campaign");
+            throw new ScenarioException(directory + " is not empty; give a directory that is new or empty, or one of this campaign");
         }
         campaign = campaign.with(run -> run.shard() == campaign.shard().index() ? asRecorded(run) : run.ended(Ending.ELSEWHERE, ""));
         write();

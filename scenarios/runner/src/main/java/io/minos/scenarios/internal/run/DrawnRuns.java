@@ -181,6 +181,8 @@ public final class DrawnRuns implements HuntRunner {
             parts.put("the store's commands", ScenarioFile.clusterText(description.path()));
             if (target.startsWith(Programs.TARGET)) {
                 parts.put("the adapter", Sha256.ofFiles(adapterFiles(description)).orElse(""));
+                ScenarioFile.programs(description).profile().filter(profile -> !draw.settings().isEmpty())
+                        .ifPresent(profile -> parts.put("the store's profile", ScenarioFile.text(profile)));
             }
         });
         String identity = Sha256.ofText("hunt\n" + String.join("\n", parts.values()));

@@ -30,6 +30,7 @@ final class Adapters implements Closeable {
     private final Map<InetSocketAddress, Deque<Adapter>> idle = new ConcurrentHashMap<>();
     private final Map<InetSocketAddress, Failure> failures = new ConcurrentHashMap<>();
     private final Set<Adapter> all = ConcurrentHashMap.newKeySet();
+    private volatile Map<String, String> settings = Map.of();
     private volatile boolean closed;
 
     /** @param directory for their logs, one for each node */
@@ -63,8 +64,13 @@ final class Adapters implements Closeable {
         }
     }
 
+    void useSettings(Map<String, String> values) {
+        settings = values;
+    }
+
     private Adapter started(NodePlace node, InetSocketAddress entrance) throws IOException {
-        List<String> command = programs.loggedCommand(programs.adapter(), NodeValues.ofAdapter(node, entrance));
+        List<String> command = programs.loggedCommand(programs.ofRole(node.name(), "adapter").orElse(programs.adapter()),
+                NodeValues.ofAdapter(node, entrance, settings));
         Adapter adapter = Adapter.start(command, log(node.name()), node.name(), "c" + clients.incrementAndGet(), List.copyOf(node.reached().keySet()));
         all.add(adapter);
         if (closed) {

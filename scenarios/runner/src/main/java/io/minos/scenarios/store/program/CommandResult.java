@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * How one run of a scenario's {@code setup}, {@code ready}, {@code leader} or {@code version} command ended.
  *
- * @param field which of these it was
+ * @param field which of these it was, or an operator action such as {@code operators.snapshot}
  */
 record CommandResult(String field, Duration limit, Question.Ended ended) {
     private static final int LINE_MAX = 300;
@@ -21,8 +21,12 @@ record CommandResult(String field, Duration limit, Question.Ended ended) {
 
     /** Runs the command on this machine, for at most the time that the scenario gives it. */
     static CommandResult run(Programs programs, String field, Template command, Map<String, List<String>> values) {
-        Duration limit = programs.timeout(field);
+        Duration limit = programs.timeout(section(field));
         return new CommandResult(field, limit, Question.run(programs.commandOf(command, values), limit));
+    }
+
+    private static String section(String field) {
+        return field.split("\\.", 2)[0];
     }
 
     /** Returns the last line that is not blank, of both streams. */
@@ -40,7 +44,7 @@ record CommandResult(String field, Duration limit, Question.Ended ended) {
     Optional<String> failure() {
         if (ended.status().isEmpty()) {
             return Optional.of("the command " + field + " did not end within " + YamlText.duration(limit)
-                    + " (raise cluster.timeouts." + field + " if it needs longer)" + output());
+                    + " (raise cluster.timeouts." + section(field) + " if it needs longer)" + output());
         }
         int status = ended.status().getAsInt();
         return status == 0 ? Optional.empty()

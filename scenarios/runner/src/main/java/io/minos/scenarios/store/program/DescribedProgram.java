@@ -1,8 +1,11 @@
 package io.minos.scenarios.store.program;
 
 import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.OperatorAction;
 import io.minos.scenarios.scenario.Programs;
+import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.Template;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
@@ -13,14 +16,18 @@ import java.net.MalformedURLException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A store behind an adapter. It has no revisions, and the operations that its adapter speaks. */
@@ -74,7 +81,12 @@ record DescribedProgram(Programs programs) implements StoreProgram {
 
     @Override
     public List<Path> files() {
-        return Executables.filesOf(programs.start().words(), programs.directory());
+        Stream<Template> ofRoles = IntStream.rangeClosed(1, Scenario.NODES_MAX).boxed()
+                .flatMap(node -> programs.ofRole("n" + node, "start").stream());
+        List<Path> files = new ArrayList<>(Executables.filesOf(programs.start().words(), programs.directory()));
+        ofRoles.flatMap(start -> Executables.filesOf(start.words(), programs.directory()).stream()).distinct()
+                .filter(file -> !files.contains(file)).toList().forEach(files::add);
+        return files;
     }
 
     @Override
@@ -103,11 +115,52 @@ record DescribedProgram(Programs programs) implements StoreProgram {
 
     @Override
     public List<String> command(NodePlace node, Map<String, String> flags) {
-        Map<Path, String> files = new LinkedHashMap<>();
-        NodeValues.files(programs.layout(), node).forEach((path, text) -> files.put(node.data().resolve(path), text));
-        return programs.loggedCommand(programs.start(), NodeValues.of(programs.layout(), node), files);
+        return command(programs.ofRole(node.name(), "start").orElse(programs.start()), node, flags);
     }
 
+    private List<String> command(Template start, NodePlace node, Map<String, String> flags) {
+        Map<String, String> settings = namedSettings(flags);
+        Map<Path, String> files = new LinkedHashMap<>();
+        NodeValues.files(programs.layout(), node, settings)
+                .forEach((path, text) -> files.put(node.data().resolve(path), text));
+        Map<String, List<String>> values = NodeValues.of(programs.layout(), node, settings);
+        values.put("flags", flags.keySet().stream().filter(flag -> !settings.containsKey(flag)).sorted()
+                .map(flag -> "--" + flag + "=" + flags.get(flag)).toList());
+        return programs.loggedCommand(start, values, files);
+    }
+
+    @Override
+    public List<String> commandToJoin(NodePlace node, Map<String, String> flags) {
+        Template join = programs.commands().get("join");
+        return join == null ? command(node, flags) : command(join, node, flags);
+    }
+
+    /**
+     * Returns a value for each setting that a command or a file names. Without a flag that is its imposed value, or
+     * empty if it may be unset, or else its first choice.
+     */
+    Map<String, String> namedSettings(Map<String, String> flags) {
+        Map<String, String> values = new TreeMap<>(StoreProgram.super.flagsWhenJudged());
+        settingRanges().forEach(range -> range.choices().forEach(choice -> choice.forEach((name, value) ->
+                values.putIfAbsent(name, range.choices().stream().allMatch(each -> each.containsKey(name)) ? value : ""))));
+        values.keySet().removeIf(name -> !programs.uses(name));
+        values.replaceAll(flags::getOrDefault);
+        return values;
+    }
+
+    @Override
+    public Map<String, String> flagsWhenJudged() {
+        Map<String, String> flags = namedSettings(Map.of());
+        flags.values().removeIf(String::isEmpty);
+        flags.putAll(StoreProgram.super.flagsWhenJudged());
+        return flags;
+    }
+
+    @Override
+    public Set<OperatorAction> operatorActions() {
+        return Stream.of(OperatorAction.values()).filter(action -> programs.commands().containsKey(action.text()))
+                .collect(Collectors.toSet());
+    }
     @Override
     public int peerPorts() {
         return programs.layout().peerPorts().size() - (peersUseClientPort() ? 1 : 0);
@@ -130,6 +183,6 @@ record DescribedProgram(Programs programs) implements StoreProgram {
 
     @Override
     public Set<Capability> capabilities() {
-        return new ProgramKind().capabilitiesOnceInstalled();
+        return Set.of(Capability.LEADER, Capability.CLOCKS, Capability.NAMES);
     }
 }

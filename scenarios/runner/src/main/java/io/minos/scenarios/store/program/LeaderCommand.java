@@ -76,7 +76,7 @@ final class LeaderCommand {
         asked.forEach(node -> askInBackground(node, answers));
         Map<String, Integer> votes = new HashMap<>();
         try {
-            for (int i = 0; i < asked.size() && votes.values().stream().allMatch(n -> n <= nodes.size() / 2); i++) {
+            for (int i = 0; i < asked.size() && votes.values().stream().allMatch(n -> n <= nodes.get(0).reached().size() / 2); i++) {
                 answers.take().ifPresent(named -> votes.merge(named, 1, Integer::sum));
             }
         } catch (InterruptedException e) {

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -28,6 +29,7 @@ final class NodeCommands {
     private final List<NodePlace> places;
     private final Supplier<DirectAccess> direct;
     private final LeaderCommand leader;
+    private volatile Map<String, String> settings = Map.of();
     private boolean setUp;
     private boolean leaderWorks;
     private Optional<Long> leaderTriedNanos = Optional.empty();
@@ -35,16 +37,26 @@ final class NodeCommands {
     /** @param direct is told when a command runs, since it may dial the nodes past the proxies */
     NodeCommands(Programs programs, List<NodePlace> places, Predicate<String> runs, Supplier<DirectAccess> direct) {
         this.programs = programs;
-        this.places = List.copyOf(places);
+        this.places = List.copyOf(places.subList(0, places.get(0).reached().size())); // A spare node starts later.
         this.direct = direct;
-        leader = new LeaderCommand(this.places, runs, node -> run("leader", programs.leader().orElseThrow(), node));
+        leader = new LeaderCommand(List.copyOf(places), runs, node -> run("leader", programs.leader().orElseThrow(), node));
         setUp = programs.setup().isEmpty();
         leaderWorks = programs.leader().isEmpty();
     }
 
+    void useSettings(Map<String, String> values) {
+        settings = values;
+    }
+
     private CommandResult run(String field, Template command, NodePlace node) {
-        return direct.get().during(
-                () -> CommandResult.run(programs, field, command, NodeValues.of(programs.layout(), node)));
+        return run(field, command, node, Map.of());
+    }
+
+    /** Runs a command with the node's placeholders and these others. */
+    CommandResult run(String field, Template command, NodePlace node, Map<String, String> others) {
+        Map<String, List<String>> values = NodeValues.of(programs.layout(), node, settings);
+        others.forEach((name, value) -> values.put(name, List.of(value)));
+        return direct.get().during(() -> CommandResult.run(programs, field, command, values));
     }
 
     /** Returns whether something accepts connections at the address. */
@@ -82,7 +94,8 @@ final class NodeCommands {
         if (!listens(node.client())) {
             return Optional.of("nothing listens at " + NodeValues.text(node.client()));
         }
-        Optional<CommandResult> ready = programs.ready().map(command -> run("ready", command, node));
+        Optional<CommandResult> ready = programs.ofRole(node.name(), "ready").or(programs::ready)
+                .map(command -> run("ready", command, node));
         ready.filter(CommandResult::couldNotRun).flatMap(CommandResult::failure).ifPresent(failure -> {
             throw new HarnessFailure(failure);
         });

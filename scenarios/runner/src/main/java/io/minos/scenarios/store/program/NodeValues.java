@@ -14,8 +14,9 @@ final class NodeValues {
     private NodeValues() {}
 
     /** Returns the values for the commands of this node; each is one word, except a list without a separator. */
-    static Map<String, List<String>> of(NodeLayout layout, NodePlace node) {
+    static Map<String, List<String>> of(NodeLayout layout, NodePlace node, Map<String, String> settings) {
         Map<String, List<String>> values = new HashMap<>();
+        settings.forEach((name, value) -> values.put(name, List.of(value)));
         addresses(layout, node, node.name(), node.client(), node.peerPorts())
                 .forEach((name, value) -> values.put(name, List.of(value)));
         values.put("data", List.of(node.data().toAbsolutePath().toString()));
@@ -27,17 +28,19 @@ final class NodeValues {
     }
 
     /** Returns the contents of the node's files, by their paths. */
-    static Map<String, String> files(NodeLayout layout, NodePlace node) {
+    static Map<String, String> files(NodeLayout layout, NodePlace node, Map<String, String> settings) {
         Map<String, String> values = new HashMap<>();
-        of(layout, node).forEach((name, words) -> values.put(name, String.join(" ", words)));
+        of(layout, node, settings).forEach((name, words) -> values.put(name, String.join(" ", words)));
         Map<String, String> files = new LinkedHashMap<>();
         layout.files().forEach((path, template) -> files.put(path, Placeholders.filled(template, values)));
         return files;
     }
 
     /** @param entrance where clients reach the node: the node itself, or a proxy */
-    static Map<String, String> ofAdapter(NodePlace node, InetSocketAddress entrance) {
-        return identity(node, node.name(), entrance);
+    static Map<String, String> ofAdapter(NodePlace node, InetSocketAddress entrance, Map<String, String> settings) {
+        Map<String, String> values = new HashMap<>(settings);
+        values.putAll(identity(node, node.name(), entrance));
+        return values;
     }
 
     private static Map<String, String> reached(NodeLayout layout, NodePlace from, String other) {
@@ -54,7 +57,7 @@ final class NodeValues {
         return values;
     }
 
-    private static Map<String, String> identity(NodePlace from, String node, InetSocketAddress address) {
+    static Map<String, String> identity(NodePlace from, String node, InetSocketAddress address) {
         int id = List.copyOf(from.reached().keySet()).indexOf(node) + 1;
         return Map.of("name", node, "id", Integer.toString(id), "host", address.getAddress().getHostAddress(),
                 "port", Integer.toString(address.getPort()));

@@ -6,6 +6,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.client.CallError;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
+import io.minos.nemesis.fault.OperatorActions;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.maelstrom.ErrorCode;
@@ -87,6 +88,18 @@ final class ProgramNodes implements StoreNodes {
     @Override
     public void useProbes(Supplier<List<Operation>> ofWorkloads) {
         probes = ofWorkloads;
+    }
+
+    @Override
+    public void useFlags(Map<String, String> flags) {
+        Map<String, String> settings = new DescribedProgram(programs).namedSettings(flags);
+        adapters.useSettings(settings);
+        commands.useSettings(settings);
+    }
+
+    @Override
+    public Optional<OperatorActions> operatorActions() {
+        return Optional.of(new OperatorCommands(programs, commands, places));
     }
 
     private NodePlace place(String node) {

@@ -1,0 +1,85 @@
+package io.minos.nemesis.internal.members;
+
+import io.minos.checker.internal.events.FaultTrait;
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.internal.Aim;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.DrawRule.Role;
+import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.process.Kill;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The primary is killed, and an operator promotes a standby. To heal, the old primary joins without its data, since it
+ * may hold writes that its successor lacks.
+ */
+public final class Failover implements Fault {
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, Failover::new)
+            .needs(Capability.PROCESSES, Capability.FILES, Capability.LEADER, Capability.STANDBYS)
+            .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
+            .drawn(Role.EXCLUSIVE.of(4, Aim.LEADER))
+            .says("The primary is killed and a standby is promoted; the old primary later joins as a new standby.");
+    private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(2);
+    private static final Duration LEADS_WITHIN = Duration.ofSeconds(10);
+
+    private final Injection injection;
+    private final Capabilities cluster;
+    private final String primary;
+    private boolean killed;
+    private boolean replaced;
+
+    private Failover(Injection injection) {
+        this.injection = injection;
+        cluster = injection.cluster();
+        primary = injection.targets().get(0);
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        List<String> standbys = cluster.names().stream()
+                .filter(node -> !node.equals(primary) && cluster.nodes().answers(node, ANSWERS_WITHIN)).toList();
+        if (standbys.isEmpty() || cluster.leader().filter(primary::equals).isEmpty()) {
+            seen.accept(Evidence.against("leader-change",
+                    standbys.isEmpty() ? "no standby answers" : primary + " is not the leader"));
+            return;
+        }
+        String standby = standbys.get(injection.random().nextInt(standbys.size()));
+        killed = true;
+        cluster.processes().kill(primary);
+        injection.network().refuseClients(primary);
+        cluster.get(DeclaredOperators.class).promoteStandby(standby);
+        seen.accept(Deadline.await(LEADS_WITHIN, () -> successor().isPresent())
+                ? Evidence.proof("leader-change", primary + " → " + successor().orElse(standby))
+                : Evidence.against("leader-change", "promote succeeded for " + standby + ", but no standby leads"));
+    }
+
+    /** The action may choose another standby, such as the one with the longest log. */
+    private Optional<String> successor() {
+        Optional<String> next = cluster.leader().filter(leader -> !leader.equals(primary));
+        replaced |= next.isPresent();
+        return next;
+    }
+
+    @Override
+    public void heal(Consumer<Evidence> seen) throws IOException {
+        if (killed && (replaced || successor().isPresent())) {
+            var succession = new Succession(cluster);
+            succession.leave(primary);
+            succession.join(primary, false);
+            seen.accept(Evidence.note("members", primary + " has joined as a new standby"));
+        } else if (killed) {
+            Kill.acceptClients(injection.network(), primary);
+            cluster.processes().start(primary);
+        }
+        killed = false;
+    }
+}
