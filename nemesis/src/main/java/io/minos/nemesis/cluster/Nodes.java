@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The nodes of a cluster: the one capability that every cluster has. Every call ends within its deadline. */
 public interface Nodes {
@@ -28,6 +29,11 @@ public interface Nodes {
     /** Returns the name or address of the node's machine, as commands take it. */
     default String host(String node) {
         return "127.0.0.1";
+    }
+
+    /** Returns the port on which the node itself listens for clients, if it has one. */
+    default OptionalInt port(String node) {
+        return OptionalInt.empty();
     }
 
     /** Returns how commands reach the node's machine. */

@@ -241,7 +241,7 @@ class ScenarioFileTest {
         assertThat(attached.scenario().compactEvery()).isZero();
         assertThat(Attached.of(ScenarioFile.parse("f.yaml", SMALL))).isEmpty();
         assertThatThrownBy(() -> Attached.of(ScenarioFile.parse("f.yaml", yaml.replace("heal: b", "heal: 'kill {pid}'"))))
-                .hasMessage("small: a command cannot have {pid} here, since Minos does not start the nodes; {node} and {host} are known");
+                .hasMessage("small: a command cannot have {pid} here, since Minos does not start the nodes; {node}, {host} and {port} are known");
     }
 
     @Test

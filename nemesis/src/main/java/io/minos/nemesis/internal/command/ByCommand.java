@@ -103,8 +103,8 @@ public final class ByCommand implements Fault {
 
     private static String line(String name, Map<String, String> given) {
         String line = given.getOrDefault(name, "").strip();
-        Placeholders.unknown(line, List.of("node", "host", PID, DATA)).ifPresent(unknown -> {
-            throw new IllegalArgumentException(name + " cannot have {" + unknown + "}; there are {node}, {host}, {pid}, {data}, and ${" + unknown + "} is the shell's");
+        Placeholders.unknown(line, List.of("node", "host", "port", PID, DATA)).ifPresent(unknown -> {
+            throw new IllegalArgumentException(name + " cannot have {" + unknown + "}; there are {node}, {host}, {port}, {pid}, {data}, and ${" + unknown + "} is the shell's");
         });
         return line;
     }
@@ -144,7 +144,9 @@ public final class ByCommand implements Fault {
             if (looked.succeeded()) {
                 proofs.put(node, sees);
             }
-            seen.accept(judged("evidence", node, looked));
+            // The verdict quotes only this evidence, and the cause of a miss is mostly in the output of inject.
+            seen.accept(looked.succeeded() ? judged("evidence", node, looked)
+                    : Evidence.against("evidence", node + ": " + looked.words() + "; inject: " + broken.words()));
         } else if (seenBefore) {
             seen.accept(Evidence.note("evidence", node + ": it succeeded before inject, so it proves nothing; now: " + run(node, sees).words()));
         } else if (!broken.succeeded()) {
@@ -192,6 +194,10 @@ public final class ByCommand implements Fault {
         String line = command.in(parameters);
         Map<String, List<String>> values = new HashMap<>(
                 Map.of("node", List.of(node), "host", List.of(cluster.nodes().host(node))));
+        if (Placeholders.has(line, "port")) {
+            values.put("port", List.of(Integer.toString(cluster.nodes().port(node).orElseThrow(() ->
+                    new IOException(node + " has no port to put in place of {port}")))));
+        }
         if (Placeholders.has(line, PID)) {
             long pid = cluster.pid(node).orElseThrow(() -> new IOException("Minos knows no process of " + node + " to put in place of {pid}"));
             values.put(PID, List.of(Long.toString(pid)));

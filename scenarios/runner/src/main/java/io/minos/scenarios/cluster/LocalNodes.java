@@ -8,10 +8,14 @@ import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Network;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.store.NodePlace;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,9 +46,23 @@ abstract class LocalNodes implements Placement {
         this.spec = spec;
         names = Stream.concat(spec.founders().stream(), Stream.of("n" + (spec.cluster().nodes() + 1))
                 .filter(spare -> spec.needs(Capability.SPARE_NODE))).toList();
-        directory = spec.directory().resolve("disks");
+        directory = directoryOfDisks(spec);
         disks = NodeDisks.open(directory, names, spec.cluster().diskBytes(),
                 spec.faults().stream().anyMatch(FaultKind::needsDevices));
+    }
+
+    /** Under root, a user's command may start the store as another user, who must be able to reach its data. */
+    private static Path directoryOfDisks(ClusterSpec spec) throws IOException {
+        Path run = spec.directory().toRealPath();
+        if (spec.cluster().target().startsWith(Programs.TARGET) && "root".equals(System.getProperty("user.name"))) {
+            for (Path above = run; above != null; above = above.getParent()) {
+                if (!Files.getPosixFilePermissions(above).contains(PosixFilePermission.OTHERS_EXECUTE)) {
+                    return Files.setPosixFilePermissions(Files.createTempDirectory("minos-disks-"),
+                            PosixFilePermissions.fromString("rwx--x--x"));
+                }
+            }
+        }
+        return spec.directory().resolve("disks");
     }
 
     /** Returns the proxies of this place. */

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The nodes of a managed cluster, with their machines and data directories. */
 record PlacedNodes(ClusterSpec spec, Roster roster, StoreNodes store, Placement placement) implements Nodes, DataFiles {
@@ -36,6 +37,11 @@ record PlacedNodes(ClusterSpec spec, Roster roster, StoreNodes store, Placement 
     @Override
     public String host(String node) {
         return placement.address(node);
+    }
+
+    @Override
+    public OptionalInt port(String node) {
+        return OptionalInt.of(roster.member(node).place().client().getPort());
     }
 
     @Override

@@ -162,6 +162,12 @@ final class ExistingMembers {
             }
 
             @Override
+            public OptionalInt port(String node) {
+                int port = endpoints.url(node).getPort();
+                return OptionalInt.of(port >= 0 ? port : endpoints.url(node).getScheme().equals("https") ? 443 : 80);
+            }
+
+            @Override
             public String host(String node) {
                 return endpoints.url(node).getHost().replaceAll("[\\[\\]]", "");
             }
