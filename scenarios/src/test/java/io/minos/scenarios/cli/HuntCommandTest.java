@@ -12,7 +12,7 @@ import io.minos.scenarios.cli.internal.CommandLineEnvironment;
 import io.minos.scenarios.hunt.HuntSubject;
 import io.minos.scenarios.internal.run.DrawnRuns;
 import io.minos.scenarios.internal.run.IoPointLearning;
-import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -87,8 +87,8 @@ class HuntCommandTest {
         Files.writeString(directory.resolve("adapter.sh"), adapterSource);
         Path file = Files.writeString(directory.resolve("store.yaml"),
                 "name: mine\ncluster:\n  start: " + start + "\n  adapter: sh adapter.sh\nworkloads: [{kind: register}]\n");
-        Scenario subject = DrawnRuns.subject(CommandLineEnvironment.INSTANCE, Optional.of(file.toString()), List.of(), Optional.empty(), false);
-        HuntSubject described = new DrawnRuns(CommandLineEnvironment.INSTANCE, subject, List.of(), false).described();
+        HuntSubject described = DrawnRuns.of(CommandLineEnvironment.INSTANCE, Optional.of(file.toString()), List.of(),
+                Overrides.none(), false, false).described();
         Map<String, String> digests = new HashMap<>(described.digests());
         digests.put("all", described.sha256());
         return digests;

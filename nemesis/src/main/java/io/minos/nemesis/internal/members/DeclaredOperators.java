@@ -153,15 +153,16 @@ public final class DeclaredOperators implements Operators, Membership {
             try {
                 List<String> running = runningLeaderFirst();
                 Map<String, Boolean> members = members(running, node);
+                if (action.isPresent() && !succeeded && !wanted.test(members)) {
+                    perform(request(action.get(), node, running.get(attempts++ % running.size()), 0));
+                    succeeded = true;
+                    endNanos = System.nanoTime() + store.effectWithin().toNanos();
+                    members = members(running, node);
+                }
                 if (wanted.test(members)) {
                     return members;
                 }
                 problem = "the members, and whether each votes, are " + new TreeMap<>(members);
-                if (action.isPresent() && !succeeded) {
-                    perform(request(action.get(), node, running.get(attempts++ % running.size()), 0));
-                    succeeded = true;
-                    endNanos = System.nanoTime() + store.effectWithin().toNanos();
-                }
             } catch (IOException e) {
                 problem = String.valueOf(e.getMessage());
             }

@@ -26,7 +26,7 @@ public final class Failover implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, Failover::new)
             .needs(Capability.PROCESSES, Capability.FILES, Capability.LEADER, Capability.STANDBYS)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
-            .drawn(Role.EXCLUSIVE.of(4, Aim.LEADER))
+            .drawn(Role.EXCLUSIVE.of(6, Aim.LEADER))
             .says("The primary is killed and a standby is promoted; the old primary later joins as a new standby.");
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(2);
     private static final Duration LEADS_WITHIN = Duration.ofSeconds(10);

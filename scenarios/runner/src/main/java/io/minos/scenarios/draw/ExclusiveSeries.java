@@ -34,7 +34,7 @@ final class ExclusiveSeries {
     static List<FaultSpec> of(Dice dice, Setup setup, List<FaultRecipe> allowed, List<FaultRecipe> detected) {
         List<FaultRecipe> left = new ArrayList<>(allowed.stream()
                 .filter(recipe -> recipe.isExclusive() && recipe.own().isEmpty() && recipe.applies().test(setup))
-                .filter(recipe -> !recipe.kind().usualTarget().needsLeader()).toList());
+                .toList());
         List<FaultRecipe> series = new ArrayList<>(dice.some(left.stream().filter(detected::contains).toList(), DETECTED_MAX));
         // The sooner a bit flips, the less likely it is that a snapshot covers its record.
         series.sort(Comparator.comparing(recipe -> !recipe.kind().definition().has(FaultTrait.CORRUPTS_FILES)));
@@ -55,7 +55,9 @@ final class ExclusiveSeries {
             if (i < lasting) {
                 undamaged.remove(node); // If a later fault replaced it, the final reads would not see the damage.
             }
-            faults.add(series.get(i), List.of(new Target.Named(List.of(node))), FaultTimetable.after(at), LENGTH_MILLIS);
+            Target usual = series.get(i).kind().usualTarget(); // A failover can hit only the leader.
+            faults.add(series.get(i), List.of(usual.needsLeader() ? usual : new Target.Named(List.of(node))),
+                    FaultTimetable.after(at), LENGTH_MILLIS);
             at += LENGTH_MILLIS + faults.elections(100, 150);
             faults.awaitRecovery(at);
         }

@@ -31,7 +31,6 @@ import io.minos.scenarios.internal.parameters.ConfiguredFile;
 import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
 import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.scenario.Endpoints;
-import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
@@ -84,10 +83,6 @@ public final class DrawnRuns implements HuntRunner {
     private final boolean failFast;
     private volatile ScenarioDraw draw;
 
-    public DrawnRuns(RunEnvironment environment, Scenario subject, List<String> otherVersions, boolean failFast) {
-        this(environment, subject, List.of(), otherVersions, failFast);
-    }
-
     private DrawnRuns(RunEnvironment environment, Scenario subject, List<Integer> nodeCounts,
             List<String> otherVersions, boolean failFast) {
         this.nodeCounts = nodeCounts;
@@ -123,16 +118,6 @@ public final class DrawnRuns implements HuntRunner {
         return file.or(() -> targets.stream().findFirst().flatMap(ConfiguredFile::ofTarget).map(ConfiguredFile::file)
                 .filter(Catalogue::isFile));
     }
-    /**
-     * Returns the scenario that describes the store.
-     *
-     * @throws ScenarioException if the store cannot be started here
-     */
-    public static Scenario subject(RunEnvironment environment, Optional<String> file, List<String> targets,
-            Optional<Hosts> hosts, boolean avoidKnownBugs) {
-        return subject(environment, file, targets, Overrides.none().on(hosts), avoidKnownBugs);
-    }
-
     private static Scenario subject(RunEnvironment environment, Optional<String> file, List<String> targets,
             Overrides overrides, boolean avoidKnownBugs) {
         targets.forEach(environment::requireTarget);
