@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.internal.CustomJson;
+import io.minos.checker.model.etcd.Answer;
 import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param result null until the store has responded
  */
 public record CustomAction(String workload, String name, String key, boolean readOnly, Object request,
-        @Nullable JsonNode result) implements Action {
+        @Answer @Nullable JsonNode result) implements Action {
     private static final int VALUE_SHOWN_MAX = 200;
 
     /** Marks the record of an operation that changes nothing. */

@@ -12,6 +12,7 @@ import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.internal.durability.Convergence;
 import io.minos.checker.internal.durability.DurableWrites;
 import io.minos.checker.internal.evidence.FaultsEffective;
+import io.minos.checker.internal.facts.Told;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.revision.KeyVersions;
 import io.minos.checker.internal.workload.PlannedWorkloads;
@@ -44,6 +45,8 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
     public static final String NOT_LISTED = "the scenario does not list it under checks";
 
     private static final String NO_BASIS = "this store or cluster does not provide what the check needs";
+    /** A store without revisions loses nothing with these checks, so they do not count as skipped. */
+    private static final List<String> OF_REVISIONS = List.of("revision", "serializable-reads", "durability");
 
     /**
      * What is known before a run.
@@ -70,7 +73,7 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
             List<String> requested = check.operations().stream().filter(run.requested()::contains).toList();
             boolean wanted = run.named().isEmpty() ? check.operations().isEmpty() || !requested.isEmpty()
                     : run.named().contains(check.name());
-            if (!wanted) continue;
+            if (!wanted || (run.named().isEmpty() && lacksRevisions(check.name(), run.notJudged()))) continue;
             skipReason(check, run.guarantees(), run.named().isEmpty() ? run.notJudged() : List.of())
                     .or(() -> missing(check, requested, run))
                     .ifPresent(reason -> skipped.add(new SkippedCheck(check.name(), reason)));
@@ -87,6 +90,10 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
     public static Optional<String> whyUnjudged(String workload, Guarantees guarantees, Collection<String> notJudged,
             Predicate<String> supported) {
         return WorkloadRegistry.named(workload).flatMap(known -> known.whyUnjudged(guarantees, notJudged, supported));
+    }
+
+    private static boolean lacksRevisions(String check, Collection<String> notJudged) {
+        return OF_REVISIONS.contains(check) && notJudged.containsAll(OF_REVISIONS);
     }
 
     private static Optional<String> missing(CheckDefinition check, List<String> requested, Prospect run) {
@@ -174,7 +181,7 @@ public record CheckSelection(List<Check> checks, List<SkippedCheck> skipped) {
         List<Check> checks = new ArrayList<>();
         List<SkippedCheck> skipped = new ArrayList<>();
         for (CheckDefinition check : CheckRegistry.checks()) {
-            if (!wanted.test(check)) continue;
+            if (!wanted.test(check) || (lacksRevisions(check.name(), notJudged) && !Told.hasRevisions(history))) continue;
             skipReason(check, guarantees, notJudged).ifPresentOrElse(
                     reason -> skipped.add(new SkippedCheck(check.name(), reason)),
                     () -> checks.add(check.create(context, guarantees)));

@@ -100,7 +100,7 @@ public final class CustomCheck implements Check {
             return check(specification, operations.apply(history), history, budget);
         } catch (UserCode.Defect | HarnessFailure defect) {
             return new CheckResult(name, "", Verdict.UNKNOWN, String.valueOf(defect.getMessage()), List.of(), 0,
-                    Map.of(CheckResult.CRASHED, true), 0);
+                    Map.of(), 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
