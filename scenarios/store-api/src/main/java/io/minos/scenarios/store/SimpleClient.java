@@ -1,6 +1,7 @@
 package io.minos.scenarios.store;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Seen;
 import io.minos.client.CallError;
@@ -32,7 +33,9 @@ record SimpleClient<C>(SimpleStore<C> store, BlockingConnections<C>.Session sess
     }
 
     private Action respond(C connection, Action request) throws Exception {
-        if (request instanceof Action.Read read) {
+        if (request instanceof CustomAction custom) {
+            return custom.answered(store.call(connection, custom));
+        } else if (request instanceof Action.Read read) {
             String value = store.read(connection, read.key());
             return new Action.Read(read.key(), read.serializable(),
                     value == null ? Seen.MISSING : new Seen(new Kv(read.key(), value)));

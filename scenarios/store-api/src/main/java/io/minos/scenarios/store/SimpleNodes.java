@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** The nodes of one cluster of a {@link SimpleStore}. */
 final class SimpleNodes<C> implements StoreNodes {
@@ -45,6 +46,7 @@ final class SimpleNodes<C> implements StoreNodes {
     /** The nodes that claim to lead, each with the number of its claim. A deposed leader's claim is the older one. */
     private final Map<String, Long> claims = new ConcurrentHashMap<>();
     private final AtomicLong claimsSeen = new AtomicLong();
+    private volatile Supplier<List<Operation>> probes = List::of;
 
     SimpleNodes(SimpleStore<C> store, List<NodePlace> nodes, Predicate<String> runs) {
         this.store = store;
@@ -73,20 +75,27 @@ final class SimpleNodes<C> implements StoreNodes {
             return false;
         }
         listeningSinceNanos.putIfAbsent(node, System.nanoTime());
-        Optional<CallError> error = store.answers(F.READ) ? tryRead(node) : Optional.empty();
+        Optional<CallError> error = probe(node);
         boolean follows = error.filter(seen -> seen.name().equals(LeaderRedirect.REFUSED)).isPresent()
-                && running().stream().anyMatch(other -> tryRead(other).isEmpty());
+                && running().stream().anyMatch(other -> probe(other).isEmpty());
         if (error.isEmpty() || (follows && store.leaderOnly())) {
             reasons.remove(node);
             return true;
         }
-        reasons.put(node, "a read fails with " + error.get()
+        reasons.put(node, "a request fails with " + error.get()
                 + (follows ? "; if only the leader serves, override leaderOnly" : ""));
         return false;
     }
 
-    private Optional<CallError> tryRead(String node) {
-        return send(node, new Action.Read(Anomaly.PROBE_PREFIX + "ready"));
+    @Override
+    public void useProbes(Supplier<List<Operation>> ofWorkloads) {
+        probes = ofWorkloads;
+    }
+
+    /** Sends a read, or for a store without keys the last of the workloads' probes, and returns its error. */
+    private Optional<CallError> probe(String node) {
+        return store.answers(F.READ) ? send(node, new Action.Read(Anomaly.PROBE_PREFIX + "ready"))
+                : probes.get().stream().reduce((write, read) -> read).flatMap(last -> send(node, last.asked()));
     }
 
     private Optional<CallError> send(String node, Action request) {

@@ -1,5 +1,6 @@
 package io.minos.scenarios.store;
 
+import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.OperatorAction;
@@ -37,6 +38,25 @@ public abstract class SimpleStore<C> implements StoreKind, StoreProgram {
 
     /** Opens a connection to the node at this address, and to no other node. */
     public abstract C connect(InetSocketAddress address) throws Exception;
+
+    /**
+     * Performs an operation of the store's own workloads. A store with this method needs no other request.
+     *
+     * @param key names the object that the operation acts on; each key begins in the model's initial state
+     * @param request one of the workload's records
+     * @return null, or any value that Jackson can write
+     */
+    public @Nullable Object call(C connection, String key, Object request) throws Exception {
+        throw missingMethod("call");
+    }
+
+    /**
+     * Performs an operation by its name and JSON value. Override this form for a workload that has no records, such as
+     * the built-in {@code total-queue}, whose kind {@link #answers} must then accept.
+     */
+    public @Nullable Object call(C connection, CustomAction operation) throws Exception {
+        return call(connection, operation.key(), operation.request());
+    }
 
     /** Returns the key's value, or null if it is missing. A store with keys overrides this and {@link #write}. */
     public @Nullable String read(C connection, String key) throws Exception {
@@ -150,6 +170,7 @@ public abstract class SimpleStore<C> implements StoreKind, StoreProgram {
     public boolean answers(String f) {
         boolean hasKeys = overrides("read") && overrides("write");
         return switch (f) {
+            case F.CUSTOM -> overrides("call");
             case F.READ, F.WRITE, F.FINAL_READ -> hasKeys;
             case F.CAS -> hasKeys && overrides("cas");
             case F.DELETE -> hasKeys && overrides("delete");
