@@ -1,7 +1,9 @@
 package io.minos.scenarios.doctor;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
+import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
@@ -70,11 +72,18 @@ final class Clients {
                 .orElseGet(() -> "failed with " + outcome.problem().orElseThrow());
     }
 
-    /** Returns why the node has accepted no write within this time; empty once it has accepted one. */
+    /**
+     * Returns why the node has accepted no write within this time; empty once it has accepted one. A store without keys
+     * gets a probe of its own workloads instead, if they have one.
+     */
     Optional<String> awaitWrite(String node, Duration limit) throws InterruptedException {
-        return retry(limit, () -> send(node, Operation.request(write(node))), outcome -> outcome.success().isPresent())
-                .problem().map(error -> "a write at " + node + " still fails with " + error + " after "
-                        + limit.toSeconds() + " s");
+        return retry(limit, () -> tryWrite(node), Optional::isEmpty).map(error ->
+                "a write at " + node + " still fails with " + error + " after " + limit.toSeconds() + " s");
+    }
+
+    Optional<CallError> tryWrite(String node) {
+        return (cluster.answers(F.WRITE) ? Optional.of(Operation.request(write(node)))
+                : cluster.probes().stream().findFirst()).flatMap(request -> send(node, request).problem());
     }
 
     /** Returns the first result that is good, or the last one when the time is over. */

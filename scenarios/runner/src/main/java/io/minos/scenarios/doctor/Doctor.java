@@ -5,10 +5,14 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.workload.CustomWorkload;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.plan.StoreOffer;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -17,6 +21,9 @@ import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -24,7 +31,8 @@ import java.util.function.Consumer;
 /** Starts the store of a scenario and tries once each thing that a run needs of it. It gives no verdict. */
 public final class Doctor {
     private static final Duration LEADER_WITHIN = Duration.ofSeconds(10);
-    private static final String PROTOCOL = "docs/adapters.md has the messages.";
+    private static final List<FaultKind> OPERATOR_FAULTS = List.of(FaultKind.SNAPSHOT, FaultKind.COMPACT,
+            FaultKind.DEFRAGMENT, FaultKind.TRANSFER_LEADER, FaultKind.MEMBER_REPLACE, FaultKind.FAILOVER);
 
     private interface Trial {
         Diagnosis perform() throws InterruptedException;
@@ -33,6 +41,7 @@ public final class Doctor {
     private final Scenario scenario;
     private final StoreProgram program;
     private final Consumer<Diagnosis> findings;
+    private final Remedies remedies;
     private boolean healthy = true;
 
     /** @param findings gets each diagnosis as soon as it is made */
@@ -40,6 +49,7 @@ public final class Doctor {
         this.scenario = scenario;
         this.program = program;
         this.findings = findings;
+        remedies = Remedies.of(scenario);
     }
 
     /**
@@ -48,6 +58,18 @@ public final class Doctor {
      * @param directory gets the logs, and the history of what was tried
      */
     public boolean examine(Path directory) throws IOException, InterruptedException {
+        return examine(directory, false).orElseThrow();
+    }
+
+    /**
+     * Does the same, but returns nothing if no cluster forms through the proxies and namespaces can be tried instead.
+     * Then nothing has been reported as a failure of the start.
+     */
+    public Optional<Boolean> examineUnlessNamespacesAreNeeded(Path directory) throws IOException, InterruptedException {
+        return examine(directory, true);
+    }
+
+    private Optional<Boolean> examine(Path directory, boolean mayUseNamespaces) throws IOException, InterruptedException {
         report(version());
         var spec = new ClusterSpec(program, scenario, directory.resolve("nodes"), Optional.empty(),
                 new SplittableRandom(1));
@@ -55,21 +77,32 @@ public final class Doctor {
         try (var history = HistoryWriter.create(directory.resolve(Reports.HISTORY), facts);
                 var cluster = new ManagedCluster(spec)) {
             var ids = new ProcessIds();
-            if (report(start(cluster, history, ids))) {
+            Optional<String> failure = start(cluster, history, ids);
+            boolean hasProxies = scenario.cluster().hosts().isEmpty() && scenario.cluster().nodes() > 1;
+            if (failure.isEmpty()) {
+                report(Diagnosis.ok("start", String.join(", ", cluster.nodes()) + " serve"));
                 examineRunning(cluster, history, new Clients(cluster, history, ids, scenario.timeout()));
+            } else if (hasProxies && mayUseNamespaces && NamespacePrivileges.missing().isEmpty()) {
+                report(Diagnosis.skipped("start", "no cluster formed through the proxies: " + failure.get()));
+                return Optional.empty();
             } else {
+                report(Diagnosis.failed("start", failure.get(), remedies.start() + (!hasProxies ? ""
+                        : " A store that listens at the address that it advertises needs hosts: namespaces"
+                                + NamespacePrivileges.missing().map(lack -> ", which " + lack).orElse("") + ".")));
                 report(Diagnosis.skipped("the rest", "it can be tried only after the start works"));
             }
         }
-        return healthy;
+        return Optional.of(healthy);
     }
 
     private void examineRunning(ManagedCluster cluster, Recorder history, Clients clients) throws InterruptedException {
-        var messages = new MessageTrials(cluster, clients);
-        boolean writes = attempt("write", messages::write);
-        attempt("read", messages::read);
-        attempt("cas", messages::cas);
-        for (Workload workload : ScenarioFile.workloads()) {
+        var messages = new MessageTrials(cluster, clients, remedies);
+        boolean writes = (!cluster.answers(F.WRITE) && cluster.probes().isEmpty()) || attempt("write", messages::write);
+        if (cluster.answers(F.READ)) {
+            attempt("read", messages::read);
+            attempt("cas", messages::cas);
+        }
+        for (Workload workload : workloads()) {
             if (workload instanceof Workload.Operating operating && workload.missing(cluster::answers).isEmpty()) {
                 attempt(workload.kind(), () -> messages.workload(operating));
             }
@@ -78,46 +111,57 @@ public final class Doctor {
             attempt(F.WATCH, messages::watch);
         }
         attempt("leader", () -> leader(cluster));
-        var faults = new FaultTrials(cluster, cluster.nemesis(history, new SplittableRandom(1)), clients);
+        var faults = new FaultTrials(cluster, cluster.nemesis(history, new SplittableRandom(1)), clients, remedies);
         if (!writes) {
             report(Diagnosis.skipped("the rest", "faults need clients that can write"));
-        } else if (attempt("kill", faults::kill)) {
-            attempt("partition", faults::partition);
-        } else {
+        } else if (!attempt("kill", faults::kill)) {
             report(Diagnosis.skipped("partition", "it needs all nodes"));
+        } else if (attempt("partition", faults::partition) && !program.operatorActions().isEmpty()) {
+            for (FaultKind kind : OPERATOR_FAULTS) {
+                if (cluster.nodes().size() > 1 && StoreOffer.of(program).lacks(kind).isEmpty()) {
+                    attempt(kind.text(), () -> faults.operate(kind));
+                }
+            }
         }
+    }
+
+    /** Returns the general workloads, and those that are the scenario's own. */
+    private List<Workload> workloads() {
+        Map<String, Workload> byKind = new LinkedHashMap<>();
+        ScenarioFile.workloads().stream().filter(workload -> !(workload.definition() instanceof CustomWorkload))
+                .forEach(workload -> byKind.put(workload.kind(), workload));
+        scenario.workloads().forEach(workload -> byKind.putIfAbsent(workload.kind(), workload));
+        return List.copyOf(byKind.values());
     }
 
     private Diagnosis version() {
         try {
             String version = program.version();
-            return version.isEmpty() ? Diagnosis.skipped("version", "reports name none; add a command version")
+            return version.isEmpty() ? Diagnosis.skipped("version", "reports name none; " + remedies.version())
                     : Diagnosis.ok("version", version);
         } catch (ScenarioException e) {
             return Diagnosis.failed("version", e.getMessage(), "Correct the command, or install the store.");
         }
     }
 
-    private static Diagnosis start(ManagedCluster cluster, Recorder history, ProcessIds ids) {
+    /** Returns why the cluster has not started; empty if it has. */
+    private static Optional<String> start(ManagedCluster cluster, Recorder history, ProcessIds ids) {
         try {
             cluster.start(history, ids);
-            return Diagnosis.ok("start", String.join(", ", cluster.nodes()) + " serve");
-        } catch (IOException e) {
-            return Diagnosis.failed("start", String.valueOf(e.getMessage()),
-                    "The command start must run the store in the foreground, listening at {host} and {port}.");
-        } catch (HarnessFailure e) {
-            return Diagnosis.failed("start", String.valueOf(e.getMessage()), "Correct that command or program.");
+            return Optional.empty();
+        } catch (IOException | HarnessFailure e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
     private Diagnosis leader(ManagedCluster cluster) throws InterruptedException {
         if (!program.tellsLeader()) {
-            return Diagnosis.skipped("leader", "faults for the leader hit any node; add a command leader");
+            return Diagnosis.skipped("leader", "faults for the leader hit any node; " + remedies.addLeader());
         }
         return Clients.retry(LEADER_WITHIN, cluster::leadership, Optional::isPresent)
                 .map(leader -> Diagnosis.ok("leader", leader.node() + " leads"))
                 .orElse(Diagnosis.failed("leader", "no node named a leader within " + LEADER_WITHIN.toSeconds() + " s",
-                        "The command leader must print the leader's name or address in its last line."));
+                        remedies.leader()));
     }
 
     /** Returns whether the trial did not fail. An adapter that breaks the protocol fails it. */
@@ -125,7 +169,7 @@ public final class Doctor {
         try {
             return report(trial.perform());
         } catch (HarnessFailure e) {
-            return report(Diagnosis.failed(subject, String.valueOf(e.getMessage()), PROTOCOL));
+            return report(Diagnosis.failed(subject, String.valueOf(e.getMessage()), remedies.manual()));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.minos.scenarios.doctor;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
@@ -16,23 +17,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Injects a kill and a partition, and looks whether each takes effect and the store recovers. */
+/** Injects a kill, a partition and the operator actions, and looks whether each takes effect and the store recovers. */
 final class FaultTrials {
     private static final Duration RECOVERS_WITHIN = Duration.ofSeconds(30);
     /** An idle store may send nothing to its peers for a while, and the cut shows only in what they send. */
     private static final Duration FELT_WITHIN = Duration.ofSeconds(10);
-    private static final String NAMESPACES = "Give the nodes only the addresses of {peers}, {cluster} or a list,"
-            + " or set hosts: namespaces in the cluster.";
 
     private final SystemUnderTest cluster;
     private final Nemesis nemesis;
     private final Clients clients;
+    private final Remedies remedies;
     private final String victim;
 
-    FaultTrials(SystemUnderTest cluster, Nemesis nemesis, Clients clients) {
+    FaultTrials(SystemUnderTest cluster, Nemesis nemesis, Clients clients, Remedies remedies) {
         this.cluster = cluster;
         this.nemesis = nemesis;
         this.clients = clients;
+        this.remedies = remedies;
         victim = cluster.nodes().get(cluster.nodes().size() - 1);
     }
 
@@ -40,13 +41,13 @@ final class FaultTrials {
         ActiveFault kill = nemesis.inject(FaultSpec.of(FaultKind.KILL, Target.parse(victim)));
         if (!kill.effective()) {
             nemesis.healAll();
-            return Diagnosis.failed("kill", objection(kill), "The command start must run the store in the foreground.");
+            return Diagnosis.failed("kill", objection(kill), remedies.start());
         }
         nemesis.heal(kill);
         Optional<String> failure = kill.healed() ? clients.awaitWrite(victim, RECOVERS_WITHIN)
                 : Optional.of(kill.evidence().get(kill.evidence().size() - 1).detail());
         return failure.map(seen -> Diagnosis.failed("kill", "after a kill, " + seen,
-                        "The command start must also work on the data of a killed node; see nodes/" + victim + ".log."))
+                        remedies.restart() + "; see nodes/" + victim + ".log."))
                 .orElse(Diagnosis.ok("kill", victim + " died of SIGKILL, started again and accepts writes"));
     }
 
@@ -64,10 +65,11 @@ final class FaultTrials {
         }
         boolean bypassed = cut.evidence().stream().anyMatch(seen -> seen.what().equals("bypass"));
         if (crossed.isPresent() && !bypassed) {
-            return Diagnosis.failed("partition", crossed.get(), "The adapter must ask only the node at {host} and"
-                    + " {port}, and the nodes must share no files; if they use UDP, set hosts: namespaces.");
+            return Diagnosis.failed("partition", crossed.get(), remedies.ownNode()
+                    + ", and the nodes must share no files; if they use UDP, set hosts: namespaces.");
         } else if (!cut.effective()) {
-            return Diagnosis.failed("partition", objection(cut), bypassed ? "" : NAMESPACES);
+            return Diagnosis.failed("partition", objection(cut), bypassed ? "" : "Give the nodes only the addresses of "
+                    + remedies.peers() + ", or set hosts: namespaces in the cluster.");
         }
         for (String node : cluster.nodes()) {
             Optional<String> failure = clients.awaitWrite(node, RECOVERS_WITHIN);
@@ -78,6 +80,17 @@ final class FaultTrials {
         }
         return Diagnosis.ok("partition", "nothing passed between " + victim + " and the others while they were cut,"
                 + " and all accept writes again");
+    }
+
+    /** Injects and heals a fault that is made of operator actions. */
+    Diagnosis operate(FaultKind kind) throws InterruptedException {
+        ActiveFault fault = nemesis.inject(FaultSpec.of(kind, kind.usualTarget()));
+        nemesis.healAll();
+        Optional<String> failure = !fault.effective() ? Optional.of(objection(fault))
+                : !fault.healed() ? Optional.of(fault.evidence().get(fault.evidence().size() - 1).detail())
+                : clients.awaitWrite(victim, RECOVERS_WITHIN);
+        return failure.map(seen -> Diagnosis.failed(kind.text(), seen, "Correct the operator action."))
+                .orElse(Diagnosis.ok(kind.text(), "it took effect, and the store accepts writes"));
     }
 
     /** Returns whether the nodes' own traffic has met the cut, or something speaks against it. */
@@ -95,6 +108,10 @@ final class FaultTrials {
     }
 
     private Optional<String> crossing(String from, String to) {
+        if (!cluster.answers(F.READ)) {
+            clients.tryWrite(from); // It makes the nodes send to each other, which the cut must stop.
+            return Optional.empty();
+        }
         Action.Write write = clients.write("cut-" + from);
         Optional<String> writer = answeredBy(clients.send(from, Operation.request(write)), from);
         if (writer.isEmpty()) {

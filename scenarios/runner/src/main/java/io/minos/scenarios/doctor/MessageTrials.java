@@ -5,6 +5,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.history.WorkloadAction;
+import io.minos.checker.workload.CustomWorkload;
 import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.Answer;
@@ -14,6 +15,7 @@ import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.generator.Generator;
+import io.minos.scenarios.internal.workload.WorkloadProbes;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -29,16 +31,18 @@ final class MessageTrials {
     private static final Duration VISIBLE_WITHIN = Duration.ofSeconds(5);
     /** So many requests make a workload's generator send each of its kinds. */
     private static final int REQUESTS = 60;
+    private static final int CLIENTS = 10;
     private static final int ERRORS_MAX = 5;
-    private static final String SEE_LOGS = "Check how the adapter sends this request; its log is in nodes/adapters.";
 
     private final SystemUnderTest cluster;
     private final Clients clients;
+    private final Remedies remedies;
     private final String first;
 
-    MessageTrials(SystemUnderTest cluster, Clients clients) {
+    MessageTrials(SystemUnderTest cluster, Clients clients, Remedies remedies) {
         this.cluster = cluster;
         this.clients = clients;
+        this.remedies = remedies;
         first = cluster.nodes().get(0);
     }
 
@@ -46,8 +50,8 @@ final class MessageTrials {
         for (String node : cluster.nodes()) {
             var failure = clients.awaitWrite(node, VISIBLE_WITHIN);
             if (failure.isPresent()) {
-                return Diagnosis.failed("write", failure.get() + ", although it worked without the proxy",
-                        "The store must accept clients that dial another address than its own.");
+                return Diagnosis.failed("write", failure.get(), remedies.request()
+                        + " The store must also accept clients that dial a proxy, and not its own address.");
             }
         }
         return Diagnosis.ok("write", "every node's client can write through its proxy");
@@ -57,7 +61,7 @@ final class MessageTrials {
         Outcome<Answer> missing = clients.send(first, Operation.request(new Action.Read(Clients.key("never-written"))));
         if (!Clients.saw(missing, null)) {
             return Diagnosis.failed("read", "a read of a key that was never written " + Clients.describe(missing),
-                    "Answer error 20 for a missing key.");
+                    remedies.missingKey());
         }
         Action.Write write = clients.write("read");
         clients.send(first, Operation.request(write));
@@ -90,18 +94,18 @@ final class MessageTrials {
                 Operation.request(new Action.Cas(write.key(), clients.nextValue(), clients.nextValue())));
         if (!hasCompared(wrong, false)) {
             return Diagnosis.failed("cas", "a compare with another value " + Clients.describe(wrong),
-                    "Answer error 22 and write nothing if the key does not hold \"from\", or error 10 to every cas.");
+                    remedies.casMismatch());
         }
         Outcome<Answer> swapped = clients.send(first, Operation.request(right));
         if (!hasCompared(swapped, true)) {
             return Diagnosis.failed("cas", "a compare with the key's value " + Clients.describe(swapped),
-                    "Compare values of one type: \"from\" is a number, and the store may return a string.");
+                    remedies.casMatch());
         }
         Outcome<Answer> read = awaitValue(first, right.key(), right.value());
         return Clients.saw(read, right.value())
                 ? Diagnosis.ok("cas", "it writes in place of the expected value, and of no other")
                 : Diagnosis.failed("cas", "after a cas to " + right.value() + ", a read " + Clients.describe(read),
-                        "Write \"to\" when the compare succeeds.");
+                        "Write the new value when the compare succeeds.");
     }
 
     private static boolean hasCompared(Outcome<Answer> outcome, boolean equal) {
@@ -116,7 +120,8 @@ final class MessageTrials {
         var random = new SplittableRandom(1);
         int errors = 0;
         for (int i = 0; i < REQUESTS && errors < ERRORS_MAX; i++) {
-            Generator.Step step = generator.next(random);
+            Generator.Step step = generator.next(random, 0, i % CLIENTS).orElse(null);
+            if (step == null) continue;
             generator = step.next();
             if (step.operation().asked() instanceof WorkloadAction || cluster.answers(step.operation())) {
                 Outcome<Answer> outcome = clients.send(first, step.operation());
@@ -125,10 +130,17 @@ final class MessageTrials {
                 errors += best.get(step.operation().f()).success().isPresent() ? 0 : 1;
             }
         }
+        if (workload.definition() instanceof CustomWorkload own) { // Its rare operations get their turn too.
+            new WorkloadProbes(List.of(own)).samples(own).forEach(request ->
+                    best.computeIfAbsent(request.f(), f -> clients.send(first, Operation.request(request))));
+        }
+        if (best.isEmpty()) {
+            return Diagnosis.skipped(workload.kind(), "its generator had no request");
+        }
         List<String> failures = best.entrySet().stream().filter(kind -> kind.getValue().success().isEmpty())
                 .map(kind -> kind.getKey() + " " + Clients.describe(kind.getValue())).toList();
         return failures.isEmpty() ? Diagnosis.ok(workload.kind(), "answered: " + String.join(", ", best.keySet()))
-                : Diagnosis.failed(workload.kind(), String.join("; ", failures), SEE_LOGS);
+                : Diagnosis.failed(workload.kind(), String.join("; ", failures), remedies.request());
     }
 
     /** Opens a watch and writes below it, until an event arrives. */
@@ -145,14 +157,14 @@ final class MessageTrials {
             @Override
             public void end(WatchEnd end) {
                 String why = end instanceof WatchEnd.Broken broken ? " with " + broken.error() : "";
-                heard.complete(Diagnosis.failed(F.WATCH, "the watch ended" + why, SEE_LOGS));
+                heard.complete(Diagnosis.failed(F.WATCH, "the watch ended" + why, remedies.request()));
             }
         };
         var spec = new WatchSpec(Clients.key("watched"), 0, false);
         WatchedStream stream = clients.at(first).watch(clients.nextProcess(), "w1", spec, sink);
         try (stream) {
             Clients.retry(VISIBLE_WITHIN, () -> clients.send(first, Operation.request(clients.write("watched"))), any -> heard.isDone());
-            return heard.completeOnTimeout(Diagnosis.failed(F.WATCH, "no write arrived as an event", SEE_LOGS),
+            return heard.completeOnTimeout(Diagnosis.failed(F.WATCH, "no write arrived as an event", remedies.request()),
                     1, TimeUnit.SECONDS).join();
         }
     }

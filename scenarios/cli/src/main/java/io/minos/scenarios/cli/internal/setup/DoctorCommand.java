@@ -2,6 +2,7 @@ package io.minos.scenarios.cli.internal.setup;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.cli.internal.RunLog;
+import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.doctor.Diagnosis;
 import io.minos.scenarios.doctor.Doctor;
@@ -9,6 +10,7 @@ import io.minos.scenarios.internal.console.FailureLog;
 import io.minos.scenarios.internal.console.Interruption;
 import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.internal.console.RunLine;
+import io.minos.scenarios.internal.run.Destination;
 import io.minos.scenarios.internal.run.RootlessRun;
 import io.minos.scenarios.internal.run.RunRequest;
 import io.minos.scenarios.internal.run.RunSeries;
@@ -20,16 +22,19 @@ import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "doctor",
         description = {
             "Verifies that Minos can start and control your store.",
-            "It tries each step once: startup, each adapter request, finding the leader, a kill and a partition. For "
-                    + "each step it prints whether it works and what to fix."
+            "It tries each step once: startup, each request, finding the leader, a kill, a partition and the operator "
+                    + "actions. For each step it prints whether it works and what to fix. If no cluster forms through "
+                    + "the proxies, it tries network namespaces."
         },
         footer = {
             "  minos doctor mystore/mystore.yaml",
@@ -39,8 +44,10 @@ import picocli.CommandLine.Parameters;
             "  255 harness error."
         })
 public final class DoctorCommand extends StoreCommand {
-    @Parameters(paramLabel = "FILE", description = "Scenario file that describes the store.")
-    private String file = "";
+    private static final String NAMESPACES = "namespaces";
+
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "Scenario file that describes the store.")
+    private @Nullable String file;
 
     @Option(names = "--hosts", paramLabel = "HOSTS",
             description = "Where to run the nodes, as for 'minos run' (default: from the scenario).")
@@ -50,34 +57,67 @@ public final class DoctorCommand extends StoreCommand {
             description = "New or empty directory for the logs (default: runs/<time>-doctor-<scenario>).")
     private @Nullable Path out;
 
+    @Option(names = "--target", paramLabel = "TARGET",
+            description = "Store to try, such as a class on --classpath (default: from the scenario).")
+    private @Nullable String target;
+
+    @Mixin
+    private SetOption set = new SetOption();
+
     @Override
     protected int perform() throws IOException, InterruptedException {
-        Scenario scenario = new RunRequest(ENVIRONMENT).hosts(hosts).scenario(file);
+        if (file == null && target == null) {
+            throw new ScenarioException("doctor needs a store: give its scenario FILE, or --target");
+        }
+        Scenario scenario = scenario(hosts);
+        return conclude(scenario, hosts, RunSeries.directory("doctor-" + scenario.name(), out));
+    }
+
+    private Scenario scenario(@Nullable String where) {
+        Scenario scenario = new RunRequest(ENVIRONMENT).target(target).hosts(where).set(set.values())
+                .scenario(file == null ? "smoke" : file);
         if (scenario.cluster().isMaelstrom()) {
-            throw new ScenarioException(file + " describes a Maelstrom program, which has no adapter, ports or"
-                    + " proxies to try; test it with 'minos run'");
+            throw new ScenarioException((target == null ? file : target) + " describes a Maelstrom program, which has"
+                    + " no adapter, ports or proxies to try; test it with 'minos run'");
         }
         StoreProgram program = ENVIRONMENT.program(scenario.cluster().target());
         Plan.of(scenario, program, true); // refuses what a run would refuse
-        scenario = program.isSingleNode() ? scenario.onFirstNode() : scenario;
-        Path directory = RunSeries.directory("doctor-" + scenario.name(), out);
-        if (RootlessRun.isNeededFor(scenario.cluster())) {
-            RunLine line = new RunLine("doctor", file).with("--hosts", hosts)
-                    .with("--classpath", classpath.isEmpty() ? null : classpath);
-            return RootlessRun.repeat(line.toString(), "", directory, terminal());
-        }
-        boolean healthy = examine(new Doctor(scenario, program, this::print), directory);
-        terminal().println();
-        terminal().println((healthy ? "Everything that was tried works." : "Something does not work.")
-                + " The logs are in " + directory + ".");
-        // 1 means INVALID, and the doctor judges nothing. A store that fails here gets no verdict.
-        return healthy ? 0 : Verdict.UNKNOWN.exitCode();
+        return program.isSingleNode() ? scenario.onFirstNode() : scenario;
     }
 
-    private boolean examine(Doctor doctor, Path directory) {
+    /** Examines the store on these hosts, and returns the exit code. */
+    private int conclude(Scenario scenario, @Nullable String where, Path directory)
+            throws IOException, InterruptedException {
+        if (RootlessRun.isNeededFor(scenario.cluster())) {
+            RunLine line = new RunLine("doctor", file).with("--hosts", where).with("--target", target)
+                    .with("--classpath", classpath.isEmpty() ? null : classpath);
+            set.values().forEach((name, value) -> line.with("--set", name + "=" + value));
+            return RootlessRun.repeat(line.toString(), "", directory, terminal());
+        }
+        StoreProgram program = ENVIRONMENT.program(scenario.cluster().target());
+        Optional<Boolean> healthy = examine(new Doctor(scenario, program, this::print), directory);
+        terminal().println();
+        if (healthy.isEmpty()) {
+            retryInNamespaces(directory);
+        } else {
+            terminal().println((healthy.get() ? "Everything that was tried works." : "Something does not work.")
+                    + " The logs are in " + directory + ".");
+        }
+        // 1 means INVALID, and the doctor judges nothing. A store that fails here gets no verdict.
+        return healthy.orElse(false) ? 0 : Verdict.UNKNOWN.exitCode();
+    }
+
+    private void retryInNamespaces(Path directory) throws IOException, InterruptedException {
+        terminal().println("Trying network namespaces, where a node listens at the address that its peers dial:");
+        int code = conclude(scenario(NAMESPACES), NAMESPACES, Destination.fresh(directory, NAMESPACES));
+        terminal().println((code == 0 ? "This store needs" : "If its start worked only there, this store needs")
+                + " namespaces: add 'hosts: namespaces' to its cluster, or give --hosts namespaces.");
+    }
+
+    private Optional<Boolean> examine(Doctor doctor, Path directory) {
         RunLog.in(directory);
         try (var interruption = new Interruption(terminal(), () -> "the nodes are stopped; see " + directory)) {
-            return doctor.examine(directory);
+            return doctor.examineUnlessNamespacesAreNeeded(directory);
         } catch (ScenarioException e) {
             throw e;
         } catch (IOException | InterruptedException | RuntimeException e) {
@@ -87,7 +127,7 @@ public final class DoctorCommand extends StoreCommand {
 
     private void print(Diagnosis diagnosis) {
         String status = diagnosis.status().name();
-        terminal().printf(Locale.ROOT, "  %-8s %-12s %s%n",
+        terminal().printf(Locale.ROOT, "  %-8s %-15s %s%n",
                 diagnosis.status() == Diagnosis.Status.FAILED ? status : status.toLowerCase(Locale.ROOT),
                 diagnosis.subject(), PlainText.line(Passwords.masked(diagnosis.text())));
         terminal().flush();
