@@ -60,7 +60,9 @@ public final class ClassPath implements AutoCloseable {
     private static Stream<URL> urls(String place) {
         boolean isWildcard = place.equals("*") || place.endsWith("/*");
         Path path = Path.of(isWildcard ? place.substring(0, place.length() - 1) : place);
-        if (!Files.isReadable(path) || (isWildcard && !Files.isDirectory(path))) {
+        if (isWildcard && Files.notExists(path)) {
+            return Stream.empty(); // Maven makes no directory for a project without libraries.
+        } else if (!Files.isReadable(path) || (isWildcard && !Files.isDirectory(path))) {
             throw new ScenarioException("--classpath " + place + ": there is no such jar or directory, or it cannot be read");
         }
         try (Stream<Path> files = isWildcard ? Files.list(path).filter(file -> file.toString().endsWith(".jar"))

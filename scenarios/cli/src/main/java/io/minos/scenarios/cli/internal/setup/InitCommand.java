@@ -2,6 +2,7 @@ package io.minos.scenarios.cli.internal.setup;
 
 import io.minos.reports.internal.Resources;
 import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.internal.console.FailureLog;
 import io.minos.scenarios.internal.console.RunLine;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -15,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,7 +35,9 @@ public final class InitCommand extends Subcommand {
     enum Language {
         PYTHON("adapter.py", "store.py"),
         GO("adapter/main.go", "store/main.go", "go.mod"),
-        JAVA("Adapter.java", "Store.java");
+        JAVA("Adapter.java", "Store.java"),
+        MAVEN("src/main/java/com/example/Server.java", "src/test/java/com/example/MyStore.java",
+                "src/test/java/com/example/Tally.java", "src/test/java/com/example/StoreTest.java");
 
         @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
         private final List<String> files;
@@ -52,7 +57,8 @@ public final class InitCommand extends Subcommand {
     private Path directory = Path.of("");
 
     @Option(names = "--language", paramLabel = "LANGUAGE",
-            description = "Language of the adapter: python, go or java (default: python).")
+            description = "Language of the adapter: python, go or java (default: python). maven writes a Maven "
+                    + "project in its place, with a store, a workload and a JUnit test in Java.")
     private Language language = Language.PYTHON;
 
     @Override
@@ -64,19 +70,42 @@ public final class InitCommand extends Subcommand {
                     + " as in my-store");
         }
         Path scenario = directory.resolve(name + ".yaml");
+        Map<Path, String> files = language == Language.MAVEN ? project(scenario, name) : withAdapter(scenario, name);
+        write(files);
+        files.keySet().forEach(file -> terminal().println("wrote " + file));
+        terminal().println();
+        terminal().println("Try it as it is, then put your store in place of the placeholder, and try again:");
+        String classPath = null;
+        if (language == Language.MAVEN) {
+            terminal().println("  " + new RunLine("mvn -q").with("-f", directory).argument("test")
+                    + "    # after ./minos install in a checkout of Minos");
+            classPath = Stream.of("classes", "test-classes", "dependency/*")
+                    .map(part -> directory.resolve("target").resolve(part).toString()).collect(Collectors.joining(":"));
+        }
+        terminal().println("  " + new RunLine("doctor", scenario.toString()).with("--classpath", classPath));
+        terminal().println("  " + new RunLine("run", scenario.toString()).with("--classpath", classPath));
+        return 0;
+    }
+
+    private Map<Path, String> withAdapter(Path scenario, String name) {
         Map<Path, String> files = new LinkedHashMap<>();
         files.put(scenario, template("scenario.yaml").replace("NAME", name)
                 .replace("COMMANDS\n", template(language + "/commands.yaml").indent(2)));
         for (String file : language.files) {
             files.put(directory.resolve(file), template(language + "/" + file));
         }
-        write(files);
-        files.keySet().forEach(file -> terminal().println("wrote " + file));
-        terminal().println();
-        terminal().println("Try it as it is, then put your store in place of the placeholder, and try again:");
-        terminal().println("  " + new RunLine("doctor", scenario.toString()));
-        terminal().println("  " + new RunLine("run", scenario.toString()));
-        return 0;
+        return files;
+    }
+
+    private Map<Path, String> project(Path scenario, String name) {
+        Map<Path, String> files = new LinkedHashMap<>();
+        files.put(scenario, template("maven/scenario.yaml"));
+        files.put(directory.resolve("pom.xml"), template("maven/pom.xml.template").replace("VERSION", Version.MINOS));
+        for (String file : language.files) {
+            files.put(directory.resolve(file), template("maven/" + Path.of(file).getFileName()));
+        }
+        files.replaceAll((file, text) -> text.replace("NAME", name));
+        return files;
     }
 
     private static String template(String path) {
