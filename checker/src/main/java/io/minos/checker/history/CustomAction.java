@@ -66,7 +66,7 @@ public record CustomAction(String workload, String name, String key, boolean rea
     public Effects effects() {
         return new Effects(Effects.Subject.OBJECTS, List.of(key), List.of(),
                 readOnly ? Effects.Change.READ_ONLY : Effects.Change.POSSIBLE,
-                readOnly || (result != null && !result.isNull()), List.of(), false);
+                readOnly || (result != null && !result.isNull()), List.of(), workload.equals(F.TEST_COMMANDS));
     }
 
     @Override

@@ -118,6 +118,8 @@ public final class F {
     /** What a program reported through Antithesis's SDK, and that some of it is missing; see docs/assertions.md. */
     public static final String ASSERTION = "assertion";
     public static final String ASSERTIONS_UNREAD = "assertions-unread";
+    /** The workload whose operations are whole programs, and not requests to a node. */
+    public static final String TEST_COMMANDS = "test-commands";
     public static final String RAFT_LOG = "raft-log";
     public static final String BROKEN_PROMISE = "broken-promise";
 

@@ -99,7 +99,7 @@ public final class HistoryWriter implements Recorder, Closeable {
     }
 
     @Override
-    public Event recordError(String process, String node, Event.Type type, String f, Value request, String error,
+    public Event recordError(String process, @Nullable String node, Event.Type type, String f, Value request, String error,
             String text) {
         return append(process, node, type, f, request, error, null,
                 text.isBlank() ? null : CustomJson.brief(text.strip(), ERROR_TEXT_MAX));

@@ -17,7 +17,7 @@ public interface Recorder {
     }
 
     /** Records the completion of an operation with an error. A recorder may drop the error's text. */
-    default Event recordError(String process, String node, Event.Type type, String f, Value request, String error,
+    default Event recordError(String process, @Nullable String node, Event.Type type, String f, Value request, String error,
             String text) {
         return record(process, node, type, f, request, error, null);
     }

@@ -24,6 +24,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.MaintenanceAction;
 import io.minos.checker.internal.assertion.AssertionCheck;
+import io.minos.checker.internal.assertion.TestCommandsCheck;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.internal.durability.Backups;
 import io.minos.checker.internal.durability.Convergence;
@@ -113,6 +114,7 @@ public final class CheckRegistry {
             of(context -> new RaftLog(context.logs()), EXCUSABLE, NEEDS_LOGS),
             of(CheckRegistry::nodeLogs, NEEDS_LOGS),
             of(new AssertionCheck(), IMPLIED),
+            of(new TestCommandsCheck(), IMPLIED),
             of(new InnerPromises(), SIMULATED),
             of(new HeldBackRequests(), IMPLIED).judging(ApiCall.RANGE).needing(STRICT),
             of(new RecoveryCheck(), IMPLIED),

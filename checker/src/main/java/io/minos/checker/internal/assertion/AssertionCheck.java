@@ -24,6 +24,7 @@ public final class AssertionCheck implements Check {
     public static final String NAME = "assertions";
 
     private static final int SLUG_LENGTH_MAX = 60;
+    private static final int SUMMARY_DETAILS_MAX = 200;
     private static final AnomalyKind FAILED = new AnomalyKind("failed-assertion", "Failed assertion",
             "a program's own assertion does not hold",
             "An always assertion holds whenever it is evaluated, and an unreachable one is never reached.");
@@ -68,11 +69,15 @@ public final class AssertionCheck implements Check {
     private static Anomaly anomaly(AssertionNote note) {
         String summary = "The " + note.type() + " assertion \"" + note.message() + "\" "
                 + (note.type().equals("unreachable") ? "was reached" : "failed")
-                + (note.location().isEmpty() ? "" : " at " + note.location()) + ".";
+                + (note.location().isEmpty() ? "" : " at " + note.location());
         List<String> steps = new ArrayList<>();
-        if (!note.details().isEmpty()) steps.add("Details: " + note.details());
+        if (note.details().length() > SUMMARY_DETAILS_MAX) {
+            steps.add("Details: " + note.details());
+        } else if (!note.details().isEmpty()) {
+            summary += ", with " + note.details();
+        }
         steps.add("The program's output is in " + note.source() + ".");
-        return new Anomaly(FAILED, summary, null, List.of(), steps).shaped(slug(note.message()));
+        return new Anomaly(FAILED, summary + ".", null, List.of(), steps).shaped(slug(note.message()));
     }
 
     /** Returns a part of a fingerprint. Its hash keeps apart texts such as {@code a < b} and {@code a > b}. */

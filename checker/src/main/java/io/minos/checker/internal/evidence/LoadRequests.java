@@ -26,6 +26,7 @@ record LoadRequests(List<Operation> all, Map<String, List<Operation>> byWorkload
         JsonNode planned = history.run().path(EnoughEvidence.WORKLOADS);
         LoadRequests load = new LoadRequests(new ArrayList<>(), new TreeMap<>());
         planned.forEach(kind -> load.byWorkload.put(kind.asText(), new ArrayList<>()));
+        load.byWorkload.remove(F.TEST_COMMANDS); // Their own check has their evidence.
         int entered = 0;
         boolean own = false;
         for (Operation operation : history.operations()) {
@@ -38,7 +39,7 @@ record LoadRequests(List<Operation> all, Map<String, List<Operation>> byWorkload
             if (own || maintenance || !operation.ofLoad() || hasProbes && key.startsWith(Anomaly.PROBE_PREFIX)) continue;
             load.all.add(operation);
             String workload = planned.path(operation.action() instanceof ApiCall ? key : ForeignWrites.area(key)).asText();
-            if (!workload.isEmpty()) load.byWorkload.get(workload).add(operation);
+            if (load.byWorkload.containsKey(workload)) load.byWorkload.get(workload).add(operation);
         }
         return load;
     }

@@ -7,10 +7,12 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.assertion.TestCommandsCheck;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.facts.Changes;
+import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.facts.RunOrigin;
 import io.minos.checker.internal.facts.Told;
 import io.minos.checker.linear.Budget;
@@ -72,7 +74,8 @@ public final class RecoveryCheck implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return history.namesNodes() && RunOrigin.of(history) != RunOrigin.SIMULATION;
+        boolean hasProbes = !(TestCommandsCheck.areOnlyLoad(history) && history.run().has(FinalReads.NO_KEYS));
+        return hasProbes && history.namesNodes() && RunOrigin.of(history) != RunOrigin.SIMULATION;
     }
 
     @Override
@@ -160,7 +163,7 @@ public final class RecoveryCheck implements Check {
 
     private static boolean needsQuorum(Operation operation) {
         Action action = operation.action();
-        return (Told.isOfKeys(action) || action instanceof CustomAction) && !action.serializable()
+        return (Told.isOfKeys(action) || (action instanceof CustomAction && operation.ofLoad())) && !action.serializable()
                 && !NO_SPACE.equals(operation.error());
     }
 

@@ -371,6 +371,14 @@ public class ManagedCluster implements SystemUnderTest {
 
     @Override
     public void recover() throws IOException {
+        restartDeadNodes();
+        if (!store.full().isEmpty()) {
+            store.makeRoom(BALLAST);
+        }
+    }
+
+    /** Starts each node that is not running. */
+    public void restartDeadNodes() throws IOException {
         IOException failure = null;
         for (String node : roster.names()) {
             try {
@@ -383,9 +391,6 @@ public class ManagedCluster implements SystemUnderTest {
         }
         if (failure != null) {
             throw failure;
-        }
-        if (!store.full().isEmpty()) {
-            store.makeRoom(BALLAST);
         }
     }
 

@@ -272,12 +272,17 @@ public final class ScenarioDraw {
     /** @param affordsTls false if many slow starts would be slower still by the clients' handshakes */
     private Connections connections(Dice dice, Setup setup, boolean affordsTls) {
         Connections connections = subject.scenario().cluster().connections();
-        if (dice.chance(0.08) && affordsTls && subject.program().filter(StoreProgram::supportsTls).isPresent()) {
+        if (dice.chance(0.08) && affordsTls && mayUseTls()) {
             return connections.withTls();
         }
         boolean mayUseGateway = connections.gatewayPercent().isEmpty() && !setup.hasLargeValues()
                 && subject.program().filter(StoreProgram::hasGateway).isPresent();
         return dice.chance(0.12) && mayUseGateway ? connections.withGateway("25%") : connections;
+    }
+
+    /** Test commands bring their own clients, which have no certificates. */
+    private boolean mayUseTls() {
+        return subject.program().filter(StoreProgram::supportsTls).isPresent() && !subject.hasTestCommands();
     }
 
     /** Returns every feature that some seed draws. */
@@ -292,7 +297,7 @@ public final class ScenarioDraw {
         if (subject.offer().reveals(new Moment.Recovered())) {
             features.add(Feature.of(new Moment.Recovered()));
         }
-        if (subject.program().filter(StoreProgram::supportsTls).isPresent()) {
+        if (mayUseTls()) {
             features.add(new Feature(Feature.CONNECTION, Connections.TLS));
         }
         if (subject.program().filter(StoreProgram::hasGateway).isPresent()) {

@@ -1,6 +1,7 @@
 package io.minos.scenarios.draw;
 
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.maelstrom.cluster.MaelstromOffer;
@@ -82,12 +83,21 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
 
     /** Returns the file's workloads, and every other kind that hunts draw. */
     List<Workload> workloads() {
+        if (hasTestCommands()) {
+            return ownWorkloads();
+        }
         Map<String, Workload> byKind = new LinkedHashMap<>();
         ScenarioFile.workloads().stream().filter(workload -> workload.definition().huntDraw().chance() > 0)
                 .forEach(workload -> byKind.put(workload.kind(), workload));
         ownWorkloads().forEach(workload -> byKind.put(workload.kind(), workload));
         return List.copyOf(byKind.values());
     }
+
+    /** Test commands may model the whole store, so a hunt adds no writes of its own to them. */
+    boolean hasTestCommands() {
+        return ownWorkloads().stream().anyMatch(workload -> workload.definition() instanceof TestCommandsWorkload);
+    }
+
     boolean hasBackends() {
         return program.filter(store -> store.backends(1) > 0).isPresent();
     }
@@ -122,6 +132,9 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
             return lack;
         } else if (!promises().covers(kind.text())) {
             return Optional.of("is not covered by the store's guarantees");
+        } else if (hasTestCommands() && (kind == FaultKind.DISK_FULL || kind == FaultKind.READ_ONLY_DISK)
+                && !scenario.faultKinds().contains(kind)) {
+            return Optional.of("writes keys, so it is drawn beside test commands only if the scenario file has it");
         } else if (program.isEmpty() && !OF_MAELSTROM.contains(kind) && !scenario.faultKinds().contains(kind)) {
             return Optional.of("is drawn for a Maelstrom program only if its scenario file has such a fault");
         }

@@ -60,8 +60,8 @@ final class HuntDirectory implements AutoCloseable {
             long first = Files.exists(directory.resolve(HuntJson.FILE)) ? HuntJson.origin(directory).firstSeed()
                     : seed.orElseGet(freshSeed);
             if (seed.orElse(first) != first) {
-                throw new ScenarioException("--out " + directory + " has a hunt that began with seed " + first
-                        + "; remove --seed to resume it, or give another --out");
+                throw new ScenarioException(directory + " has a hunt that began with seed " + first
+                        + "; remove the seed to resume it, or give another directory");
             }
             var opened = new HuntDirectory(directory, campaign, subject, first);
             opened.load();
@@ -76,8 +76,8 @@ final class HuntDirectory implements AutoCloseable {
         List<String> differences = Files.exists(directory.resolve(HuntJson.FILE))
                 ? subject.differences(HuntJson.origin(directory).subject()) : List.of();
         if (!differences.isEmpty()) {
-            throw new ScenarioException("--out " + directory + " has a hunt that differs in " + String.join(" and ", differences)
-                    + "; undo the change to resume it, or give another --out");
+            throw new ScenarioException(directory + " has a hunt that differs in " + String.join(" and ", differences)
+                    + "; undo the change to resume it, or give another directory");
         }
     }
 

@@ -1,9 +1,11 @@
 package io.minos.scenarios.hunt;
 
+import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.reports.PageHead;
 import io.minos.reports.Reports;
 import io.minos.reports.plot.Markup;
 import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.internal.composer.CommandLauncher;
 import io.minos.scenarios.shrink.Symptom;
 import io.minos.scenarios.suite.Ending;
 import java.io.IOException;
@@ -27,11 +29,13 @@ final class RunPruning {
     static void prune(Path directory, HuntedRun run, List<HuntedRun> others) throws IOException {
         if (!isExample(run, others)) {
             FileTrees.delete(directory.resolve(NODES));
+            FileTrees.delete(directory.resolve(TestCommandsWorkload.KIND));
             Files.deleteIfExists(directory.resolve(Reports.HISTORY));
             if (Files.exists(directory.resolve(Reports.TIMELINE))) {
                 Reports.replace(directory.resolve(Reports.TIMELINE), noTimeline());
             }
         } else if (!hasNewFinding(run, others) && Files.isDirectory(directory.resolve(NODES))) {
+            FileTrees.delete(directory.resolve(CommandLauncher.WORK));
             try (Stream<Path> entries = Files.list(directory.resolve(NODES))) {
                 for (Path data : entries.filter(each -> Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS)).toList()) {
                     FileTrees.delete(data);

@@ -1,6 +1,7 @@
 package io.minos.scenarios.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.workload.WorkloadDefinition;
@@ -171,6 +172,9 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         if (asked.avoidKnownBugs()) {
             throw new ScenarioException(asked.name() + ": known bugs can be avoided only on nodes that Minos starts,"
                     + " whose version it knows beforehand; turn their triggers off in the scenario");
+        }
+        if (TestCommandsWorkload.in(asked.definitions()).isPresent()) {
+            throw new ScenarioException(asked.name() + ": test commands need nodes that Minos starts; remove --endpoints");
         }
         if (asked.cluster().connections().tls()) {
             throw new ScenarioException(asked.name() + ": cluster.tls and --tls are for a cluster that Minos starts;"

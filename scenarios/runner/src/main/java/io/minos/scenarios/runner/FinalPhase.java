@@ -66,6 +66,7 @@ final class FinalPhase implements LoadDriver {
     private final List<String> prefixes;
     private final Map<String, Long> lastRevisions = new HashMap<>();
     private final RecoveryProbe recovery = new RecoveryProbe(this::serves);
+    private final RecoveryProbe reads = new RecoveryProbe(this::answersRead);
     /** The nodes that have not served since the heal. Nothing waits for them a second time. */
     private final Set<String> down = recovery.down();
     /** How often each node had crashed when the recovery began. */
@@ -94,6 +95,7 @@ final class FinalPhase implements LoadDriver {
      */
     @Override
     public boolean awaitRecovery() throws InterruptedException {
+        reads.settle();
         recovery.begin(system.nodes());
         down.forEach(node -> crashesBefore.put(node, system.crashesNanos(node).size()));
         probe();
@@ -139,6 +141,16 @@ final class FinalPhase implements LoadDriver {
     /** Returns whether every node serves during the load, as {@link RecoveryProbe#pollRound} finds out. */
     boolean pollRecovery() {
         return recovery.pollRound(system.nodes());
+    }
+
+    /** As {@link #pollRecovery}, but without writing anything. */
+    boolean pollReads() {
+        return !system.answers(F.READ) || reads.pollRound(system.nodes());
+    }
+
+    private CompletableFuture<Boolean> answersRead(String node) {
+        return send(node, system::connect, timeout, Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + node)))
+                .thenApply(outcome -> outcome.success().isPresent());
     }
 
     /** Sends a write and a read together, so that the history shows for how long each of them has failed. */

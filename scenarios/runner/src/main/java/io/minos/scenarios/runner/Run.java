@@ -85,7 +85,7 @@ public final class Run {
     /** Runs what the plan has left of the scenario, and records what it has skipped. */
     public Run(Plan plan, Options options, SystemUnderTest system, BiFunction<Recorder, RandomGenerator, Faults> faults,
             Progress progress) {
-        this(plan, options, system, new GeneratedLoad.Of(plan.scenario(), system), faults, progress);
+        this(plan, options, system, CommandLoad.of(plan.scenario(), system, options.directory()), faults, progress);
     }
 
     /** Runs another load in place of the scenario's workloads. */

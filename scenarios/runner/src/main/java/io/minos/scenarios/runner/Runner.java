@@ -11,7 +11,9 @@ import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.internal.assertion.AssertionCollector;
+import io.minos.scenarios.internal.composer.CommandLauncher;
 import io.minos.scenarios.load.Phase;
 import java.io.Closeable;
 import java.io.IOException;
@@ -179,6 +181,8 @@ final class Runner implements Closeable {
         Judgement judgement = Run.judge(directory, cluster.logs(), timePerCheck, workloads);
         if (keepData || judgement.verdict() != Verdict.VALID) {
             cluster.keepData();
+        } else {
+            FileTrees.delete(directory.resolve(CommandLauncher.WORK));
         }
         return judgement;
     }

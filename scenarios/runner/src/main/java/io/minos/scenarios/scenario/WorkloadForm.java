@@ -1,7 +1,10 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.checker.internal.assertion.TestCommandsWorkload;
+import io.minos.checker.internal.assertion.TestTemplate;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.nemesis.process.Placeholders;
 import io.minos.scenarios.internal.workload.AdapterWorkload;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +29,7 @@ final class WorkloadForm {
     }
 
     static List<String> kinds() {
-        return all().stream().map(Workload::kind).toList();
+        return Stream.concat(all().stream().map(Workload::kind), Stream.of(TestCommandsWorkload.KIND)).toList();
     }
 
     static Workload read(Fields.Element element) {
@@ -38,9 +41,25 @@ final class WorkloadForm {
                 defined.flaw().ifPresent(flaw -> {
                     throw new IllegalArgumentException(flaw);
                 });
+            } else if (workload instanceof TestCommandsWorkload commands) {
+                requireUsable(commands, fields);
             }
             return Workload.of(workload);
         });
+    }
+
+    private static void requireUsable(TestCommandsWorkload commands, Fields fields) {
+        TestTemplate.read(commands.directory());
+        commands.environment().forEach((name, value) ->
+                Placeholders.unknown(value, TestCommandsWorkload.PLACEHOLDERS).ifPresent(unknown -> {
+                    throw fields.complaint(fields.pathOf("environment") + "." + name, "cannot have {" + unknown
+                            + "}; the placeholders are " + String.join(", ", TestCommandsWorkload.PLACEHOLDERS));
+                }));
+    }
+
+    private static Optional<WorkloadDefinition> named(String kind) {
+        return kind.equals(TestCommandsWorkload.KIND) ? Optional.of(TestCommandsWorkload.defaults())
+                : WorkloadRegistry.named(kind);
     }
 
     /** The kind is the name of a class, or one that Minos knows, or one that these fields define. */
@@ -53,7 +72,7 @@ final class WorkloadForm {
                 throw fields.complaint(fields.pathOf(KIND), "cannot be used: " + e.getMessage());
             }
         }
-        Optional<WorkloadDefinition> known = WorkloadRegistry.named(kind);
+        Optional<WorkloadDefinition> known = named(kind);
         Set<String> parameters = known.map(workload -> Components.of((Record) workload).keySet()).orElse(Set.of());
         return AdapterWorkload.DEFINING_FIELDS.stream().anyMatch(field -> fields.has(field) && !parameters.contains(field))
                 ? AdapterWorkload.defaults() : known.orElseThrow(() -> fields.unknown(KIND, kind, kinds()));
@@ -95,7 +114,7 @@ final class WorkloadForm {
     }
 
     private static Map<String, Object> written(WorkloadDefinition workload, Predicate<String> omittedAtDefault) {
-        Optional<WorkloadDefinition> known = WorkloadRegistry.named(workload.kind()).filter(workload.getClass()::isInstance);
+        Optional<WorkloadDefinition> known = named(workload.kind()).filter(workload.getClass()::isInstance);
         String kind = known.isPresent() ? workload.kind() : workload.getClass().getName();
         Map<String, Object> defaults = Components.of((Record) known.orElseGet(
                 () -> workload instanceof AdapterWorkload ? AdapterWorkload.defaults() : WorkloadRegistry.ofClass(kind)));

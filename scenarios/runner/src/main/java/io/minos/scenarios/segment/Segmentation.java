@@ -2,6 +2,7 @@ package io.minos.scenarios.segment;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
@@ -84,6 +85,8 @@ public record Segmentation(Duration length, int count) {
             return Optional.of("an upgrade cannot be repeated in each segment");
         } else if (scenario.definitions().stream().anyMatch(CustomWorkload.class::isInstance)) {
             return Optional.of("only plain keys can be reset between segments, and no queues, logs or objects of your own");
+        } else if (TestCommandsWorkload.in(scenario.definitions()).isPresent()) {
+            return Optional.of("what test commands have written cannot be reset between segments");
         } else if (scenario.hasUsers()) {
             return Optional.of("the users of the workload auth cannot be reset between segments");
         } else if (!answers.test(F.DELETE) || !answers.test(F.FINAL_READ)) {

@@ -1,6 +1,7 @@
 package io.minos.scenarios.sim;
 
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.registry.CheckSelection;
@@ -118,6 +119,9 @@ public final class SimulatedScenarioFile {
         }
         if (scenario.faults().stream().anyMatch(FaultSpec::needsDetection)) {
             throw new ScenarioException(file + ": files and stays need real files; use 'minos run " + file + "'");
+        }
+        if (TestCommandsWorkload.in(scenario.definitions()).isPresent()) {
+            throw new ScenarioException(file + ": test commands need real processes: use 'minos run " + file + "'");
         }
         ScenarioException.located(file, "", () -> Plan.of(scenario, new SimulatorOffer(file)));
         if (!scenario.faults().stream().allMatch(SimulatedScenarioFile::namesOnlyMembers)) {

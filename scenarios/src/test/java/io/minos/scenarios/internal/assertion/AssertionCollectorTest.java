@@ -72,9 +72,9 @@ class AssertionCollectorTest {
 
         assertThat(result.violations()).map(each -> each.fingerprint() + " " + each.count()).containsExactly(
                 "assertions/none/a-b-566593f 5", "assertions/none/a-b-56660c1 1", "assertions/none/lost-32c724 1");
-        assertThat(result.reason()).startsWith("The always assertion \"a < b\" failed at log.go:7 (append).");
-        assertThat(result.anomalies().get(0).steps())
-                .containsExactly("Details: {\"lag\":\"NaN\"}", "The program's output is in nodes/n1.log.");
+        assertThat(result.reason())
+                .startsWith("The always assertion \"a < b\" failed at log.go:7 (append), with {\"lag\":\"NaN\"}.");
+        assertThat(result.anomalies().get(0).steps()).containsExactly("The program's output is in nodes/n1.log.");
     }
 
     @Test

@@ -1,0 +1,11 @@
+#!/bin/sh
+# shellcheck source=/dev/null
+. "${0%/*}/helper_etcd.sh"
+
+key=$(printf 'example/%s' "$$" | base64)
+failed=true
+if call put "{\"key\":\"$key\"}"; then
+  failed=false
+  echo "$key" >>acknowledged
+fi
+assert sometimes "$failed" "A write fails" "$key"

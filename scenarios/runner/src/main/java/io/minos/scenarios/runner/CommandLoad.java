@@ -1,0 +1,180 @@
+package io.minos.scenarios.runner;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.assertion.TestCommandsCheck;
+import io.minos.checker.internal.assertion.TestCommandsWorkload;
+import io.minos.checker.internal.assertion.TestTemplate;
+import io.minos.nemesis.fault.ClusterState;
+import io.minos.scenarios.cluster.ManagedCluster;
+import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.internal.composer.CommandLauncher;
+import io.minos.scenarios.internal.composer.TestComposer;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.Workload;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** A load of test commands, alone or beside the scenario's other workloads. */
+final class CommandLoad implements TimedLoad {
+    private static final Duration READS_WITHIN = Duration.ofSeconds(30);
+    private static final long POLL_MILLIS = 100;
+
+    private final TestComposer commands;
+    private final ManagedCluster system;
+    /** Null if the commands are alone. They may then model the whole store, so Minos writes nothing meanwhile. */
+    private final @Nullable TimedLoad others;
+    private final FinalPhase finals;
+
+    private record Of(TestCommandsWorkload workload, Scenario scenario, ManagedCluster cluster, Path directory)
+            implements Source {
+        @Override
+        public void describe(ObjectNode facts) {
+            new GeneratedLoad.Of(scenario, cluster).describe(facts);
+            TestTemplate.read(workload.directory()).commands().forEach(facts.putArray(TestCommandsCheck.COMMANDS)::add);
+        }
+
+        @Override
+        public TimedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress)
+                throws IOException {
+            var launcher = new CommandLauncher(workload, directory, cluster, recorder, ids, type -> {
+                if (type == Event.Type.INVOKE) {
+                    progress.invoked(1);
+                } else {
+                    progress.completed(type, type != Event.Type.OK);
+                }
+            });
+            var commands = new TestComposer(workload, launcher, scenario.rate(), random.split());
+            List<Workload> rest = scenario.workloads().stream().filter(one -> !one.definition().equals(workload))
+                    .toList();
+            return new CommandLoad(commands, cluster, rest.isEmpty() ? null
+                    : new GeneratedLoad.Of(scenario.with(rest), cluster).open(recorder, ids, random, progress),
+                    new FinalPhase(scenario.timeout(), cluster, recorder, ids, List.of()));
+        }
+    }
+
+    private CommandLoad(TestComposer commands, ManagedCluster system, @Nullable TimedLoad others, FinalPhase finals) {
+        this.commands = commands;
+        this.system = system;
+        this.others = others;
+        this.finals = finals;
+    }
+
+    /** Returns the load of a scenario, with its test commands if it has any. */
+    static Source of(Scenario scenario, SystemUnderTest system, Path directory) {
+        Optional<TestCommandsWorkload> workload = TestCommandsWorkload.in(scenario.definitions());
+        if (workload.isEmpty()) {
+            return new GeneratedLoad.Of(scenario, system);
+        } else if (system instanceof ManagedCluster cluster) {
+            return new Of(workload.get(), scenario, cluster, directory);
+        }
+        throw new ScenarioException(scenario.name() + ": test commands need nodes that Minos starts");
+    }
+
+    @Override
+    public void connect(RandomGenerator random) {
+        try {
+            commands.runFirst();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // The first wait of the load ends the run.
+        }
+        if (others != null) {
+            others.connect(random);
+        }
+    }
+
+    @Override
+    public ClusterState state() {
+        return others != null ? others.state()
+                : new LoadedState(system, Optional::empty, finals::pollReads, System::nanoTime);
+    }
+
+    @Override
+    public void workUntil(long endNanos, BooleanSupplier isOver) throws InterruptedException {
+        if (others != null) {
+            others.workUntil(endNanos, () -> {
+                commands.poll();
+                return isOver.getAsBoolean();
+            });
+        }
+        commands.workUntil(endNanos, isOver);
+    }
+
+    /** A command may be waiting for the heal, so the commands are awaited only after it. */
+    @Override
+    public void drain() throws InterruptedException {
+        if (others != null) {
+            others.drain();
+        }
+    }
+
+    @Override
+    public boolean awaitRecovery() throws InterruptedException {
+        if (others != null) {
+            boolean recovered = others.awaitRecovery();
+            commands.awaitRunning();
+            return recovered;
+        }
+        boolean serves = awaitReads();
+        commands.awaitRunning();
+        if (serves) {
+            commands.resume();
+            commands.runLast();
+        }
+        return finals.awaitRecovery();
+    }
+
+    /** Restarts dead nodes until all answer reads. The usual recovery would leave requests in the store's log. */
+    private boolean awaitReads() throws InterruptedException {
+        long deadline = System.nanoTime() + READS_WITHIN.toNanos();
+        while (System.nanoTime() - deadline < 0) {
+            if (restartDeadNodes() && finals.pollReads()) {
+                return true;
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
+        return false;
+    }
+
+    private boolean restartDeadNodes() {
+        try {
+            system.restartDeadNodes();
+            return true;
+        } catch (IOException e) {
+            return false; // The checks of the recovery and of the logs report a node that never starts.
+        }
+    }
+
+    @Override
+    public void resume() throws InterruptedException {
+        if (others != null) {
+            others.resume();
+            commands.resume();
+        }
+    }
+
+    @Override
+    public void readFinalState(boolean recovered) throws InterruptedException {
+        (others != null ? others : finals).readFinalState(recovered);
+        if (others != null && recovered) {
+            commands.runLast();
+        }
+    }
+
+    @Override
+    public void close() {
+        try (others) {
+            commands.close();
+        }
+    }
+}
