@@ -8,6 +8,7 @@ import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,13 +62,14 @@ class DefinitionsTest {
     @TempDir
     Path directory;
 
+    /** Queues, logs and ids are judged by named models, which have one level and tests of their own. */
     @Test
     void every_workload_has_cells_or_a_reason_to_have_none() {
         Stream<String> withCells = GuaranteeCell.all().stream().filter(cell -> !cell.workload().isImported())
                 .map(cell -> cell.workload().kind).distinct();
 
-        assertThat(WorkloadRegistry.all().stream().filter(workload -> workload.getClass().getName()
-                .startsWith("io.minos.checker.internal.")).map(WorkloadDefinition::kind))
+        assertThat(WorkloadRegistry.all().stream().filter(workload -> !(workload instanceof CustomWorkload)
+                && workload.getClass().getName().startsWith("io.minos.checker.internal.")).map(WorkloadDefinition::kind))
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.concat(withCells, WITHOUT_CELLS.keySet().stream()).toList());
     }

@@ -89,12 +89,20 @@ public final class PlannedWorkloads {
      */
     public static List<Check> idleChecks(History history, List<WorkloadDefinition> known) {
         return known.stream()
-                .filter(workload -> !workload.operations().isEmpty() && history.run().path(WORKLOADS).has(workload.kind()))
-                .flatMap(workload -> workload.checks().stream().map(own -> own.factory().apply(OptionalDouble.empty()))
+                .filter(workload -> needsOwnCheck(workload) && history.run().path(WORKLOADS).has(workload.kind()))
+                .flatMap(workload -> workload.checks().isEmpty() && !(workload instanceof CustomWorkload)
+                        ? Stream.of(missingCheck(workload.kind(), workload.kind(), "has no check, so nothing judges it"))
+                        : workload.checks().stream().map(own -> own.factory().apply(OptionalDouble.empty()))
                         .filter(check -> !check.concerns(history))
                         .<Check>map(check -> new MissingCheck(check.name(), workload.kind(),
                                 "was planned, but the history does not concern its check; see that check's concerns")))
                 .toList();
+    }
+
+    /** The registry of checks has entries for the built-in workloads. */
+    private static boolean needsOwnCheck(WorkloadDefinition workload) {
+        return !workload.operations().isEmpty()
+                || (workload.keyModel() == KeyModel.OTHER && !workload.getClass().getName().matches("io\\.minos\\..*\\.internal\\..*"));
     }
 
     private record MissingCheck(String name, String workload, String why) implements Check {

@@ -6,6 +6,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.internal.custom.CustomCheck;
 import io.minos.checker.internal.levels.LevelTable;
 import io.minos.checker.interop.DeclaredModel;
 import io.minos.checker.interop.Export;
@@ -16,11 +17,13 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Linearization;
 import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.Specification;
 import io.minos.reports.ForeignHistory;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
-import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.internal.console.Conclusion;
 import io.minos.scenarios.internal.console.FailureLog;
@@ -44,6 +47,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -72,7 +76,7 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage error, 255 harness error.",
             "With several files, the exit code is that of the worst result."
         })
-public final class CheckCommand extends Subcommand {
+public final class CheckCommand extends StoreCommand {
     private static final Map<String, Format> WRITTEN = Map.of("edn", Format.EDN, "json", Format.JSON);
 
     @Parameters(arity = "0..*", paramLabel = "FILE", description = "History files or run directories.")
@@ -110,7 +114,7 @@ public final class CheckCommand extends Subcommand {
     private ElleOptions elle;
 
     @Override
-    public Integer call() throws Exception {
+    protected int perform() throws Exception {
         if (list) {
             SubjectOptions.list(terminal());
             return 0;
@@ -124,18 +128,20 @@ public final class CheckCommand extends Subcommand {
         }
         boolean whole = areWhole();
         Map<Path, ModelSpec> specs = new LinkedHashMap<>();
-        if (!whole) {
+        Optional<Specification> own = subject.ownModel(guarantees, options);
+        if (!whole && own.isEmpty()) {
             files.forEach(file -> specs.put(file, subject.spec(declared(file), guarantees, options)));
             specs.values().stream().filter(ModelSpec::hasConsistencyModels).forEach(each -> elle.requireForbiddenBy(each.consistency()));
         }
         Set<String> models = specs.values().stream().map(ModelSpec::model).collect(Collectors.toSet());
-        String name = models.size() == 1 ? models.iterator().next() : "";
+        String name = models.size() == 1 ? models.iterator().next() : own.map(model -> model.getClass().getName()).orElse("");
         if (files.isEmpty()) {
             throw new ScenarioException("which history? give one FILE or more");
         }
         List<CheckedFile> checked = new ArrayList<>();
         try (var workers = new Workers(options.jobs())) {
-            Function<Path, CheckedFile> judging = whole ? byAll() : byModel(specs, workers);
+            Function<Path, CheckedFile> judging = whole ? byAll()
+                    : own.isPresent() ? file -> byOwnModel(file, own.get()) : byModel(specs, workers);
             try (var printer = new ProgressPrinter(() -> progress(checked.size(), workers), spec.commandLine().getErr(), false, false)) {
                 for (Path file : files) {
                     checked.add(judging.apply(file));
@@ -269,21 +275,41 @@ public final class CheckCommand extends Subcommand {
             Optional<CheckedFile> ofRun = transactionsOfRun(file, model, judge);
             if (ofRun.isPresent()) return ofRun.get();
             Recording recording = model.prepare(read(file, given()));
-            History history = recording.history(Map.of("file", file.toString(), "command", again()));
-            Check check = checker.apply(recording);
-            Judgement judgement = judge.requiringProofs(options.proofs(Optional.of(check.name()))).judge(history, List.of(check));
-            if (isReported(judgement)) {
-                Path report = destination(file);
-                HistoryWriter.write(report.resolve(Reports.HISTORY), history.events());
-                Reports.write(report, judgement, new ForeignHistory(recording, model.orders(recording)));
-                reported(report);
-            }
+            Judgement judgement = judgeAndReport(file, recording, checker.apply(recording), judge, () -> model.orders(recording));
             return CheckedFile.of(recording, judgement, files.size() == 1 ? SubjectOptions.hint(model, judgement) : Optional.empty());
         } catch (HarnessFailure e) {
             return CheckedFile.wrong(file.toString(), FailureLog.line(e));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private CheckedFile byOwnModel(Path file, Specification model) {
+        try {
+            if (isOwnRun(HistoryFile.in(file))) {
+                throw new HarnessFailure(file + " is a run of Minos, which names its workloads' classes itself: omit --model");
+            }
+            Recording recording = read(file, given()).by(subject.keys());
+            Check check = CustomCheck.of(recording, model, options.time());
+            return CheckedFile.of(recording, judgeAndReport(file, recording, check, options.judge(), List::of), Optional.empty());
+        } catch (HarnessFailure e) {
+            return CheckedFile.wrong(file.toString(), FailureLog.line(e));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Judgement judgeAndReport(Path file, Recording recording, Check check, Judge judge,
+            Supplier<List<Linearization>> orders) throws IOException {
+        History history = recording.history(Map.of("file", file.toString(), "command", again()));
+        Judgement judgement = judge.requiringProofs(options.proofs(Optional.of(check.name()))).judge(history, List.of(check));
+        if (isReported(judgement)) {
+            Path report = destination(file);
+            HistoryWriter.write(report.resolve(Reports.HISTORY), history.events());
+            Reports.write(report, judgement, new ForeignHistory(recording, orders.get()));
+            reported(report);
+        }
+        return judgement;
     }
 
     /** A run's own checks know what a recording lacks: its lists, its final reads, and what its faults may have undone. */

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli.internal.check;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.knossos.Knossos;
@@ -92,7 +93,8 @@ final class JudgeOptions {
                 return ofModel.orElseThrow(() -> new ScenarioException(
                         "a run has many checks; name those that need a proof, as in --require-proof=linearizable-register"));
             }
-            if (!CheckRegistry.names().contains(name) && !ModelSpec.names().contains(name) && !ofModel.equals(Optional.of(name))) {
+            if (!CheckRegistry.names().contains(name) && !ModelSpec.names().contains(name) && !ofModel.equals(Optional.of(name))
+                    && !name.startsWith(PlannedWorkloads.CHECK_PREFIX)) {
                 throw new ScenarioException("--require-proof: there is no check " + name + "; there are " + String.join(", ", CheckRegistry.names()));
             }
             return name;
@@ -156,8 +158,11 @@ final class JudgeOptions {
 
     /** @param executor where several checks run */
     Judge judge(Executor executor) {
-        Duration time = timeLimit != null ? Overrides.duration(timeLimit) : Duration.ofMillis(Math.max(TIME_LIMIT_MILLIS, searchMillis));
-        return memory == null ? new Judge(executor, time) : new Judge(executor, time, words(memory));
+        return memory == null ? new Judge(executor, time()) : new Judge(executor, time(), words(memory));
+    }
+
+    Duration time() {
+        return timeLimit != null ? Overrides.duration(timeLimit) : Duration.ofMillis(Math.max(TIME_LIMIT_MILLIS, searchMillis));
     }
 
     /** Of one of the searches that go on at a time. */
