@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** An action that the history's format forgets, or a part of one, would be recorded as nothing, without a word. */
 class EveryActionTest {
     static Stream<Class<?>> actions() {
-        return records(Action.class).filter(type -> type != Action.Other.class);
+        return records(Action.class).filter(type -> type != Action.Other.class && type != CustomAction.class);
     }
 
     private static Stream<Class<?>> records(Class<?> type) {

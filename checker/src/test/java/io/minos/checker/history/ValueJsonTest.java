@@ -29,6 +29,8 @@ class ValueJsonTest {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final ApiCall PUT = new ApiCall("~/", "Put", JSON.objectNode().put("key", "~/\0").put("value", "v").put("prev_kv", true));
 
+    private static final CustomAction TAKE = new CustomAction("stock", "take", "stock/1", false, JSON.numberNode(2), null);
+
     static List<Arguments> operations() {
         Action.Alarm alarm = new Action.Alarm(Action.Alarm.NOSPACE, "a1");
         return List.of(
@@ -147,6 +149,8 @@ class ValueJsonTest {
                         "{'rpc':'UserList','request':{},'response':{}}"),
                 both(F.DEFRAGMENT, new Defragment(), "defragment", new Defragment(), "defragment", "{}"),
                 both(F.LEASES, new Leases(null), "list the leases", new Leases(List.of("7", "8")), "list the leases → 2 leases", "{'leases':['7','8']}"),
+                both("stock:take", TAKE, "take stock/1 2", TAKE.answered(true), "take stock/1 2 → true",
+                        "{'key':'stock/1','readOnly':false,'request':2,'result':true}"),
                 both("unheard-of", new Action.Other(JSON.objectNode()), "asked", new Action.Other(JSON.objectNode().put("more", 1)), "answered", "{'more':1}"),
                 both("unheard-of", new Action.Other(JSON.textNode("in words")), "in words", new Action.Other(JSON.textNode("and more")), "and more", "'and more'"));
     }

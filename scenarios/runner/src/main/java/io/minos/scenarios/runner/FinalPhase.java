@@ -266,7 +266,7 @@ final class FinalPhase implements LoadDriver {
                 long deadline = System.nanoTime() + READ_WITHIN.toNanos();
                 do {
                     Optional<Answer> answer = clients
-                            .computeIfAbsent(node, any -> new RecordedStore(recorder, system.connectDirectly(node, READ_TIMEOUT), node))
+                            .computeIfAbsent(node, any -> new RecordedStore(recorder, system.connect(node, READ_TIMEOUT), node))
                             .perform(processes.computeIfAbsent(node, any -> ids.next()), Operation.request(request)).join().success();
                     if (answer.isPresent()) {
                         return answer.map(Answer::told);

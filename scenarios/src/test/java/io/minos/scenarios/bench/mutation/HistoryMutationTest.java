@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.WatchLimits;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -248,6 +249,7 @@ class HistoryMutationTest {
     }
 
     private static void collect(Class<?> type, Set<String> fields) {
+        if (type == CustomAction.class) return; // Only a user's model knows its results, and each run corrupts them.
         if (type.isSealed()) {
             Stream.of(type.getPermittedSubclasses()).forEach(permitted -> collect(permitted, fields));
         }
