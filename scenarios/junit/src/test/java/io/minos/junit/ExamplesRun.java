@@ -31,6 +31,27 @@ class ExamplesRun {
     }
 
     @Test
+    void the_maven_project_that_init_writes_passes_with_its_own_store_and_model() throws Exception {
+        Path launcher = ROOT.resolve("scenarios/distribution/target/minos-" + System.getProperty("minos.version"))
+                .resolve("minos");
+        Path project = Files.createDirectories(directory.resolve("my stores/totals"));
+        assertThat(execute(project, "env", "CI=true", launcher.toString(), "init", ".", "--language", "maven"))
+                .contains("pom.xml");
+
+        assertThat(execute(project, "mvn", "-B", "-ntp", "-Dmaven.repo.local=" + installed(), "test"))
+                .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+        assertThat(project.resolve("target/minos/com.example.StoreTest.the_store_follows_its_model/summary.md"))
+                .content().contains("workload-tally", "--classpath");
+    }
+
+    /** Its tests take minutes. */
+    @Test
+    void the_ledger_compiles() throws Exception {
+        assertThat(build("ledger", "mvn", "-B", "-ntp", "-Dmaven.repo.local=" + installed(), "test-compile"))
+                .contains("BUILD SUCCESS");
+    }
+
+    @Test
     void the_gradle_example_passes_as_it_is() throws Exception {
         assumeTrue(Executables.missing("gradle", List.of("gradle"), ROOT).isEmpty(), "there is no gradle on the PATH");
 
@@ -42,6 +63,11 @@ class ExamplesRun {
     private static String build(String name, String... command) throws Exception {
         Path project = directory.resolve(name);
         copy(ROOT.resolve("examples").resolve(name), project);
+        return execute(project, command);
+    }
+
+    private static String execute(Path project, String... command) throws Exception {
+        String name = project.getFileName().toString();
         Path said = directory.resolve(name + ".log");
         var builder = new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true).redirectOutput(said.toFile());
         builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"); // the build tool, the test and the nodes live for seconds

@@ -46,6 +46,11 @@ class MinosTestTest {
         void fails() {}
     }
 
+    static class HuntWithRate {
+        @MinosTest(hunt = "1m", rate = 5)
+        void fails() {}
+    }
+
     static class Late {
         @Timeout(value = 3, unit = TimeUnit.SECONDS)
         @MinosTest(scenario = "kills", timeLimit = "1m")
@@ -61,6 +66,12 @@ class MinosTestTest {
     @Test
     void a_mistake_in_the_annotation_is_one_line() {
         assertThat(failure(Misspelt.class)).isInstanceOf(MinosException.class).hasMessageContaining("did you mean kills?").message().hasLineCount(1);
+    }
+
+    @Test
+    void a_hunt_refuses_what_it_would_ignore() {
+        assertThat(failure(HuntWithRate.class)).isInstanceOf(MinosException.class)
+                .hasMessageStartingWith("rate does not apply to a hunt");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.minos.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -129,6 +130,17 @@ class InitAndDoctorTest {
                 line -> assertThat(line).startsWith("read").endsWith("Answer error 20 for a missing key."),
                 line -> assertThat(line).startsWith("cas a compare with another value returned"),
                 line -> assertThat(line).startsWith("partition").contains("during the cut"));
+    }
+
+    @Test
+    void a_store_that_listens_at_its_advertised_address_is_tried_in_namespaces() throws IOException {
+        assumeTrue(NamespacePrivileges.missing().isEmpty(), "network namespaces cannot be made here");
+        init("python");
+        edit("store.py", "in (peer_port, port)", "in (primary.split(':')[1] if name == 'n1' else peer_port, port)");
+
+        assertThat(doctor()).as(said).isEqualTo(2);
+        assertThat(lines("FAILED")).as(said).isEmpty();
+        assertThat(said).contains("no cluster formed through the proxies", "This store needs namespaces");
     }
 
     @Test
