@@ -66,7 +66,8 @@ final class HistoryLines {
             case INVOKE -> index + " " + call.path("rpc").asText() + " request: " + IndentedJson.of(call.path("request"));
             case OK -> index + " response" + (event.facts() == null ? "" : " with header " + JSON.valueToTree(event.facts()))
                     + ": " + IndentedJson.of(call.path("response"));
-            case FAIL, INFO -> index + " error: " + event.error();
+            case FAIL, INFO -> index + " error: " + event.error()
+                    + (event.errorText() == null ? "" : ": " + event.errorText());
         };
     }
 

@@ -4,12 +4,14 @@ import static java.util.Map.entry;
 
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.events.RunHeader;
+import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.SegmentedJudgement;
+import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.plot.Markup;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +35,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
             HistoryReader.CUT_OFF_LINE, PlannedWorkloads.PREFIXES, PlannedWorkloads.WORKLOADS,
             NodeLogs.ROUTINE_TRACES, RunHeader.REMOTE, Judgement.HARNESS_FAILURES,
             RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, Judge.FAIL_FAST, SegmentedJudgement.GROWTH,
-            Judge.RECORDED_WITH);
+            Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS);
 
     private static final String FORMAT = "historyVersion";
     private static final String SCENARIO = "scenario";
@@ -115,7 +117,13 @@ public record RunFacts(Map<String, Object> run, String directory) {
 
     /** The command that judges the recorded history again. */
     String recheck() {
-        return again().filter(command -> run.containsKey(Recording.RECORDED_AS) && !run.containsKey("workload")).orElseGet(() -> launcher() + " recheck " + quoted(directory));
+        return again().filter(command -> run.containsKey(Recording.RECORDED_AS) && !run.containsKey("workload")).orElseGet(() -> launcher() + " recheck " + quoted(directory)
+                + (isJudgedByProgram() ? " --scenario " + quoted(directory + "/scenario.yaml") : ""));
+    }
+
+    private boolean isJudgedByProgram() {
+        return run.get(PlannedWorkloads.WORKLOADS) instanceof Map<?, ?> workloads && workloads.values().stream()
+                .anyMatch(stated -> stated instanceof Map<?, ?> fields && Map.of().equals(fields.get(PlannedWorkloads.JUDGED_BY)));
     }
 
     /** As a shell takes it for one word, on one line, and with no character that a report would have to replace. */

@@ -33,8 +33,7 @@ final class Culprits {
     static Fingerprint fingerprint(String check, Anomaly anomaly, History history) {
         String what = anomaly.shape() == null ? anomaly.kind() : anomaly.shape();
         String operation = Optional.ofNullable(anomaly.impossible()).flatMap(impossible -> history.operation(impossible.operation()))
-                .map(culprit -> culprit.action() instanceof CustomAction custom ? (custom.readOnly() ? "read" : "write")
-                        : kind(culprit.f())).orElse(Fingerprint.NONE);
+                .map(culprit -> culprit.action() instanceof CustomAction ? F.CUSTOM : kind(culprit.f())).orElse(Fingerprint.NONE);
         return new Fingerprint(check, operation, what);
     }
 

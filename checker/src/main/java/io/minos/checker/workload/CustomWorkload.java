@@ -27,7 +27,7 @@ public interface CustomWorkload extends WorkloadDefinition {
 
     /**
      * Returns a generator that runs after the load, on each key and each node in turn, until it has no request.
-     * Without one, Minos repeats the workload's reads.
+     * A request that ends in an error is sent again. Without such a generator, Minos repeats the workload's reads.
      */
     default Optional<OperationGenerator> finalGenerator() {
         return Optional.empty();

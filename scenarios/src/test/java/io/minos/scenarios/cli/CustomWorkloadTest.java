@@ -99,6 +99,16 @@ public class CustomWorkloadTest {
     }
 
     @Test
+    @Tag("programs")
+    void another_scenario_gets_the_workload_with_the_store() {
+        StoreRuns.assumeInstalled("python3");
+        String target = "program:" + Manual.ROOT.resolve("examples/inventory/inventory.yaml");
+
+        assertThat(minos(0, "run", "kills", "--target", target, "--dry-run")).contains(": stock", "Skipped workloads: register");
+        assertThat(minos(0, "run", "kills", "--target", target, "--workload", "stock", "--dry-run")).doesNotContain("Skipped");
+    }
+
+    @Test
     void an_exception_in_a_generator_names_the_workload_and_the_line() {
         assertThatThrownBy(() -> ((Workload.Operating) Workload.of(new Tally())).generator().next(new SplittableRandom(1)))
                 .hasMessageContainingAll("the generator of the workload tally threw", "at CustomWorkloadTest.java:");

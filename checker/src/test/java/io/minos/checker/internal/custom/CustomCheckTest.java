@@ -267,7 +267,7 @@ public class CustomCheckTest {
         assertUnknown(new Checked(history -> List.of(new Violation("lost", "", List.of(999L)))), "names the operation 999");
         ok(new Level(), -1);
         assertThat(check(NEVER_NEGATIVE).violations()).map(found -> found.fingerprint().toString())
-                .containsExactly("workload-stock/read/negative-level");
+                .containsExactly("workload-stock/custom/negative-level");
     }
 
     @Test

@@ -88,6 +88,7 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
                     s.cluster().connections());
             List<FaultSpec> faults = factor == 1 ? s.faults() : s.faults().stream().map(fault -> stretched(fault, factor)).toList();
             return s.with(Map.of("cluster", cluster, "faults", faults, "duration", newDuration, "rate", rate.orElse(s.rate()), "concurrency", concurrency.orElse(s.concurrency()),
+                    "workloads", target.map(named -> WorkloadForm.inherited(s, store)).orElse(s.workloads()),
                     "promises", target.map(named -> PromisesSection.inherited(s, store)).orElse(s.promises())));
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(e.getMessage());

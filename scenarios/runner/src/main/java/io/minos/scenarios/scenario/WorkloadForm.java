@@ -3,8 +3,10 @@ package io.minos.scenarios.scenario;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.assertion.TestTemplate;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
+import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.process.Placeholders;
+import io.minos.scenarios.internal.parameters.ConfiguredFile;
 import io.minos.scenarios.internal.workload.AdapterWorkload;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,6 +62,16 @@ final class WorkloadForm {
     private static Optional<WorkloadDefinition> named(String kind) {
         return kind.equals(TestCommandsWorkload.KIND) ? Optional.of(TestCommandsWorkload.defaults())
                 : WorkloadRegistry.named(kind);
+    }
+
+    /** Returns a scenario's workloads, followed by those that are particular to the store of another file. */
+    static List<Workload> inherited(Scenario scenario, String target) {
+        if (!target.startsWith(Programs.TARGET)) return scenario.workloads();
+        List<String> kinds = scenario.workloads().stream().map(Workload::kind).toList();
+        List<Workload> ofStore = ScenarioFile.read(ConfiguredFile.ofTarget(target).orElseThrow(),
+                top -> top.list("workloads", WorkloadForm::read));
+        return Stream.concat(scenario.workloads().stream(), ofStore.stream()
+                .filter(own -> own.definition() instanceof CustomWorkload && !kinds.contains(own.kind()))).toList();
     }
 
     /** The kind is the name of a class, or one that Minos knows, or one that these fields define. */

@@ -1,6 +1,7 @@
 package io.minos.scenarios.internal.run;
 
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.workload.CustomWorkload;
 import io.minos.scenarios.attach.Access;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.internal.console.FailureLog;
@@ -215,7 +216,9 @@ public final class RunRequest {
     private Scenario withWorkloads(Scenario from) {
         String option = environment.parameter("--workload");
         try {
-            return workloads.isEmpty() ? from : from.with(ScenarioFile.workloads(option, workloads));
+            return workloads.isEmpty() ? from : from.with(workloads.stream().map(kind -> from.workloads().stream()
+                    .filter(own -> own.definition() instanceof CustomWorkload && own.kind().equals(kind)).findFirst()
+                    .orElseGet(() -> ScenarioFile.workloads(option, List.of(kind)).get(0))).toList());
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(option + ": " + e.getMessage());
         }
