@@ -13,8 +13,9 @@ import java.util.Set;
 public final class LedgerStore extends SimpleStore<LedgerClient> {
     @Override
     public List<String> command(NodePlace node, Map<String, String> flags) {
-        return javaCommand(LedgerServer.class, node.data(), node.client(), node.peer(), node.peers().get(node.name()),
-                node.peers().values(), flags.getOrDefault("snapshot-seconds", "3"), flags.getOrDefault("bug", "none"));
+        return javaCommand(List.of("--add-opens=java.base/java.util=ALL-UNNAMED"), LedgerServer.class,
+                node.data(), node.client(), node.peer(), node.peers().get(node.name()), node.peers().values(),
+                flags.getOrDefault("snapshot-seconds", "3"), flags.getOrDefault("bug", "none"));
     }
 
     @Override

@@ -27,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Starts the store of a scenario and tries once each thing that a run needs of it. It gives no verdict. */
 public final class Doctor {
@@ -111,6 +113,10 @@ public final class Doctor {
             attempt(F.WATCH, messages::watch);
         }
         attempt("leader", () -> leader(cluster));
+        cluster.logs().entrySet().stream().filter(log -> cluster.nodes().contains(log.getKey()) && isEmpty(log.getValue()))
+                .findFirst().ifPresent(log -> report(Diagnosis.failed("logs",
+                        log.getKey() + " has logged nothing, so every run would be UNKNOWN",
+                        "Let the nodes log to their standard output or error, where Minos looks for crashes.")));
         var faults = new FaultTrials(cluster, cluster.nemesis(history, new SplittableRandom(1)), clients, remedies);
         if (!writes) {
             report(Diagnosis.skipped("the rest", "faults need clients that can write"));
@@ -122,6 +128,12 @@ public final class Doctor {
                     attempt(kind.text(), () -> faults.operate(kind));
                 }
             }
+        }
+    }
+
+    private static boolean isEmpty(Supplier<Stream<String>> log) {
+        try (Stream<String> lines = log.get()) {
+            return lines.findAny().isEmpty();
         }
     }
 

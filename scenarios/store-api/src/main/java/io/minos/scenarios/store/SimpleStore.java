@@ -130,11 +130,17 @@ public abstract class SimpleStore<C> implements StoreKind, StoreProgram {
      * @param arguments as for {@link #words}
      */
     protected static List<String> javaCommand(Class<?> main, Object... arguments) {
+        return javaCommand(List.of(), main, arguments);
+    }
+
+    /** Returns the same with options for the JVM, such as {@code -Xmx1g}, which take precedence over Minos's. */
+    protected static List<String> javaCommand(List<String> options, Class<?> main, Object... arguments) {
         String classPath = ClassPaths.of(main.getClassLoader()).stream().map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
         List<String> java = words(Path.of(System.getProperty("java.home"), "bin", "java"), "-XX:TieredStopAtLevel=1",
-                "-XX:-UsePerfData", "-cp", classPath, main.getName());
-        return Stream.concat(java.stream(), words(arguments).stream()).toList();
+                "-XX:-UsePerfData");
+        return Stream.of(java, options, words("-cp", classPath, main.getName()), words(arguments))
+                .flatMap(List::stream).toList();
     }
 
     static String word(Object argument) {

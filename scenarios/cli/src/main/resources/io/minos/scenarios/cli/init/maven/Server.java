@@ -29,6 +29,7 @@ public final class Server {
             var listener = new ServerSocket();
             listener.bind(address(own));
             new Thread(() -> accept(listener, Path.of(args[1]), primary)).start();
+            System.out.println("listening at " + own);
         }
     }
 
