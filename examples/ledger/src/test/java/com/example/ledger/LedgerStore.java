@@ -13,7 +13,8 @@ import java.util.Set;
 public final class LedgerStore extends SimpleStore<LedgerClient> {
     @Override
     public List<String> command(NodePlace node, Map<String, String> flags) {
-        return javaCommand(List.of("--add-opens=java.base/java.util=ALL-UNNAMED"), LedgerServer.class,
+        var options = words("--add-opens=java.base/java.util=ALL-UNNAMED", "--add-opens=java.base/java.lang=ALL-UNNAMED");
+        return javaCommand(options, LedgerServer.class,
                 node.data(), node.client(), node.peer(), node.peers().get(node.name()), node.peers().values(),
                 flags.getOrDefault("snapshot-seconds", "3"), flags.getOrDefault("bug", "none"));
     }
