@@ -3,6 +3,7 @@ package io.minos.checker.availability;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.verdict.Judgement.Availability;
 import io.minos.checker.verdict.Judgement.FaultRecord;
@@ -49,7 +50,8 @@ public final class AvailabilityReckoning {
         // Before and after these phases, Minos itself pauses between requests, such as to start the clients.
         long begun = history.phaseIndex("load").orElse(0);
         long ended = Math.min(history.resumedIndex(), history.phaseIndex("final").orElse(NEVER));
-        this.asked = history.operations().stream()
+        // Beside test commands alone, the gaps between Minos's few probes are no outages.
+        this.asked = RunHeader.hasOnlyTestCommands(history) ? List.of() : history.operations().stream()
                 .filter(operation -> operation.ofLoad() && operation.index() >= begun && operation.index() < ended).toList();
         this.successes = asked.stream().filter(Operation::ok).sorted(Comparator.comparingLong(Operation::completedNanos)).toList();
         this.succession = new Succession(history, successes);

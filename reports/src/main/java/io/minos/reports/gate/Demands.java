@@ -267,7 +267,7 @@ final class Demands {
             Verdict verdict = millis > limit.toMillis() ? Verdict.INVALID : Verdict.VALID;
             findings.add(new Finding("limits", measure.text(), verdict,
                     "The longest was " + Units.millis(millis) + allowed, List.of(worst.get().place(""))));
-        } else if (measure == Measure.WITHOUT_SUCCESS && !counted.isEmpty()) {
+        } else if (measure == Measure.WITHOUT_SUCCESS && counted.stream().anyMatch(WeighedRun::measuresOutages)) {
             findings.add(new Finding("limits", measure.text(), Verdict.VALID,
                     "No counted run had an outage of a second" + allowed));
         } else {

@@ -1,6 +1,8 @@
 package io.minos.reports.gate;
 
 import io.minos.checker.check.Ruling;
+import io.minos.checker.history.F;
+import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
@@ -15,7 +17,9 @@ import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.Violation;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A run with the verdict that it has without what is waived: behind a known violation there may be an UNKNOWN.
@@ -78,6 +82,12 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
 
     Provenance provenance() {
         return new Provenance(run);
+    }
+
+    /** Minos does not see the requests of test commands. */
+    boolean measuresOutages() {
+        return !(run.judgement().run().get(PlannedWorkloads.WORKLOADS) instanceof Map<?, ?> workloads
+                && workloads.keySet().equals(Set.of(F.TEST_COMMANDS)));
     }
 
     boolean decided() {

@@ -3,6 +3,7 @@ package io.minos.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.minos.checker.availability.AvailabilityReckoning;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Operation;
@@ -79,7 +80,7 @@ class TestCommandsTest {
     void the_commands_run_in_order_under_a_fault_and_minos_writes_nothing_meanwhile() throws IOException {
         script("first_a", "echo \"$URL $MINOS_ENDPOINTS\"; touch prepared");
         script("singleton_driver_a", "until grep -q fault-healed ../../history.jsonl; do sleep 0.1; done");
-        script("eventually_a", "test -e prepared");
+        script("eventually_a", "sleep 1; test -e prepared");
         script("finally_a", HOLDS);
 
         assertThat(run(", environment: {URL: 'http://{host}:{port}/$(x)'}",
@@ -93,6 +94,10 @@ class TestCommandsTest {
                 .matches("http://([\\d.]+:\\d+)/\\$\\(x\\) \\1\n");
         assertThat(out().resolve("report.html")).content().contains("store.py starts", "adapter.py starts");
         assertThat(out().resolve("test-commands/work")).doesNotExist();
+        assertThat(AvailabilityReckoning.of(history).availability().windows()).isEmpty();
+        Path policy = Files.writeString(directory.resolve("policy.yaml"), "limits: {withoutSuccess: 5s}");
+        assertThat(minos("gate", policy.toString(), out().toString(), "--out", directory + "/gate")).isEqualTo(2);
+        assertThat(printed).contains("No counted run measured it");
     }
 
     @Test
@@ -109,11 +114,11 @@ class TestCommandsTest {
 
     @Test
     void a_command_that_hangs_is_killed_and_no_finally_command_follows() throws IOException {
-        script("singleton_driver_a", "sleep 600");
+        script("singleton_driver_a", "assert sometimes false answered k; sleep 600");
         script("finally_a", "assert always false incomplete k");
 
         assertThat(run(", timeout: 300ms", "")).as(printed).isEqualTo(2);
-        assertThat(printed).contains("killed after 300ms", "finally_a did not run", "no command evaluated an assertion");
+        assertThat(printed).contains("killed after 300ms", "finally_a did not run", "no command met an assertion");
     }
 
     @Test
@@ -133,7 +138,8 @@ class TestCommandsTest {
         for (long seed = 1; seed <= 32; seed++) {
             Scenario drawn = ScenarioFile.parse("elsewhere.yaml", draw.draw(seed).text());
             assertThat(drawn.workloads()).isEqualTo(example.workloads());
-            assertThat(drawn.faultKinds()).doesNotContain(FaultKind.DISK_FULL, FaultKind.READ_ONLY_DISK);
+            assertThat(drawn.faultKinds()).doesNotContain(FaultKind.DISK_FULL, FaultKind.WIPE, FaultKind.COMPACT);
+            assertThat(draw.draw(seed).text()).doesNotContain("during: compaction");
             assertThat(drawn.cluster().connections().tls()).isFalse();
         }
     }

@@ -9,7 +9,6 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.events.EventIndex;
-import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.AnomalyKind;
@@ -43,11 +42,6 @@ public final class TestCommandsCheck implements Check {
         return history.run().has(COMMANDS);
     }
 
-    /** Returns whether test commands are the only load, so that this check alone has evidence of it. */
-    public static boolean areOnlyLoad(History history) {
-        return history.run().has(COMMANDS) && history.run().path(PlannedWorkloads.PREFIXES).size() == 1;
-    }
-
     @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "The test commands succeed, run under faults, and assert something.",
@@ -64,8 +58,8 @@ public final class TestCommandsCheck implements Check {
                 .forEach(command -> ruling.doubt(command + " did not run"));
         String underFaults = checkLoad(history, all, ruling);
         if (!nonzeroExit.equals("invalid") && history.notes(F.ASSERTION).stream().map(AssertionNote::of)
-                .noneMatch(note -> note.hit() && note.source().startsWith(name() + "/"))) {
-            ruling.doubt("no command evaluated an assertion (if exit statuses decide, set nonzeroExit: invalid)");
+                .noneMatch(note -> note.isMet() && note.source().startsWith(name() + "/"))) {
+            ruling.doubt("no command met an assertion (if exit statuses decide, set nonzeroExit: invalid)");
         }
         return ruling.result(all.stream().filter(Operation::ok).count() + " of " + Quantity.of(all.size(), "command")
                 + " succeeded" + underFaults + (unused.isEmpty() ? "" : "; not run: " + String.join(", ", unused)));

@@ -1,6 +1,8 @@
 package io.minos.checker.internal.events;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -36,5 +38,11 @@ public record RunHeader(List<String> nodes, List<String> backends, boolean remot
     public static boolean isRemote(UnaryOperator<String> fields) {
         String stated = fields.apply(REMOTE);
         return stated.isEmpty() ? OlderHistories.isRemote(fields.apply("hosts")) : Boolean.parseBoolean(stated);
+    }
+
+    /** Returns whether test commands are the only load, so that the history has none of the load's requests. */
+    public static boolean hasOnlyTestCommands(History history) {
+        JsonNode workloads = history.run().path("workloads");
+        return workloads.size() == 1 && workloads.has(F.TEST_COMMANDS);
     }
 }

@@ -11,10 +11,10 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.assertion.TestCommandsCheck;
 import io.minos.checker.internal.etcd.api.ApiCheck;
 import io.minos.checker.internal.etcd.auth.AuthCheck;
 import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.facts.Keys;
@@ -56,7 +56,7 @@ public final class EnoughEvidence implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "The run has enough evidence for a verdict: completed reads and writes of every workload, during the faults and after them, and a final read of all changed keys from every node.", history);
-        if (TestCommandsCheck.areOnlyLoad(history)) {
+        if (RunHeader.hasOnlyTestCommands(history)) {
             if (FinalReads.areDue(history)) finalReads(history, ruling);
             return ruling.result("test commands were the only load, so the other checks saw only Minos's own probes");
         }

@@ -7,10 +7,10 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.assertion.TestCommandsCheck;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.internal.events.RecordedFault;
+import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.facts.RunOrigin;
@@ -74,7 +74,7 @@ public final class RecoveryCheck implements Check {
 
     @Override
     public boolean concerns(History history) {
-        boolean hasProbes = !(TestCommandsCheck.areOnlyLoad(history) && history.run().has(FinalReads.NO_KEYS));
+        boolean hasProbes = !(RunHeader.hasOnlyTestCommands(history) && history.run().has(FinalReads.NO_KEYS));
         return hasProbes && history.namesNodes() && RunOrigin.of(history) != RunOrigin.SIMULATION;
     }
 

@@ -132,9 +132,8 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
             return lack;
         } else if (!promises().covers(kind.text())) {
             return Optional.of("is not covered by the store's guarantees");
-        } else if (hasTestCommands() && (kind == FaultKind.DISK_FULL || kind == FaultKind.READ_ONLY_DISK)
-                && !scenario.faultKinds().contains(kind)) {
-            return Optional.of("writes keys, so it is drawn beside test commands only if the scenario file has it");
+        } else if (hasTestCommands() && Plan.changesKeys(kind) && !scenario.faultKinds().contains(kind)) {
+            return Optional.of("changes keys, so it is drawn beside test commands only if the scenario file has it");
         } else if (program.isEmpty() && !OF_MAELSTROM.contains(kind) && !scenario.faultKinds().contains(kind)) {
             return Optional.of("is drawn for a Maelstrom program only if its scenario file has such a fault");
         }

@@ -212,6 +212,12 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 unfoundedChecks(left, offer), retargeted);
     }
 
+    /** Returns whether the fault writes or compacts keys, which test commands that model the store cannot explain. */
+    public static boolean changesKeys(FaultKind kind) {
+        return List.of(FaultKind.DISK_FULL, FaultKind.READ_ONLY_DISK, FaultKind.COMPACT).contains(kind)
+                || kind.definition().has(FaultTrait.DAMAGES_FILES);
+    }
+
     /** Returns whether a fault changes or counts the members, which a workload's learner would disturb. */
     private static boolean changesMembers(Scenario scenario) {
         return scenario.faultKinds().stream().anyMatch(kind -> kind.definition()
@@ -344,6 +350,10 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         for (WorkloadDefinition fitted : scenario.definitions()) {
             asked.definitions().stream().filter(fitted.getClass()::isInstance)
                     .forEach(workload -> workload.differenceTo(fitted).ifPresent(sentences::add));
+        }
+        if (TestCommandsWorkload.in(scenario.definitions()).isPresent()) {
+            scenario.faultKinds().stream().filter(Plan::changesKeys).forEach(kind -> sentences.add("The fault "
+                    + kind.text() + " may change keys, so test commands that model the whole store may fail wrongly."));
         }
         if (retargeted) {
             sentences.add("The store names no leader, so faults for the leader or a follower hit any node.");
