@@ -115,7 +115,7 @@ public class CustomWorkloadTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5, 0, linearizable", "3, 1, so the model returns 5"})
+    @CsvSource({"5, 0, linearizable", "3, 1, the model returns 5"})
     void check_takes_the_class_of_a_model(int second, int exitCode, String words) throws IOException {
         Path history = Files.writeString(directory.resolve("history.edn"), """
                 {:process 0 :type :invoke :f :count-up :value [:a 2]} {:process 0 :type :ok :f :count-up :value [:a 2]}

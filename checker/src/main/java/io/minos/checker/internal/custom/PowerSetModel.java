@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class PowerSetModel implements Model<Set<Object>, PowerSetModel.Move> {
     private static final int STATES_MAX = 10_000;
     private static final int STATE_SHOWN_MAX = 300;
+    private static final int STATE_IN_SUMMARY_MAX = 100;
 
     /** @param request as the user's model takes it */
     record Move(CustomAction action, Object request, boolean readOnly) {
@@ -110,7 +111,7 @@ final class PowerSetModel implements Model<Set<Object>, PowerSetModel.Move> {
     public String describeObstacle(Set<Object> states, Move move) {
         Optional<JsonNode> expected = states.size() > 1 ? Optional.empty()
                 : code.call(move.action()::says, () -> model.expected(states.iterator().next(), move.request()));
-        return describe(states)
-                + expected.map(result -> ", so the model returns " + CustomJson.brief(result, STATE_SHOWN_MAX)).orElse("");
+        return expected.map(result -> "the model returns " + CustomJson.brief(result, STATE_SHOWN_MAX) + " when ").orElse("")
+                + CustomJson.brief(describe(states), STATE_IN_SUMMARY_MAX);
     }
 }

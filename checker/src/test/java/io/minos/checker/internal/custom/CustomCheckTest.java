@@ -210,7 +210,7 @@ public class CustomCheckTest {
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.INVALID);
         assertThat(judgement.reason()).startsWith("workload-stock: ")
-                .endsWith("level stock/1 → 5 is impossible: stock/1 is 3, so the model returns 3.");
+                .endsWith("level stock/1 → 5 is impossible: the model returns 3 when stock/1 is 3.");
         assertThat(judgement.counts().errorTexts()).isEqualTo(Map.of("down", List.of("no route")));
     }
 
