@@ -128,7 +128,7 @@ class PlanTest {
         assertThat(facts.path("faultsLeftOut").asText()).isEqualTo("compact");
         assertThat(facts.path(Caveats.PLAN).asText()).isEqualTo(
                 "Skipped workloads: watch (needs watch, which the store does not support)."
-                + " Skipped faults: compact (needs etcd's maintenance API, which the store does not have).");
+                + " Skipped faults: compact (needs etcd's maintenance API or an operator action, which the store does not have).");
     }
 
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ScenarioFileTest {
     private static final String TOP =
-            "name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, avoidKnownBugs, promises, limits, hypothesis, abort, blastRadius, seed, simulation";
+            "name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, avoidKnownBugs, promises, limits, hypothesis, abort, blastRadius, seed, parameters, simulation";
     private static final String SMALL = "name: small\nworkloads: [{kind: register}]\n";
 
     @Test
@@ -99,19 +99,19 @@ class ScenarioFileTest {
                 Arguments.of(SMALL + "cluster: {nodes: 0}\n", "f.yaml: cluster nodes must be 1 to 9, not 0"),
                 Arguments.of(SMALL + "cluster: {disk: much}\n", "f.yaml: cluster.disk must be a size such as 192MiB, not \"much\""),
                 Arguments.of(SMALL + "cluster: {flags: [a]}\n", "f.yaml: cluster.flags must be a mapping of names to values"),
-                Arguments.of(SMALL + "cluster: 3\n", "f.yaml: cluster must be a mapping with target, nodes, flags, disk, hosts, gateway, tls, start, adapter, ready, leader, speaks, setup, version, timeouts, leaderOnly, noStackTraces, profile, ports, lists, files, attach, maelstrom"),
+                Arguments.of(SMALL + "cluster: 3\n", "f.yaml: cluster must be a mapping with target, nodes, flags, disk, hosts, gateway, tls, name, start, adapter, ready, leader, speaks, setup, version, timeouts, leaderOnly, noStackTraces, profile, join, roles, operators, ports, lists, files, attach, maelstrom"),
                 Arguments.of(SMALL + "cluster: {attach: 10.0.0.1}\n",
                         "f.yaml: cluster.attach must be the URLs of the members, such as http://10.0.0.1:2379,http://10.0.0.2:2379, not \"10.0.0.1\""),
                 Arguments.of(SMALL + "cluster: {attach: [a:1, 'http://a:1']}\n", "f.yaml: cluster.attach names a member twice"),
                 Arguments.of(SMALL + "cluster: {attach: 'a:1', nodes: 3}\n", "f.yaml: cluster.nodes is for a cluster that Minos starts, and attach names an existing one"),
                 commands("start: ./kv", ".adapter is missing"),
-                commands("start: ./kv {prot}, adapter: a", ".start cannot have {prot}; there are {name}, {id}, {host}, {port}, {peer-port}, {peers}, {cluster}, {nodes}, {data} (did you mean port?)"),
+                commands("start: ./kv {prot}, adapter: a", ".start cannot have {prot}; there are {name}, {id}, {host}, {port}, {peer-port}, {peers}, {cluster}, {nodes}, {data}, {flags} (did you mean port?)"),
                 commands("start: ./kv, adapter: a {data}", ".adapter cannot have {data}; there are {name}, {id}, {host}, {port}"),
                 commands("start: ./kv 'x, adapter: a", ".start has a quote that nothing closes"),
                 commands("start: ' ', adapter: a", ".start must be a command"),
                 commands("start: ./kv, adapter: a, speaks: [lin-kw]", ".speaks[0] cannot be \"lin-kw\"; allowed are lin-kv, txn-rw-register, g-set, txn-list-append, delete, bank, counter, watch, lease, lock, total-queue, fifo-queue, kafka, unique-ids (did you mean lin-kv?)"),
                 commands("start: ./kv, adapter: a, speaks: [g-set]", ".speaks must have lin-kv or txn-rw-register, since Minos reads and writes keys to see whether a node serves"),
-                commands("start: ./kv, adapter: a, target: etcd", ".target is not for a store that is described by start, which has its flags"),
+                commands("start: ./kv, adapter: a, target: etcd", ".target is not for a store that is described by start"),
                 Arguments.of(SMALL + "faults: [{kind: flood}]\n",
                         "f.yaml: faults[0].kind cannot be \"flood\"; allowed are " + Stream.of(FaultKind.values()).map(FaultKind::text).sorted().collect(Collectors.joining(", "))),
                 Arguments.of(SMALL + "faults: [{target: leader}]\n", "f.yaml: faults[0].kind is missing"),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.scenarios.scenario.KnownBugTriggers;
+import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.store.internal.ProgramProfile;
 import java.io.IOException;
@@ -76,9 +77,9 @@ class ProfileOfProgramTest {
     }
 
     @Test
-    void an_adapters_profile_has_no_settings() {
-        assertThatThrownBy(() -> program("settings: {draw: [{a: [1]}]}")).isInstanceOf(IOException.class)
-                .hasMessageContaining("line 1: settings is not for a store that is described by start");
+    void a_setting_that_reaches_no_node_is_refused() {
+        assertThatThrownBy(() -> program("settings: {draw: [{a: [1]}]}")).isInstanceOf(ScenarioException.class)
+                .hasMessageContaining("has the setting a, which reaches no node");
     }
 
     private StoreProgram program(String profile) throws IOException {

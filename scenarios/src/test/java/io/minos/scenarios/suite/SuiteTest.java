@@ -89,7 +89,7 @@ class SuiteTest {
     static Stream<Arguments> mistakes() {
         return Stream.of(
                 Arguments.of("scenaros: [smoke]\nseeds: 1",
-                        " line 1, column 1: scenaros is not a field; there are scenarios, targets, seeds, duration, rate, avoidKnownBugs (did you mean scenarios?)"),
+                        " line 1, column 1: scenaros is not a field; there are scenarios, targets, seeds, duration, rate, set, avoidKnownBugs (did you mean scenarios?)"),
                 Arguments.of("seeds: 1", ": scenarios must name at least one"),
                 Arguments.of("scenarios: smoke\nseeds: 1", " line 1, column 1: scenarios must be a list"),
                 Arguments.of("scenarios: [smoke]", ": seeds is missing"),
@@ -104,7 +104,7 @@ class SuiteTest {
                 Arguments.of("scenarios: [smoke]\nseeds: 1\nduration: soon", " line 3, column 1: duration must be a duration such as 500ms, 10s or 2m, not \"soon\""),
                 Arguments.of("scenarios: [smoke\nseeds: 1", " line 2, column 6: is not YAML: while parsing a flow sequence, expected ',' or ']', but got :"),
                 Arguments.of("", ": is empty"),
-                Arguments.of("[smoke]", ": must be a mapping with scenarios, targets, seeds, duration, rate, avoidKnownBugs"));
+                Arguments.of("[smoke]", ": must be a mapping with scenarios, targets, seeds, duration, rate, set, avoidKnownBugs"));
     }
 
     @ParameterizedTest

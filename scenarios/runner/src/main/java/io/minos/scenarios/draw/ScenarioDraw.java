@@ -138,10 +138,7 @@ public final class ScenarioDraw {
                 : isSeries ? settings.withLongLog(forSettings) : settings.any(forSettings);
         Subject configured = subject.with(flags);
         IoPointDraw covered = ioPointsByPromises.computeIfAbsent(configured.promises(), any -> new IoPointDraw(configured, learned));
-        // A single node first crashes while its disk is slow, which shows nothing unless writes are under way.
-        boolean mayBeLight = (nodes > 1 || subject.sizes().size() == 1)
-                && WorkloadDraw.forLightLoad(workloads).stream().anyMatch(Workload.Operating.class::isInstance);
-        boolean light = points.chance(LIGHT_SWEEPS) && sweeps && mayBeLight;
+        boolean light = points.chance(LIGHT_SWEEPS) && sweeps && mayBeLight(nodes);
         List<Workload> load = load(diceFor.apply("workloads"), light,
                 churns ? LeaderChurn.WORKLOADS : isSeries ? ExclusiveSeries.WORKLOADS : Set.of());
         Duration election = subject.program().flatMap(program -> program.electionTimeout(flags))
@@ -188,6 +185,12 @@ public final class ScenarioDraw {
         Scenario drawn = Dice.of(seed, "held-back").chance(KEEPS_HELD_BACK) ? scenario
                 : knownBugs.map(triggers -> triggers.withoutCorruption(scenario)).orElse(scenario);
         return new DrawnScenario(ScenarioText.of(drawn).toString(), drawn);
+    }
+
+    /** A single node first crashes while its disk is slow, which shows nothing unless writes are under way. */
+    private boolean mayBeLight(int nodes) {
+        return (nodes > 1 || subject.sizes().size() == 1)
+                && WorkloadDraw.forLightLoad(workloads).stream().anyMatch(Workload.Operating.class::isInstance);
     }
 
     private int nodes(int slot) {

@@ -172,7 +172,9 @@ public record Programs(String name, Path directory, Template start, Template ada
                 declared.draw().forEach(choices -> choices.forEach(choice -> names.addAll(choice.keySet())));
             }
         } catch (ProfileException | MalformedURLException e) {
-            throw new ScenarioException(String.valueOf(e.getMessage()));
+            var refusal = new ScenarioException(String.valueOf(e.getMessage()));
+            refusal.initCause(e);
+            throw refusal;
         }
         cluster.texts("flags").keySet().stream().filter(flag -> !names.contains(flag)).findFirst().ifPresent(flag -> {
             throw cluster.complaint(cluster.pathOf("flags"), "has " + flag

@@ -124,7 +124,7 @@ record DescribedProgram(Programs programs) implements StoreProgram {
         NodeValues.files(programs.layout(), node, settings)
                 .forEach((path, text) -> files.put(node.data().resolve(path), text));
         Map<String, List<String>> values = NodeValues.of(programs.layout(), node, settings);
-        values.put("flags", flags.keySet().stream().filter(flag -> !settings.containsKey(flag)).sorted()
+        values.putIfAbsent("flags", flags.keySet().stream().filter(flag -> !settings.containsKey(flag)).sorted()
                 .map(flag -> "--" + flag + "=" + flags.get(flag)).toList());
         return programs.loggedCommand(start, values, files);
     }

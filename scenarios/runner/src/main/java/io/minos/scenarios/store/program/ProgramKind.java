@@ -1,7 +1,9 @@
 package io.minos.scenarios.store.program;
 
+import io.minos.checker.internal.profile.ProfileException;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.internal.parameters.ConfiguredFile;
+import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
@@ -26,7 +28,11 @@ public final class ProgramKind implements StoreKind {
         if (file.isEmpty()) {
             throw new IOException("any store, behind an adapter of yours: FILE is the scenario that starts both");
         }
-        return new DescribedProgram(ScenarioFile.programs(ConfiguredFile.parse(file)));
+        try {
+            return new DescribedProgram(ScenarioFile.programs(ConfiguredFile.parse(file)));
+        } catch (ScenarioException e) {
+            throw e.getCause() instanceof ProfileException wrong ? wrong : e; // Stores reports these for all kinds.
+        }
     }
 
     @Override
