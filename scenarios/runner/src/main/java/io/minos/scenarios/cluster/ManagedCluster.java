@@ -46,6 +46,7 @@ import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.ReplicatedProgram;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.internal.LeaderRedirect;
 import io.minos.scenarios.store.internal.ProgramProfile;
@@ -168,7 +169,7 @@ public class ManagedCluster implements SystemUnderTest {
                 .with(Operators.class, store.operators())
                 .with(BackupRestorer.class, node -> new RestoredNode(roster.member(node).start().program(),
                         spec.directory().resolve("restored")).from(store.operators(), node));
-        Set<OperatorAction> declared = spec.program().operatorActions();
+        Set<OperatorAction> declared = ReplicatedProgram.actionsOf(spec.program());
         return store.operatorActions().filter(actions -> !declared.isEmpty())
                 .map(actions -> all.with(MomentSources.Reporter.class, new DeclaredOperators.Declaration(declared, actions)))
                 .or(() -> store.membership().map(members -> all.with(Membership.class, members))).orElse(all);
@@ -332,7 +333,7 @@ public class ManagedCluster implements SystemUnderTest {
 
     private Store client(String node, Function<String, Store> connect) {
         Function<String, Store> adapted = one -> PlugInStore.adapt(connect.apply(one));
-        return spec.program().leaderOnly() ? redirect.client(node, adapted) : adapted.apply(node);
+        return ReplicatedProgram.isLeaderOnly(spec.program()) ? redirect.client(node, adapted) : adapted.apply(node);
     }
 
     /** Returns where clients reach the node, on the way that faults can hit. */

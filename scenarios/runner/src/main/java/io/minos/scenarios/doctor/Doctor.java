@@ -17,6 +17,7 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.store.ReplicatedProgram;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -105,7 +106,9 @@ public final class Doctor {
             attempt("cas", messages::cas);
         }
         for (Workload workload : workloads()) {
-            if (workload instanceof Workload.Operating operating && workload.missing(cluster::answers).isEmpty()) {
+            if (workload.kind().equals(F.TEST_COMMANDS)) {
+                report(Diagnosis.skipped(workload.kind(), "only a run tries test commands"));
+            } else if (workload instanceof Workload.Operating operating && workload.missing(cluster::answers).isEmpty()) {
                 attempt(workload.kind(), () -> messages.workload(operating));
             }
         }
@@ -122,7 +125,7 @@ public final class Doctor {
             report(Diagnosis.skipped("the rest", "faults need clients that can write"));
         } else if (!attempt("kill", faults::kill)) {
             report(Diagnosis.skipped("partition", "it needs all nodes"));
-        } else if (attempt("partition", faults::partition) && !program.operatorActions().isEmpty()) {
+        } else if (attempt("partition", faults::partition) && !ReplicatedProgram.actionsOf(program).isEmpty()) {
             for (FaultKind kind : OPERATOR_FAULTS) {
                 if (cluster.nodes().size() > 1 && StoreOffer.of(program).lacks(kind).isEmpty()) {
                     attempt(kind.text(), () -> faults.operate(kind));

@@ -6,6 +6,7 @@ import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.OperatorAction;
 import io.minos.scenarios.internal.etcd.EtcdPhrases;
 import io.minos.scenarios.scenario.KnownBugTriggers;
+import io.minos.scenarios.store.ReplicatedProgram;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class StoreOffer implements Offer {
         this.capabilities = capabilities;
         this.operations = operations;
         this.installed = installed;
-        this.actions = installed.map(StoreProgram::operatorActions).orElse(Set.of());
+        this.actions = installed.map(ReplicatedProgram::actionsOf).orElse(Set.of());
     }
 
     public static StoreOffer of(StoreProgram program) {

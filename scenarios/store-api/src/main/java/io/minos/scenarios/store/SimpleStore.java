@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A store in one class, with a blocking client. Implement {@link #command} and {@link #connect}, and override the
  * requests that the store has. Minos sends only those, and skips the workloads and faults that need others. The
- * defaults of {@link StoreProgram} can be overridden too, such as {@link #leaderOnly} and {@link #settingRanges}.
+ * defaults of its interfaces can be overridden too, such as {@link #leaderOnly} and {@link #settingRanges}.
  *
  * <p>A request must be sent once, without retries. If it throws a {@link RefusedException} it has failed; after any
  * other exception it is indeterminate, and its connection is not used again. At the timeout, Minos interrupts the
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <C> a connection to one node; Minos closes it if it is {@link AutoCloseable}
  */
-public abstract class SimpleStore<C> implements StoreKind, StoreProgram {
+public abstract class SimpleStore<C> implements StoreKind, ReplicatedProgram {
     private final Set<String> overridden = Stream.of(SimpleStore.class.getDeclaredMethods())
             .filter(this::isOverridden).map(Method::getName).collect(Collectors.toSet());
 
@@ -188,7 +188,7 @@ public abstract class SimpleStore<C> implements StoreKind, StoreProgram {
     @Override
     public List<String> notJudged() {
         return Stream.concat(Stream.of("revision", "serializable-reads", "durability"),
-                StoreProgram.super.notJudged().stream()).distinct().toList();
+                ReplicatedProgram.super.notJudged().stream()).distinct().toList();
     }
 
     @Override

@@ -136,7 +136,7 @@ public interface StoreNodes extends Closeable {
         return Operators.NONE;
     }
 
-    /** Returns what performs the {@link StoreProgram#operatorActions}. Minos builds faults and evidence from it. */
+    /** Returns what performs the {@link ReplicatedProgram#operatorActions}. Minos builds faults and evidence from it. */
     default Optional<OperatorActions> operatorActions() {
         return Optional.empty();
     }

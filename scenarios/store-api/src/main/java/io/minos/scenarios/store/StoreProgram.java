@@ -5,7 +5,6 @@ import io.minos.checker.history.F;
 import io.minos.client.operation.WatchOptions;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Moment;
-import io.minos.nemesis.fault.OperatorAction;
 import io.minos.scenarios.store.internal.ProgramProfile;
 import java.io.IOException;
 import java.net.URL;
@@ -262,25 +261,12 @@ public interface StoreProgram {
     }
 
     /**
-     * Returns whether only the leader serves clients. A request that ends with a definite error named {@code refused}
-     * is then sent to the other nodes in turn. {@link StoreNodes#serves} must also be true of a healthy follower.
-     */
-    default boolean leaderOnly() {
-        return false;
-    }
-
-    /**
      * Returns which of the {@linkplain Capability#ofStores capabilities of stores} its {@link StoreNodes} implement.
      * The plan skips faults that need another. The default claims all, so that such a fault is tried and found to
      * have no effect.
      */
     default Set<Capability> capabilities() {
         return Capability.ofStores();
-    }
-
-    /** Returns the actions that {@link StoreNodes#operatorActions} performs. They work as faults and triggers. */
-    default Set<OperatorAction> operatorActions() {
-        return Set.of();
     }
 
     /** Returns a sentence that names a program which the store needs and this machine does not have. */

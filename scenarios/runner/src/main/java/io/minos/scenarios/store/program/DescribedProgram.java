@@ -9,8 +9,8 @@ import io.minos.scenarios.scenario.Template;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.ReplicatedProgram;
 import io.minos.scenarios.store.StoreNodes;
-import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -31,12 +31,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A store behind an adapter. It has no revisions, and the operations that its adapter speaks. */
-record DescribedProgram(Programs programs) implements StoreProgram {
+record DescribedProgram(Programs programs) implements ReplicatedProgram {
     private static final Pattern VERSION_NUMBER = Pattern.compile("\\d++(\\.\\d++)++([-+][\\w.+-]*\\w)?");
 
     @Override
     public boolean logsRoutineStackTraces() {
-        return !programs.noStackTraces() && StoreProgram.super.logsRoutineStackTraces();
+        return !programs.noStackTraces() && ReplicatedProgram.super.logsRoutineStackTraces();
     }
 
     @Override
@@ -105,7 +105,7 @@ record DescribedProgram(Programs programs) implements StoreProgram {
     @Override
     public List<String> notJudged() {
         return Stream.concat(Stream.of("revision", "serializable-reads", "durability"),
-                StoreProgram.super.notJudged().stream()).distinct().toList();
+                ReplicatedProgram.super.notJudged().stream()).distinct().toList();
     }
 
     @Override
@@ -140,7 +140,7 @@ record DescribedProgram(Programs programs) implements StoreProgram {
      * empty if it may be unset, or else its first choice.
      */
     Map<String, String> namedSettings(Map<String, String> flags) {
-        Map<String, String> values = new TreeMap<>(StoreProgram.super.flagsWhenJudged());
+        Map<String, String> values = new TreeMap<>(ReplicatedProgram.super.flagsWhenJudged());
         settingRanges().forEach(range -> range.choices().forEach(choice -> choice.forEach((name, value) ->
                 values.putIfAbsent(name, range.choices().stream().allMatch(each -> each.containsKey(name)) ? value : ""))));
         values.keySet().removeIf(name -> !programs.uses(name));
@@ -152,7 +152,7 @@ record DescribedProgram(Programs programs) implements StoreProgram {
     public Map<String, String> flagsWhenJudged() {
         Map<String, String> flags = namedSettings(Map.of());
         flags.values().removeIf(String::isEmpty);
-        flags.putAll(StoreProgram.super.flagsWhenJudged());
+        flags.putAll(ReplicatedProgram.super.flagsWhenJudged());
         return flags;
     }
 
