@@ -17,7 +17,6 @@ flags = parser.parse_args()
 primary, primary_address = flags.cluster.split(",")[0].split("=")
 stock: dict[str, int] = {}
 lock = threading.Lock()
-journal = os.open(os.path.join(flags.data, "journal"), os.O_RDWR | os.O_CREAT | os.O_APPEND)
 
 
 def recover() -> None:
@@ -88,6 +87,7 @@ class Server(http.server.ThreadingHTTPServer):
 
 
 try:
+    journal = os.open(os.path.join(flags.data, "journal"), os.O_RDWR | os.O_CREAT | os.O_APPEND)
     recover()
 except OSError as failure:
     raise SystemExit(f"cannot read the journal: {failure}") from failure

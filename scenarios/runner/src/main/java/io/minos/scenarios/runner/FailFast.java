@@ -8,15 +8,16 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.internal.threads.Daemons;
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ final class FailFast implements AutoCloseable {
     private final Path history;
     private final Thread thread;
     private final Judge judge;
+    private final LongSupplier workClock;
     private volatile @Nullable CheckResult violation;
     private volatile @Nullable String failure;
 
@@ -40,6 +42,9 @@ final class FailFast implements AutoCloseable {
     FailFast(Path history, List<WorkloadDefinition> workloads) {
         judge = new Judge(FailFast::runUnlessClosed, TIME_PER_CHECK, WORDS_MAX).growing().withWorkloads(workloads);
         this.history = history;
+        // A user's model runs on another thread or in another process, where this thread's clock does not see it.
+        workClock = workloads.stream().anyMatch(CustomWorkload.class::isInstance) ? System::nanoTime
+                : ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime;
         thread = Daemons.start("fail-fast", this::judgeUntilClosed);
     }
 
@@ -51,14 +56,13 @@ final class FailFast implements AutoCloseable {
     }
 
     private void judgeUntilClosed() {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         try {
             long workNanos = 0;
             while (violation == null) {
                 TimeUnit.NANOSECONDS.sleep(Math.max(REST_MIN.toNanos(), REST_PER_WORK * workNanos));
-                long before = threads.getCurrentThreadCpuTime();
+                long before = workClock.getAsLong();
                 violation = judge.firstViolation(HistoryReader.read(history)).orElse(null);
-                workNanos = threads.getCurrentThreadCpuTime() - before;
+                workNanos = workClock.getAsLong() - before;
             }
         } catch (InterruptedException | CancellationException closed) {
             // The load has ended, and the whole history is judged next.
