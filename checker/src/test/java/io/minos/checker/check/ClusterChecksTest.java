@@ -89,6 +89,7 @@ class ClusterChecksTest {
             valid;          0 w x 1 @2 | 0 w x 2 @3 | 0 w x 3 @4 | 0 compact 3 | 0! rat x 2 #compacted | 0:n2 srat x 2 1~2 @4
             valid;          0 w x 1 @2 | 0 w x 2 @3 | (1 rat x 2 1~2 @3 | 0 compact 3 | 1) | 0! rat x 2 #compacted
             refused-above;  0 w x 1 @2 | 0 w x 2 @3 | 0 compact 3 | 0 rat x 3 2~3 @3 | 0! rat x 3 #compacted
+            valid;          shared | 0 w x 1 @2 | 0 w x 2 @3 | 0 compact 3 | 0 rat x 3 2~3 @3 | 0! rat x 3 #compacted
             valid;          0 w x 1 @2 | 0 w x 2 @3 | 0 compact 2 | 1? compact 3 | 0 rat x 3 2~3 @3 | 0! rat x 2 #compacted
             refused-above;  0 w x 1 @2 | 0 w x 2 @3 | 0 compact 2 | 0! compact 3 | 0 rat x 3 2~3 @3 | 0! rat x 2 #compacted
             inexact;        0 w x 1 @2 | 0 w x 2 @3 | 0 w x 3 @4 | 0 compact 3 | 0! rat x 2 #compacted | 0 rat x 3 1~2 @4

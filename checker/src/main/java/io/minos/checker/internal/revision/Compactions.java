@@ -50,7 +50,7 @@ public final class Compactions implements Check {
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "Reads below a compaction are refused; at and above it they show what was there at that revision, exactly.", history);
         List<Operation> compactions = history.operations(Action.Compact.class).stream().filter(operation -> !operation.failed()).toList();
-        boolean compactsItself = history.run().path(COMPACTS_ITSELF).asBoolean();
+        boolean unrecorded = CompactionRequests.of(history).areUnrecorded();
         Past past = Past.of(history);
         Told told = Told.of(history);
         long refused = 0;
@@ -62,7 +62,7 @@ public final class Compactions implements Check {
                 answered(read, at, compactions, past, ruling);
             } else if (COMPACTED.equals(read.error())) {
                 refused++;
-                if (!compactsItself) refused(read, at, compactions, ruling);
+                if (!unrecorded) refused(read, at, compactions, ruling);
             } else if (refusedAsFuture(read, told)) {
                 ruling.anomaly("future", read.describe() + ": refused as a future revision, although others had observed revision " + told.newestBefore(read.index()) + " before.", at.key(), List.of(read.index()), List.of());
             }

@@ -1,5 +1,6 @@
 package io.minos.scenarios.internal.run;
 
+import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoAction;
@@ -116,7 +117,9 @@ public final class IoPointLearning {
             Duration length = activity == IoActivity.LOAD ? LOAD : STEP;
             var fault = new FaultSpec(FaultKind.IO_POINT, new Target.Named(List.of(node)),
                     Map.of("action", IoAction.RECORD.text(), "during", activity.text()), new Trigger.After(at), length);
-            if (fault.includedKinds().stream().allMatch(kind -> offer.lacks(kind).isEmpty())) {
+            boolean disturbs = TestCommandsWorkload.in(subject.definitions()).isPresent()
+                    && fault.includedKinds().stream().anyMatch(Plan::changesKeys);
+            if (!disturbs && fault.includedKinds().stream().allMatch(kind -> offer.lacks(kind).isEmpty())) {
                 faults.add(activity == IoActivity.START ? fault.with("down", "2s") : fault);
                 at = at.plus(length).plus(STEP);
             }
