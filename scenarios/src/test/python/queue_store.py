@@ -32,7 +32,9 @@ for message in map(json.loads, sys.stdin):
     request = message["body"]
     response = {"type": request["type"] + "_ok", "in_reply_to": request["msg_id"]}
     try:
-        if request["type"] != "init":
+        if request["type"] == "draw":
+            response["value"] = request["number"] if request["f"] == "enqueue" else None
+        elif request["type"] != "init":
             with socket.create_connection(ADDRESS) as connection:
                 connection.sendall(json.dumps(request).encode() + b"\n")
                 response["value"] = json.loads(connection.makefile().readline())

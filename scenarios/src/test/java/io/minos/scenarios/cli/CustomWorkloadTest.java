@@ -80,6 +80,7 @@ public class CustomWorkloadTest {
             kind: stock, writes: [draw], model: set                    | cannot have the name "draw"
             kind: stock, writes: [add], model: fifo-quue               | lists the built-in models
             kind: stock, writes: [add], model: set, keys: 1001         | keys must be 0 to 1000
+            kind: stock, writes: [admit], model: fifo-queue            | has only enqueue, dequeue
             kind: com.example.Missing                                  | name its jar with --classpath
             kind: java.lang.String                                     | is not a CustomWorkload
             kind: stock, writes: [add], model: set                     | which the store does not support""")
@@ -147,11 +148,14 @@ public class CustomWorkloadTest {
                 .contains("the model failed on", "KeyError: 'amount'");
         assertThat(recheck(2, "model", "print('{\"state\": 0}')\nfor line in sys.stdin: print('{\"states\": [0]}')"))
                 .contains("the model accepts everything");
+        assertThat(recheck(2, "model", "print('{\"state\": 0}')\nfor line in sys.stdin: print('{\"state\": 0, \"reslt\": 0}')"))
+                .contains("is not a JSON object with just state and result");
         assertThat(recheck(2, "checker", "print('fine')")).contains("printed \"fine\", which is not a JSON object");
         assertThat(recheck(1, "checker", """
                 last = [op for op in map(json.loads, sys.stdin) if op["final"]][-1]
                 print(json.dumps({"kind": "too-late", "message": "It ends on " + last["node"], "operations": [last["index"]]}))
                 """)).contains("Too late: ", "It ends on n3");
+        assertThat(run.resolve("result.json")).content().doesNotContain("too-late");
     }
 
     /** The store keeps everything in memory, so a kill loses it. */
@@ -169,7 +173,7 @@ public class CustomWorkloadTest {
                   adapter: python3 store.py adapt {port}
                   speaks: [total-queue, fifo-queue, kafka, unique-ids]
                 workloads: [{kind: total-queue, queues: 9}, {kind: fifo-queue, queues: 9}, {kind: kafka}, {kind: unique-ids},
-                  {kind: '%s', start: 1}]
+                  {kind: '%s', start: 1}, {kind: jobs, writes: [enqueue, enqueue, dequeue], model: total-queue}]
                 concurrency: 2
                 rate: 400
                 duration: 2s
@@ -178,7 +182,7 @@ public class CustomWorkloadTest {
 
         String console = minos(verdict.exitCode(), "run", file, "--seed", 1, "--out", directory.resolve("run"));
 
-        for (String kind : List.of("total-queue", "fifo-queue", "kafka", "unique-ids", "tally")) {
+        for (String kind : List.of("total-queue", "fifo-queue", "kafka", "unique-ids", "tally", "jobs")) {
             assertThat(console).containsPattern(" " + verdict + " +workload-" + kind);
         }
     }

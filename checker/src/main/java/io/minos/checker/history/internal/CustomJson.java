@@ -98,7 +98,7 @@ public final class CustomJson {
     }
 
     private static boolean isSameScalar(JsonNode one, JsonNode other) {
-        if (one.isNull() != other.isNull() || other.isContainerNode()) return false;
+        if (one.isNull() != other.isNull() || one.isBoolean() != other.isBoolean() || other.isContainerNode()) return false;
         return one.asText().equals(other.asText()) || (one.isNumber() && other.isNumber()
                 && one.isIntegralNumber() != other.isIntegralNumber() && one.doubleValue() == other.doubleValue());
     }

@@ -97,7 +97,11 @@ public final class CustomCheck implements Check {
     public CheckResult check(History history, Budget budget) {
         Specification specification = specifications.get();
         try (Closeable program = specification instanceof Closeable closeable ? closeable : null) {
-            return check(specification, operations.apply(history), history, budget);
+            List<Entry<CustomAction>> entries = operations.apply(history);
+            CheckResult result = check(specification, entries, history, budget);
+            boolean unread = history.phaseIndex("final").isPresent() && entries.stream().noneMatch(Entry::isFinal);
+            return result.verdict() != Verdict.VALID || !unread ? result : new CheckResult(name, result.promise(), Verdict.VALID,
+                    result.reason() + "; nothing was read back after the load", List.of(), 0, result.facts(), 0);
         } catch (UserCode.Defect | HarnessFailure defect) {
             return new CheckResult(name, "", Verdict.UNKNOWN, String.valueOf(defect.getMessage()), List.of(), 0,
                     Map.of(), 0);
@@ -133,8 +137,7 @@ public final class CustomCheck implements Check {
         ModelDefinition definition = CheckRegistry.model(model)
                 .orElseThrow(() -> new UserCode.Defect("there is no built-in model " + model));
         var settings = new ModelDefinition.Settings(List.of(Guarantees.of(history).isolation()), NamedCheck.Terms.NONE,
-                Refusals.of(entries.stream().map(entry -> entry.request().name()).collect(Collectors.toSet())),
-                new UniqueValues(JustInTime.both()), Optional.empty(), Crew.ALONE);
+                Refusals.of(JepsenTerms.REFUSABLE), new UniqueValues(JustInTime.both()), Optional.empty(), Crew.ALONE);
         CheckResult result = new RecordedCheck(JepsenTerms.recording(entries, definition, history), false,
                 recording -> definition.factory().apply(recording, settings)).check(history, budget);
         var ruling = new Ruling(name, result.promise(), history);

@@ -18,6 +18,7 @@ import io.minos.checker.workload.HistoryChecker.Entry;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -27,6 +28,10 @@ public final class JepsenTerms {
     public static final String REFUSAL = "error";
     public static final Set<String> REFUSALS =
             Set.of("key-does-not-exist", "key-already-exists", "precondition-failed");
+    /** The operations whose refusal says something about the state. Any other refusal only had no effect. */
+    static final Set<String> REFUSABLE = Set.of("cas", "acquire", "release", "add", "remove", "dequeue");
+    private static final Set<String> WITHOUT_RESULT =
+            Set.of("cas", "acquire", "release", "add", "remove", "enqueue", "write", "put", "append", "delete", "transfer");
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private JepsenTerms() {}
@@ -67,10 +72,9 @@ public final class JepsenTerms {
 
     private static Recorded recorded(Entry<CustomAction> entry, ModelDefinition model, Operation operation) {
         String f = entry.request().name();
-        String refusal = entry.result().path(REFUSAL).asText();
-        boolean refused = REFUSALS.contains(refusal);
         Datum asked = datum(entry.request().value());
-        Datum answered = refused ? Datum.NIL : datum(entry.result());
+        Optional<Datum> response = entry.ok() ? response(entry.request(), entry.result(), model.name()) : Optional.of(Datum.NIL);
+        Datum answered = response.orElse(Datum.NIL);
         boolean isLog = model.name().equals("kafka") && asked instanceof Datum.Scalar;
         boolean namesKeys = isLog || model.method() == ModelDefinition.Method.DEPENDENCIES;
         if (isLog) {
@@ -81,12 +85,33 @@ public final class JepsenTerms {
             answered = within(entry.key(), answered);
         }
         // The models take a failure for a refusal unless its error says otherwise.
-        boolean fails = refused && !entry.request().readOnly();
-        Datum error = fails ? Datum.of(refusal) : entry.ok() ? Datum.NIL : Datum.of("aborted: " + operation.error());
+        boolean fails = response.isEmpty();
+        Datum error = fails ? Datum.of(entry.result().path(REFUSAL).asText("precondition-failed"))
+                : entry.ok() ? Datum.NIL : Datum.of("aborted: " + operation.error());
         return new Recorded(entry.index(), 0, entry.process(), f,
                 namesKeys ? null : entry.key(), asked, answered,
                 fails ? Event.Type.FAIL : entry.type(), error, entry.index(), entry.completed(), operation.invokedNanos(),
                 operation.completedNanos(), entry.node(), entry.isFinal() && entry.ok(), null);
+    }
+
+    /** Returns what the model is to read of a result, or nothing if the result is a refusal. */
+    private static Optional<Datum> response(CustomAction request, JsonNode result, String model) {
+        String refusal = result.path(REFUSAL).asText();
+        if (refusal.equals("key-does-not-exist") && request.readOnly() && !model.equals("bank")) {
+            return Optional.of(model.endsWith("counter") ? Datum.of("0")
+                    : request.name().equals("contains") ? Datum.of("false") : Datum.NIL);
+        } else if (REFUSALS.contains(refusal)) {
+            return Optional.empty();
+        } else if (!WITHOUT_RESULT.contains(request.name()) || result.isNull() || result.equals(request.value())) {
+            return Optional.of(datum(result));
+        } else if (result.isBoolean()) {
+            return Optional.of(model.equals("set") ? datum(result) : Datum.NIL).filter(any -> result.booleanValue());
+        } else if (model.matches(".*fenced-mutex|versioned-register|etcd")) {
+            return Optional.of(datum(result));
+        }
+        // The result may mean a refusal, which the model would take for a success.
+        throw new UserCode.Defect("the model " + model + " cannot read the result of " + request.says()
+                + "; return true or null for a success, and false for a refusal");
     }
 
     private static Datum onLog(String f, String log, Datum value) {

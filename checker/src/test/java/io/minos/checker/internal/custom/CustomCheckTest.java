@@ -3,6 +3,7 @@ package io.minos.checker.internal.custom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.CustomAction;
@@ -313,5 +314,26 @@ public class CustomCheckTest {
         send("read", null, Event.Type.OK, 1);
 
         assertThat(check(new Specification.BuiltIn("cas-register")).verdict()).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, false, 1, VALID", "1, false, 3, INVALID", "1, true, 3, VALID", "2, true, 1, INVALID", "1, 0, 3, UNKNOWN"})
+    void a_built_in_model_reads_the_result_of_a_write_or_gives_no_verdict(int expected, String result, int read, Verdict verdict)
+            throws IOException {
+        send("write", 1, Event.Type.OK, true);
+        send("write", 9, Event.Type.OK, false);
+        send("cas", List.of(expected, 3), Event.Type.OK, new ObjectMapper().readTree(result));
+        send("read", null, Event.Type.OK, read);
+
+        assertThat(check(new Specification.BuiltIn("cas-register")).verdict()).isEqualTo(verdict);
+    }
+
+    @Test
+    void a_missing_counter_is_zero() {
+        send("read", null, Event.Type.OK, Map.of("error", "key-does-not-exist"));
+        send("add", 2, Event.Type.OK, null);
+        send("read", null, Event.Type.OK, 2);
+
+        assertThat(check(new Specification.BuiltIn("counter")).verdict()).isEqualTo(Verdict.VALID);
     }
 }

@@ -1,7 +1,10 @@
 package io.minos.scenarios.internal.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.internal.ArgumentDraw;
+import io.minos.checker.history.internal.CustomJson;
+import io.minos.checker.internal.custom.JepsenTerms;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.registry.CheckRegistry;
@@ -26,20 +29,24 @@ import java.util.stream.Stream;
  * @param writes the names of the operations that may change an object; a name that is listed twice is twice as likely
  * @param reads those of the operations that change nothing
  * @param finals those that are sent to each key on each node after the load; empty: the reads are repeated
+ * @param drain those that are then repeated until they find nothing
  * @param model the name of a built-in model, or the words of a command
  * @param keys 0 if the store has a single object
  * @param directory where the model or the checker runs
  */
 public record AdapterWorkload(String kind, int share, List<String> writes, List<String> reads, List<String> finals,
-        List<String> model, List<String> checker, int keys, int operationsPerKey, Path directory) implements CustomWorkload {
+        List<String> drain, List<String> model, List<String> checker, int keys, int operationsPerKey, Path directory)
+        implements CustomWorkload {
     /** A workload of a file with one of these fields defines its kind. */
     public static final List<String> DEFINING_FIELDS = List.of("writes", "reads", "model", "checker");
+    private static final int DRAIN_MAX = 50_000;
     private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w-]{0,59}");
 
     public AdapterWorkload {
         writes = List.copyOf(writes);
         reads = List.copyOf(reads);
         finals = List.copyOf(finals);
+        drain = List.copyOf(drain);
         model = List.copyOf(model);
         checker = List.copyOf(checker);
         WorkloadBounds.within("keys", keys, 0, 1_000);
@@ -48,12 +55,13 @@ public record AdapterWorkload(String kind, int share, List<String> writes, List<
 
     /** Returns the values that a file need not state. */
     public static AdapterWorkload defaults() {
-        return new AdapterWorkload("", 2, List.of(), List.of(), List.of(), List.of(), List.of(), 5, 60, Path.of(""));
+        return new AdapterWorkload("", 2, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 5, 60,
+                Path.of(""));
     }
 
     /** Returns what is wrong with the workload, as a predicate. */
     public Optional<String> flaw() {
-        Optional<String> badName = Stream.of(List.of(kind), writes, reads, finals).flatMap(List::stream)
+        Optional<String> badName = Stream.of(List.of(kind), writes, reads, finals, drain).flatMap(List::stream)
                 .filter(name -> !NAME.matcher(name).matches() || List.of("init", "error", ArgumentDraw.REQUEST).contains(name))
                 .findFirst();
         if (badName.isPresent()) {
@@ -67,9 +75,16 @@ public record AdapterWorkload(String kind, int share, List<String> writes, List<
         } else if (model.isEmpty() == checker.isEmpty()) {
             return Optional.of("must have either a model or a checker");
         }
-        return isBuiltIn() ? Optional.empty() : model.isEmpty() ? Executables.missing("checker", checker, directory)
+        return isBuiltIn() ? unknownOperation() : model.isEmpty() ? Executables.missing("checker", checker, directory)
                 : Executables.missing("model", model, directory)
                         .map(missing -> missing + (model.size() == 1 ? "; 'minos check --models' lists the built-in models" : ""));
+    }
+
+    private Optional<String> unknownOperation() {
+        List<String> known = CheckRegistry.model(model.get(0)).orElseThrow().operations().stream()
+                .map(line -> line.split("[ ,]", 2)[0]).filter(NAME.asMatchPredicate()).toList();
+        return Stream.of(writes, reads, finals, drain).flatMap(List::stream).filter(name -> !known.contains(name)).findFirst()
+                .map(name -> "has the operation " + name + ", and the model " + model.get(0) + " has only " + String.join(", ", known));
     }
 
     private boolean isBuiltIn() {
@@ -91,8 +106,18 @@ public record AdapterWorkload(String kind, int share, List<String> writes, List<
 
     @Override
     public Optional<OperationGenerator> finalGenerator() {
-        return finals.isEmpty() ? Optional.empty() : Optional.of(Generators.phases(
-                finals.stream().map(name -> Generators.limit(1, requests(name))).toArray(OperationGenerator[]::new)));
+        Stream<String> drains = drain.isEmpty() && isBuiltIn() ? writes.stream().filter("dequeue"::equals).distinct() : drain.stream();
+        List<OperationGenerator> draining = drains.map(name -> Generators.until(AdapterWorkload::foundNothing,
+                Generators.limit(keys == 0 ? DRAIN_MAX : (int) Math.min(DRAIN_MAX, 2L * operationsPerKey), requests(name)))).toList();
+        Stream<OperationGenerator> once = (finals.isEmpty() ? reads.stream().distinct() : finals.stream())
+                .map(name -> Generators.limit(1, requests(name)));
+        return finals.isEmpty() && draining.isEmpty() ? Optional.empty()
+                : Optional.of(Generators.phases(Stream.concat(once, draining.stream()).toArray(OperationGenerator[]::new)));
+    }
+
+    private static boolean foundNothing(OperationGenerator.Completion completion) {
+        JsonNode result = CustomJson.of(completion.response() instanceof CustomAction response ? response.result() : null);
+        return result.isNull() || result.has(JepsenTerms.REFUSAL) || (result.isArray() && result.isEmpty());
     }
 
     private OperationGenerator requests(String name) {
@@ -111,11 +136,11 @@ public record AdapterWorkload(String kind, int share, List<String> writes, List<
     }
 
     private AdapterWorkload withKeys(int other) {
-        return new AdapterWorkload(kind, share, writes, reads, finals, model, checker, other, operationsPerKey, directory);
+        return new AdapterWorkload(kind, share, writes, reads, finals, drain, model, checker, other, operationsPerKey, directory);
     }
 
     @Override
     public List<String> omittedAtDefault() {
-        return List.of("reads", "finals", "model", "checker");
+        return List.of("reads", "finals", "drain", "model", "checker");
     }
 }

@@ -13,9 +13,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -23,12 +25,14 @@ import org.jspecify.annotations.Nullable;
 final class ModelProgram implements NondeterministicModel<JsonNode, CustomAction>, Closeable {
     /** The check gives up on a step much sooner. */
     private static final Duration WAIT_MAX = Duration.ofMinutes(5);
+    private static final Duration SURPLUS_WAIT = Duration.ofMillis(50);
     private static final String STATE = "state";
     private static final String RESULT = "result";
 
     private final List<String> command;
     private final Path directory;
     private final ProgramFiles files = new ProgramFiles();
+    private final Set<String> operationsSeen = new HashSet<>();
     private volatile @Nullable TalkingProgram program;
     private JsonNode initial = NullNode.getInstance();
 
@@ -69,10 +73,19 @@ final class ModelProgram implements NondeterministicModel<JsonNode, CustomAction
         try {
             TalkingProgram running = running();
             running.sendLine(request.toString());
-            return answer(running, step -> step.has(STATE) != step.path("states").isArray(), "either state or a list of states");
+            JsonNode step = answer(running, ModelProgram::isStep, "just state and result, or just a list of states");
+            // One line too many would shift all later answers to the wrong steps.
+            if (running.next(operationsSeen.add(operation.name()) ? SURPLUS_WAIT : Duration.ZERO, line -> line).isPresent()) {
+                throw new IOException("printed more than one line for a step");
+            }
+            return step;
         } catch (IOException | IllegalArgumentException e) {
             throw files.failure(command, e.getMessage());
         }
+    }
+
+    private static boolean isStep(JsonNode json) {
+        return json.path("states").isArray() ? json.size() == 1 : json.size() == 2 && json.has(STATE) && json.has(RESULT);
     }
 
     /** A program that has crashed on a corrupted result is started again. */

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "recheck",
         description = {
             "Checks a run's history again and regenerates its reports.",
-            "With other guarantees than the run's, or with --out, the run's own result and reports stay as they are."
+            "With other guarantees or another scenario than the run's, or with --out, the run's own result and reports stay as they are."
         },
         footer = {
             "  minos recheck runs/20260101-120000-default-7",
@@ -73,7 +73,9 @@ public final class RecheckCommand extends StoreCommand {
                 // An UNKNOWN for lack of a model must not replace the run's verdict.
                 HistoryReader.run(Reports.history(directory)).ifPresent(run -> CustomChecks.require(run, workloads));
             }
-            if (out != null || !guarantees.isEmpty()) {
+            Path saved = directory.resolve("scenario.yaml");
+            boolean byOtherModels = scenario != null && !(Files.exists(saved) && Files.isSameFile(scenario, saved));
+            if (out != null || !guarantees.isEmpty() || byOtherModels) {
                 if (isLong) {
                     throw new ScenarioException("--out and other guarantees do not apply to a long run; give the directory of one of its segments");
                 }
