@@ -27,6 +27,7 @@ public final class LaunchedRun {
      * @param directory new or empty
      */
     public static Judgement perform(String command, Path directory) throws IOException, InterruptedException {
+        Files.deleteIfExists(directory.resolve(Destination.LOG)); // the child claims the directory anew
         Path output = Files.createTempFile("minos-run-", ".log");
         String line = "exec " + command + " --out=" + RunFacts.quoted(directory.toString());
         var builder = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true).redirectOutput(output.toFile());
