@@ -54,7 +54,7 @@ class ManualCommandsTest {
             "./minos hunt ", "runs clusters, one after the other; HuntCommandTest, HuntTest",
             "./minos merge ", "needs the shards of a campaign; CampaignCommandTest",
             "./minos (maelstrom |run .*--target maelstrom:)", "needs programs of yours; MaelstromCommandTest",
-            "./minos (run|targets) .*--classpath ", "needs classes of yours; JavaStoreTest",
+            "./minos (run|targets|check) .*--classpath ", "needs classes of yours; JavaStoreTest, CustomWorkloadTest",
             "(python3|go|java) ", "records a history; RecordTest",
             "./minos sim mutants(?! --list)", "hunts for minutes; MutantSearchTest",
             "./minos sim shrink ", "needs a seed that fails; ScenarioShrinkerTest",

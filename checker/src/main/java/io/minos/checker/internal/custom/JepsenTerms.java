@@ -73,7 +73,7 @@ public final class JepsenTerms {
     private static Recorded recorded(Entry<CustomAction> entry, ModelDefinition model, Operation operation) {
         String f = entry.request().name();
         Datum asked = datum(entry.request().value());
-        Optional<Datum> response = entry.ok() ? response(entry.request(), entry.result(), model.name()) : Optional.of(Datum.NIL);
+        Optional<Datum> response = entry.ok() ? response(entry.request(), entry.result(), model) : Optional.of(Datum.NIL);
         Datum answered = response.orElse(Datum.NIL);
         boolean isLog = model.name().equals("kafka") && asked instanceof Datum.Scalar;
         boolean namesKeys = isLog || model.method() == ModelDefinition.Method.DEPENDENCIES;
@@ -95,7 +95,8 @@ public final class JepsenTerms {
     }
 
     /** Returns what the model is to read of a result, or nothing if the result is a refusal. */
-    private static Optional<Datum> response(CustomAction request, JsonNode result, String model) {
+    private static Optional<Datum> response(CustomAction request, JsonNode result, ModelDefinition definition) {
+        String model = definition.name();
         String refusal = result.path(REFUSAL).asText();
         if (refusal.equals("key-does-not-exist") && request.readOnly() && !model.equals("bank")) {
             return Optional.of(model.endsWith("counter") ? Datum.of("0")
@@ -106,7 +107,8 @@ public final class JepsenTerms {
             return Optional.of(datum(result));
         } else if (result.isBoolean()) {
             return Optional.of(model.equals("set") ? datum(result) : Datum.NIL).filter(any -> result.booleanValue());
-        } else if (model.matches(".*fenced-mutex|versioned-register|etcd")) {
+        } else if (!model.equals("set")
+                && definition.operations().stream().anyMatch(line -> line.startsWith(request.name() + " ") && line.contains("→"))) {
             return Optional.of(datum(result));
         }
         // The result may mean a refusal, which the model would take for a success.
