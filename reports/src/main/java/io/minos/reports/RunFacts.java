@@ -23,6 +23,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** What the history's first line says about the run, as labels and texts; and the commands to do it again. */
@@ -37,6 +39,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
             RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, Judge.FAIL_FAST, SegmentedJudgement.GROWTH,
             Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS);
 
+    private static final Pattern CLASS_PATH = Pattern.compile(" --classpath ([^' \\\\]++|'[^']*+'|\\\\.)++");
     private static final String FORMAT = "historyVersion";
     private static final String SCENARIO = "scenario";
 
@@ -118,6 +121,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
     /** The command that judges the recorded history again. */
     String recheck() {
         return again().filter(command -> run.containsKey(Recording.RECORDED_AS) && !run.containsKey("workload")).orElseGet(() -> launcher() + " recheck " + quoted(directory)
+                + again().map(CLASS_PATH::matcher).filter(Matcher::find).map(Matcher::group).orElse("")
                 + (isJudgedByProgram() ? " --scenario " + quoted(directory + "/scenario.yaml") : ""));
     }
 

@@ -27,7 +27,8 @@ public interface CustomWorkload extends WorkloadDefinition {
 
     /**
      * Returns a generator that runs after the load, on each key and each node in turn, until it has no request.
-     * A request that ends in an error is sent again. Without such a generator, Minos repeats the workload's reads.
+     * A request that ends in an error is sent again. Without such a generator, Minos repeats the workload's reads, or
+     * drains the queues of a built-in model.
      */
     default Optional<OperationGenerator> finalGenerator() {
         return Optional.empty();

@@ -141,7 +141,8 @@ public final class Generators {
         @Override
         public Optional<Step> next(Context context) {
             return inner.next(context)
-                    .map(step -> Combinator.around(step, new Until(condition, step.next(), with(sent, step.request()))));
+                    .map(step -> Combinator.around(step,
+                            new Until(condition, step.next(), with(sent, step.request()))));
         }
 
         @Override

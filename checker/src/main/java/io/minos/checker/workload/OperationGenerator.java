@@ -1,6 +1,9 @@
 package io.minos.checker.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.CustomAction;
+import io.minos.checker.history.internal.CustomJson;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,11 @@ public interface OperationGenerator {
     record Completion(Action request, @Nullable Action response, boolean failed) {
         public boolean ok() {
             return response != null;
+        }
+
+        /** Returns the result of a {@link CustomAction}; JSON's null if there is none. */
+        public JsonNode result() {
+            return CustomJson.of(response instanceof CustomAction custom ? custom.result() : null);
         }
     }
 

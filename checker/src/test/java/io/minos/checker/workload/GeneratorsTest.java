@@ -64,7 +64,8 @@ class GeneratorsTest {
     }
 
     private static Collection<Long> perKey(List<CustomAction> requests) {
-        return requests.stream().collect(Collectors.groupingBy(CustomAction::key, LinkedHashMap::new, Collectors.counting()))
+        return requests.stream()
+                .collect(Collectors.groupingBy(CustomAction::key, LinkedHashMap::new, Collectors.counting()))
                 .values();
     }
 
@@ -100,15 +101,18 @@ class GeneratorsTest {
     void reservations_can_be_nested() {
         generator = reserve(2, put("a"), reserve(1, put("b"), put("c")));
 
-        assertThat(IntStream.range(0, 5).mapToObj(client -> values(take(1, client)))).containsExactly("a", "a", "b", "c", "c");
+        assertThat(IntStream.range(0, 5).mapToObj(client -> values(take(1, client))))
+                .containsExactly("a", "a", "b", "c", "c");
     }
 
     @Test
     void each_key_has_its_own_state_and_is_replaced_when_it_is_exhausted() {
-        generator = independent(2, limit(3, stateful(0, (count, context) -> new Put("" + count), (count, ended) -> count + 1)));
+        generator = independent(2,
+                limit(3, stateful(0, (count, context) -> new Put("" + count), (count, ended) -> count + 1)));
 
         assertThat(complete(30, Event.Type.OK).stream().collect(Collectors.groupingBy(CustomAction::key)).values())
-                .map(GeneratorsTest::values).allMatch("012"::startsWith).filteredOn("012"::equals).hasSizeBetween(9, 10);
+                .map(GeneratorsTest::values).allMatch("012"::startsWith).filteredOn("012"::equals)
+                .hasSizeBetween(9, 10);
     }
 
     @Test

@@ -76,12 +76,14 @@ public final class RecordedStore {
 
     /** The invocation must have its arguments, so the client is asked for them first. */
     private CompletableFuture<Outcome<Answer>> drawAndPerform(String process, CustomAction undrawn) {
-        var draw = new CustomAction(undrawn.workload(), ArgumentDraw.REQUEST, undrawn.key(), true, undrawn.request(), null);
+        var draw = new CustomAction(undrawn.workload(), ArgumentDraw.REQUEST, undrawn.key(), true, undrawn.request(),
+                null);
         return store.perform(Operation.request(draw)).thenCompose(drawn -> {
             if (drawn instanceof Outcome.Ok<Answer> ok && ok.value().told() instanceof CustomAction arguments) {
                 return perform(process, Operation.request(undrawn.withRequest(CustomJson.of(arguments.result()))));
             }
-            Outcome<Answer> failed = Outcome.of(new CallError(ArgumentDraw.FAILED, true, drawn.problem().orElseThrow().toString()));
+            Outcome<Answer> failed =
+                    Outcome.of(new CallError(ArgumentDraw.FAILED, true, drawn.problem().orElseThrow().toString()));
             recorder.record(process, node, Type.INVOKE, undrawn.f(), undrawn, null, null);
             complete(process, Operation.request(undrawn), failed);
             return CompletableFuture.completedFuture(failed);

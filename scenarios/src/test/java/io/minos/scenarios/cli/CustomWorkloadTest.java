@@ -95,7 +95,8 @@ public class CustomWorkloadTest {
         Scenario here = ScenarioFile.parse("here/own.yaml", yaml);
         Scenario there = ScenarioFile.parse("there/own.yaml", yaml);
 
-        assertThat(ScenarioFile.parse("run/scenario.yaml", ScenarioText.of(here).toString())).isEqualTo(here).isNotEqualTo(there);
+        assertThat(ScenarioFile.parse("run/scenario.yaml", ScenarioText.of(here).toString())).isEqualTo(here)
+                .isNotEqualTo(there);
         assertThat(ScenarioContent.of(here, here)).isEqualTo(ScenarioContent.of(there, there));
     }
 
@@ -105,13 +106,16 @@ public class CustomWorkloadTest {
         StoreRuns.assumeInstalled("python3");
         String target = "program:" + Manual.ROOT.resolve("examples/inventory/inventory.yaml");
 
-        assertThat(minos(0, "run", "kills", "--target", target, "--dry-run")).contains(": stock", "Skipped workloads: register");
-        assertThat(minos(0, "run", "kills", "--target", target, "--workload", "stock", "--dry-run")).doesNotContain("Skipped");
+        assertThat(minos(0, "run", "kills", "--target", target, "--dry-run"))
+                .contains(": stock", "Skipped workloads: register");
+        assertThat(minos(0, "run", "kills", "--target", target, "--workload", "stock", "--dry-run"))
+                .doesNotContain("Skipped");
     }
 
     @Test
     void an_exception_in_a_generator_names_the_workload_and_the_line() {
-        assertThatThrownBy(() -> ((Workload.Operating) Workload.of(new Tally())).generator().next(new SplittableRandom(1)))
+        assertThatThrownBy(() -> ((Workload.Operating) Workload.of(new Tally())).generator()
+                .next(new SplittableRandom(1)))
                 .hasMessageContainingAll("the generator of the workload tally threw", "at CustomWorkloadTest.java:");
     }
 
@@ -124,7 +128,8 @@ public class CustomWorkloadTest {
                 {:process 1 :type :invoke :f :count-up :value [:a 3]} {:process 1 :type :ok :f :count-up :value [:a %d]}
                 """.formatted(second));
 
-        assertThat(minos(exitCode, "check", history, "--model", Tally.class.getName(), "--out", directory.resolve("report")))
+        assertThat(minos(exitCode, "check", history, "--model", Tally.class.getName(), "--out",
+                directory.resolve("report")))
                 .contains(words);
     }
 
@@ -140,7 +145,8 @@ public class CustomWorkloadTest {
         StoreRuns.assumeInstalled("python3");
         Path run = directory.resolve("run");
 
-        assertThat(minos(0, "run", Manual.ROOT.resolve("examples/inventory/inventory.yaml"), "--time-limit", "4s", "--out", run))
+        assertThat(minos(0, "run", Manual.ROOT.resolve("examples/inventory/inventory.yaml"), "--time-limit", "4s",
+                "--out", run))
                 .containsPattern("VALID +workload-stock +proved").doesNotContain("skipped");
         assertThat(run.resolve("report.html")).content().contains("Commonest texts");
         assertThat(minos(254, "recheck", run)).contains("--scenario FILE");
@@ -148,7 +154,8 @@ public class CustomWorkloadTest {
                 .contains("the model failed on", "KeyError: 'amount'");
         assertThat(recheck(2, "model", "print('{\"state\": 0}')\nfor line in sys.stdin: print('{\"states\": [0]}')"))
                 .contains("the model accepts everything");
-        assertThat(recheck(2, "model", "print('{\"state\": 0}')\nfor line in sys.stdin: print('{\"state\": 0, \"reslt\": 0}')"))
+        assertThat(recheck(2, "model",
+                "print('{\"state\": 0}')\nfor line in sys.stdin: print('{\"state\": 0, \"reslt\": 0}')"))
                 .contains("is not a JSON object with just state and result");
         assertThat(recheck(2, "checker", "print('fine')")).contains("printed \"fine\", which is not a JSON object");
         assertThat(recheck(1, "checker", """

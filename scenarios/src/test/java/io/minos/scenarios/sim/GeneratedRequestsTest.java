@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import io.minos.checker.history.F;
 import io.minos.checker.verdict.ApiCoverage;
+import io.minos.checker.workload.CustomWorkload;
 import io.minos.client.Endpoint;
 import io.minos.client.OpenWatch;
 import io.minos.client.Outcome;
@@ -49,12 +50,18 @@ class GeneratedRequestsTest {
     @BeforeAll
     static void playEveryWorkload() throws ReflectiveOperationException {
         List<Workload> withEveryOption = new ArrayList<>();
-        for (Workload workload : ScenarioFile.workloads()) {
+        for (Workload workload : ofEtcd()) {
             withEveryOption.add(withEveryOption(workload));
         }
         // Among the other workloads, the administrator of auth makes too few changes to reach every kind.
-        sent = ApiCoverage.merge(List.of(play(ScenarioFile.workloads()), play(withEveryOption),
+        sent = ApiCoverage.merge(List.of(play(ofEtcd()), play(withEveryOption),
                 play(List.of(new AuthWorkload(1, 3, 3, 6, 30, true))), driveWhatIsNotSimulated()));
+    }
+
+    /** Queues, logs, ids and test commands send no request of etcd's API. */
+    private static List<Workload> ofEtcd() {
+        return ScenarioFile.workloads().stream().filter(workload -> !(workload.definition() instanceof CustomWorkload)
+                && !workload.kind().equals(F.TEST_COMMANDS)).toList();
     }
 
     /** Gives the requests of workloads that the simulator skips, wholly or in part, to a store that accepts all. */
@@ -62,7 +69,7 @@ class GeneratedRequestsTest {
         RequestCounter counter = new RequestCounter();
         EtcdStore store = new EtcdStore(counter.counting(new AcceptingEndpoint()));
         RandomGenerator random = new SplittableRandom(1);
-        for (Workload workload : ScenarioFile.workloads()) {
+        for (Workload workload : ofEtcd()) {
             if (workload instanceof Workload.Operating operating && (workload instanceof MaintenanceWorkload
                     || !workload.missing(SimulatorOffer::simulates).isEmpty())) {
                 Generator generator = operating.generator();

@@ -13,7 +13,9 @@ import io.minos.client.operation.Store;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.store.internal.LeaderRedirect;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -87,7 +89,8 @@ class SimpleStoreTest {
 
     private final FakeStore store = new FakeStore();
     private final StoreNodes nodes = store.nodes(ADDRESSES.keySet().stream().sorted().map(node ->
-            new NodePlace(node, Path.of(node), List.of(), ADDRESSES.get(node), Map.of(), OptionalLong.empty())).toList(),
+            new NodePlace(node, Path.of(node), List.of(), ADDRESSES.get(node), Map.of(), OptionalLong.empty()))
+                    .toList(),
             node -> true, (node, client, operation) -> client.perform(operation));
 
     @AfterEach
@@ -151,6 +154,19 @@ class SimpleStoreTest {
     }
 
     @Test
+    void a_paused_node_accepts_connections_but_does_not_answer() throws IOException {
+        try (var kernel = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                StoreNodes one = store.nodes(List.of(new NodePlace("n1", Path.of("n1"), List.of(),
+                        (InetSocketAddress) kernel.getLocalSocketAddress(), Map.of(), OptionalLong.empty())),
+                        node -> true, (node, client, operation) -> client.perform(operation))) {
+            store.onConnect = node -> new Semaphore(0).acquire();
+            assertThat(one.answers("n1", SHORT)).isFalse();
+            store.onConnect = node -> {};
+            assertThat(one.answers("n1", AMPLE)).isTrue();
+        }
+    }
+
+    @Test
     void a_final_read_finds_the_written_keys_of_a_store_that_cannot_list_them() {
         send(WRITE, AMPLE);
 
@@ -162,7 +178,8 @@ class SimpleStoreTest {
     void of_two_leaders_the_newer_one_counts() {
         for (String node : List.of("n2", "n1", "n3")) {
             store.leaders.add(node);
-            Awaitility.await().atMost(AMPLE).untilAsserted(() -> assertThat(nodes.leader().map(Leader::node)).contains(node));
+            Awaitility.await().atMost(AMPLE)
+                    .untilAsserted(() -> assertThat(nodes.leader().map(Leader::node)).contains(node));
         }
     }
 

@@ -11,17 +11,23 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.temporal.TemporalAccessor;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the requests and results of users' workloads to JSON and back, and compares results. */
@@ -30,17 +36,30 @@ public final class CustomJson {
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .registerModule(new SimpleModule().addSerializer(Set.class, new SortedSets())
+            .registerModule(new SimpleModule().addSerializer(BigDecimal.class, new Decimals())
+                    .addSerializer(TemporalAccessor.class, ToStringSerializer.instance)
                     .addSerializer(Duration.class, ToStringSerializer.instance)
                     .addDeserializer(Duration.class, new Durations()));
+    private static final ObjectMapper EXPECTATIONS =
+            JSON.copy().registerModule(new SimpleModule("sets").addSerializer(Set.class, new MarkedSets()));
+    /** The only field of an object that stands for a set in an expected result. */
+    private static final String ANY_ORDER = "\0any order";
+    private static final Pattern DECIMAL = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?");
 
     private CustomJson() {}
 
-    /** Equal sets must have the same JSON. */
-    private static final class SortedSets extends JsonSerializer<Object> {
+    private static final class MarkedSets extends JsonSerializer<Object> {
         @Override
         public void serialize(Object set, JsonGenerator json, SerializerProvider provider) throws IOException {
-            provider.defaultSerializeValue(sorted(((Set<?>) set).stream().map(CustomJson::of)), json);
+            provider.defaultSerializeValue(Map.of(ANY_ORDER, new ArrayList<>((Set<?>) set)), json);
+        }
+    }
+
+    /** A history is read with doubles, so only a text keeps all digits. */
+    private static final class Decimals extends JsonSerializer<BigDecimal> {
+        @Override
+        public void serialize(BigDecimal number, JsonGenerator json, SerializerProvider provider) throws IOException {
+            json.writeString(number.stripTrailingZeros().toPlainString());
         }
     }
 
@@ -49,10 +68,6 @@ public final class CustomJson {
         public Duration deserialize(JsonParser json, DeserializationContext context) throws IOException {
             return Duration.parse(json.getText());
         }
-    }
-
-    private static ArrayNode sorted(Stream<JsonNode> elements) {
-        return JSON.createArrayNode().addAll(elements.sorted(Comparator.comparing(JsonNode::toString)).toList());
     }
 
     public static JsonNode of(@Nullable Object value) {
@@ -91,16 +106,40 @@ public final class CustomJson {
         return JSON.convertValue(fields, type);
     }
 
-    /** Returns whether a result is the expected one. As in the built-in models, 1 equals "1". */
+    /** Returns whether a result is the expected one. An expected set matches its elements in any order. */
     public static boolean matches(@Nullable Object expected, JsonNode result) {
-        JsonNode actual = expected instanceof Set && result.isArray() ? sorted(result.valueStream()) : result;
-        return of(expected).equals((one, other) -> isSameScalar(one, other) ? 0 : 1, actual);
+        if (expected instanceof Optional<?> optional) return matches(optional.orElse(null), result);
+        boolean isJson = expected == null || expected instanceof JsonNode;
+        return isSame(isJson ? of(expected) : EXPECTATIONS.valueToTree(expected), result);
     }
 
+    private static boolean isSame(JsonNode expected, JsonNode actual) {
+        if (expected.has(ANY_ORDER)) return actual.isArray() && isSameInAnyOrder(expected.get(ANY_ORDER), actual);
+        if (!expected.isContainerNode()) return actual.isValueNode() && isSameScalar(expected, actual);
+        if (expected.getNodeType() != actual.getNodeType() || expected.size() != actual.size()) return false;
+        return expected.isArray()
+                ? IntStream.range(0, expected.size()).allMatch(i -> isSame(expected.get(i), actual.get(i)))
+                : expected.propertyStream().allMatch(field -> isSame(field.getValue(), actual.path(field.getKey())));
+    }
+
+    /** Sorting only makes it likely that each element meets its partner first. */
+    private static boolean isSameInAnyOrder(JsonNode expected, JsonNode actual) {
+        Comparator<JsonNode> byText = Comparator.comparing(JsonNode::asText);
+        Deque<JsonNode> unmatched = new ArrayDeque<>(actual.valueStream().sorted(byText).toList());
+        return expected.size() == actual.size() && expected.valueStream().sorted(byText).allMatch(element -> unmatched
+                .stream().filter(other -> isSame(element, other)).findFirst().map(unmatched::remove).orElse(false));
+    }
+
+    /** As in the built-in models, 1 equals "1". */
     private static boolean isSameScalar(JsonNode one, JsonNode other) {
-        if (one.isNull() != other.isNull() || one.isBoolean() != other.isBoolean() || other.isContainerNode()) return false;
-        return one.asText().equals(other.asText()) || (one.isNumber() && other.isNumber()
-                && one.isIntegralNumber() != other.isIntegralNumber() && one.doubleValue() == other.doubleValue());
+        if (one.isNull() != other.isNull() || one.isBoolean() != other.isBoolean()) return false;
+        return one.asText().equals(other.asText()) || ((one.isFloatingPointNumber() || other.isFloatingPointNumber())
+                && isNumeric(one) && isNumeric(other)
+                && Double.parseDouble(one.asText()) == Double.parseDouble(other.asText()));
+    }
+
+    private static boolean isNumeric(JsonNode value) {
+        return value.isNumber() || DECIMAL.matcher(value.asText()).matches();
     }
 
     /** Returns a value as one line of about this length at most. */

@@ -62,6 +62,7 @@ record CheckerRun(HistoryChecker<Object> checker, UserCode code) {
         var kind = new AnomalyKind(id, Character.toUpperCase(id.charAt(0)) + id.substring(1).replace('-', ' '),
                 "the workload's checker rejects the history", "The workload's checker must find no violation.");
         String key = operations.length == 0 ? "" : operations[0].action().firstKey();
-        ruling.anomaly(kind, CustomJson.brief(violation.message(), MESSAGE_MAX), key.isEmpty() ? null : key, operations);
+        ruling.anomaly(kind, CustomJson.brief(violation.message(), MESSAGE_MAX), key.isEmpty() ? null
+                : key, operations);
     }
 }

@@ -30,7 +30,9 @@ final class Corruptions {
         if (value.isBoolean()) return JSON.booleanNode(!value.booleanValue());
         if (value.isTextual()) return JSON.textNode(value.textValue() + OFFSET);
         if (value.isEmpty()) return value.isArray() ? JSON.arrayNode().add(offset) : JSON.numberNode(offset);
-        if (value.isArray()) return JSON.arrayNode().addAll(value.valueStream().map(one -> changed(one, offset)).toList());
+        if (value.isArray()) {
+            return JSON.arrayNode().addAll(value.valueStream().map(one -> changed(one, offset)).toList());
+        }
         ObjectNode object = JSON.objectNode();
         value.forEachEntry((name, field) -> object.set(name, changed(field, offset)));
         return object;
@@ -43,7 +45,8 @@ final class Corruptions {
      * @param names the name of each entry's operation. Only operations of one name exchange their results.
      */
     static <O> Stream<List<Entry<O>>> of(List<Entry<O>> history, List<String> names) {
-        Map<String, List<Integer>> answered = IntStream.range(0, history.size()).filter(i -> history.get(i).ok()).boxed()
+        Map<String, List<Integer>> answered = IntStream.range(0, history.size()).filter(i -> history.get(i).ok())
+                .boxed()
                 .collect(Collectors.groupingBy(names::get, TreeMap::new, Collectors.toList()));
         List<BiFunction<List<JsonNode>, Integer, JsonNode>> ways = List.of(
                 (results, i) -> results.get(0),

@@ -5,6 +5,8 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.CustomAction;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
@@ -99,15 +101,27 @@ public final class CustomCheck implements Check {
         try (Closeable program = specification instanceof Closeable closeable ? closeable : null) {
             List<Entry<CustomAction>> entries = operations.apply(history);
             CheckResult result = check(specification, entries, history, budget);
-            boolean unread = history.phaseIndex("final").isPresent() && entries.stream().noneMatch(Entry::isFinal);
-            return result.verdict() != Verdict.VALID || !unread ? result : new CheckResult(name, result.promise(), Verdict.VALID,
-                    result.reason() + "; nothing was read back after the load", List.of(), 0, result.facts(), 0);
+            return result.verdict() == Verdict.VALID ? qualified(result, entries, history) : result;
         } catch (UserCode.Defect | HarnessFailure defect) {
             return new CheckResult(name, "", Verdict.UNKNOWN, String.valueOf(defect.getMessage()), List.of(), 0,
                     Map.of(), 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A generator may end early, and a workload may have no final operations. */
+    private CheckResult qualified(CheckResult pass, List<Entry<CustomAction>> entries, History history) {
+        if (history.phaseIndex("final").isEmpty()) return pass;
+        long firstFault = history.notes(F.FAULT_INJECT).stream().mapToLong(Event::index).findFirst().orElse(-1);
+        var ruling = new Ruling(name, pass.promise(), history);
+        if (entries.stream().noneMatch(entry -> !entry.isFinal() && entry.completed() > firstFault)) {
+            ruling.doubt("the workload had ended before the first fault; put its limit inside independent");
+        } else {
+            pass.facts().forEach(ruling::fact);
+        }
+        return ruling.result(pass.reason()
+                + (entries.stream().anyMatch(Entry::isFinal) ? "" : "; nothing was read back after the load"));
     }
 
     @SuppressWarnings("unchecked") // RequestTypes gives each of them the type of request that it declares.
@@ -122,7 +136,8 @@ public final class CustomCheck implements Check {
             // A checker would take what the final operations have not read for lost.
             unfinished.ifPresent(reason -> ruling.doubt(reason + ", so the checker was not run"));
             return unfinished.isPresent() ? ruling.result("") : code.supervise(
-                    () -> new CheckerRun((HistoryChecker<Object>) checker, code).check(entries, history, ruling, budget));
+                    () -> new CheckerRun((HistoryChecker<Object>) checker, code)
+                            .check(entries, history, ruling, budget));
         }
         var ruling = new Ruling(name, "Every operation takes effect atomically between its invocation and its response,"
                 + " as the workload's model describes it.", history);

@@ -31,7 +31,8 @@ public final class JepsenTerms {
     /** The operations whose refusal says something about the state. Any other refusal only had no effect. */
     static final Set<String> REFUSABLE = Set.of("cas", "acquire", "release", "add", "remove", "dequeue");
     private static final Set<String> WITHOUT_RESULT =
-            Set.of("cas", "acquire", "release", "add", "remove", "enqueue", "write", "put", "append", "delete", "transfer");
+            Set.of("cas", "acquire", "release", "add", "remove", "enqueue", "write", "put", "append", "delete",
+                    "transfer");
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private JepsenTerms() {}
@@ -57,7 +58,8 @@ public final class JepsenTerms {
             return object;
         }
         String text = datum.text();
-        return text == null ? JSON.nullNode() : text.matches("0|-?[1-9]\\d{0,17}") ? JSON.numberNode(Long.parseLong(text))
+        return text == null ? JSON.nullNode()
+                : text.matches("0|-?[1-9]\\d{0,17}") ? JSON.numberNode(Long.parseLong(text))
                 : text.matches("true|false") ? JSON.booleanNode(text.equals("true")) : JSON.textNode(text);
     }
 
@@ -73,12 +75,14 @@ public final class JepsenTerms {
     private static Recorded recorded(Entry<CustomAction> entry, ModelDefinition model, Operation operation) {
         String f = entry.request().name();
         Datum asked = datum(entry.request().value());
-        Optional<Datum> response = entry.ok() ? response(entry.request(), entry.result(), model) : Optional.of(Datum.NIL);
+        Optional<Datum> response = entry.ok() ? response(entry.request(), entry.result(), model)
+                : Optional.of(Datum.NIL);
         Datum answered = response.orElse(Datum.NIL);
         boolean isLog = model.name().equals("kafka") && asked instanceof Datum.Scalar;
         boolean namesKeys = isLog || model.method() == ModelDefinition.Method.DEPENDENCIES;
         if (isLog) {
-            answered = entry.ok() ? onLog(f, entry.key(), f.equals("send") ? Datum.of(answered, asked) : answered) : answered;
+            answered = entry.ok() ? onLog(f, entry.key(), f.equals("send") ? Datum.of(answered, asked) : answered)
+                    : answered;
             asked = onLog(f, entry.key(), asked);
         } else if (namesKeys) {
             asked = within(entry.key(), asked);
@@ -90,8 +94,9 @@ public final class JepsenTerms {
                 : entry.ok() ? Datum.NIL : Datum.of("aborted: " + operation.error());
         return new Recorded(entry.index(), 0, entry.process(), f,
                 namesKeys ? null : entry.key(), asked, answered,
-                fails ? Event.Type.FAIL : entry.type(), error, entry.index(), entry.completed(), operation.invokedNanos(),
-                operation.completedNanos(), entry.node(), entry.isFinal() && entry.ok(), null);
+                fails ? Event.Type.FAIL : entry.type(), error, entry.index(), entry.completed(),
+                operation.invokedNanos(), operation.completedNanos(), entry.node(), entry.isFinal()
+                        && entry.ok(), null);
     }
 
     /** Returns what the model is to read of a result, or nothing if the result is a refusal. */
@@ -108,7 +113,8 @@ public final class JepsenTerms {
         } else if (result.isBoolean()) {
             return Optional.of(model.equals("set") ? datum(result) : Datum.NIL).filter(any -> result.booleanValue());
         } else if (!model.equals("set")
-                && definition.operations().stream().anyMatch(line -> line.startsWith(request.name() + " ") && line.contains("→"))) {
+                && definition.operations().stream()
+                        .anyMatch(line -> line.startsWith(request.name() + " ") && line.contains("→"))) {
             return Optional.of(datum(result));
         }
         // The result may mean a refusal, which the model would take for a success.
@@ -123,9 +129,12 @@ public final class JepsenTerms {
 
     /** All transactions are checked together, so the keys of different objects must differ. */
     private static Datum within(String object, Datum transaction) {
-        return !(transaction instanceof Datum.Items micros) ? transaction : new Datum.Items(micros.items().stream()
-                .map(micro -> micro instanceof Datum.Items parts && parts.items().size() == 3 ? Datum.of(parts.items().get(0),
-                        Datum.of(object + "/" + parts.items().get(1)), parts.items().get(2)) : micro).toList());
+        if (!(transaction instanceof Datum.Items micros)) return transaction;
+        return new Datum.Items(micros.items().stream().map(micro -> {
+            List<Datum> parts = micro instanceof Datum.Items list ? list.items() : List.of();
+            return parts.size() != 3 ? micro
+                    : Datum.of(parts.get(0), Datum.of(object + "/" + parts.get(1)), parts.get(2));
+        }).toList());
     }
 
     private static Datum datum(JsonNode json) {

@@ -61,7 +61,8 @@ record ModelSearch(NondeterministicModel<Object, Object> model, UserCode code) {
         for (Entry<CustomAction> entry : entries) {
             boolean readOnly = types.isReadOnly(entry.request());
             if (entry.ok() || (entry.type() == Event.Type.INFO && !readOnly)) {
-                objects.computeIfAbsent(entry.key(), key -> new ArrayList<>()).add(new Span<>(entry.index(), entry.index(),
+                objects.computeIfAbsent(entry.key(), key -> new ArrayList<>())
+                        .add(new Span<>(entry.index(), entry.index(),
                         entry.completed(), new Move(entry.request(), types.of(entry.request()), readOnly)));
             }
         }

@@ -69,9 +69,11 @@ final class PowerSetModel implements Model<Set<Object>, PowerSetModel.Move> {
 
     /** Each of the mistakes that this finds would make a correct store INVALID, or a wrong one VALID. */
     private List<Object> next(Object state, Move move) {
-        Supplier<String> what = () -> move.action().says() + " in the state " + CustomJson.brief(state, STATE_SHOWN_MAX);
+        Supplier<String> what = () -> move.action().says() + " in the state "
+                + CustomJson.brief(state, STATE_SHOWN_MAX);
         int hash = state.hashCode();
-        List<Object> after = code.call(what, () -> List.copyOf(model.next(state, move.request(), move.action().result())));
+        List<Object> after =
+                code.call(what, () -> List.copyOf(model.next(state, move.request(), move.action().result())));
         if (state.hashCode() != hash) {
             throw code.defect("modified its state on " + move.action().says() + "; return a changed copy instead");
         } else if (move.readOnly() && !after.stream().allMatch(state::equals)) {
@@ -98,7 +100,8 @@ final class PowerSetModel implements Model<Set<Object>, PowerSetModel.Move> {
 
     @Override
     public String describe(Set<Object> states) {
-        return key + " is " + CustomJson.brief(states.stream().map(Object::toString).collect(Collectors.joining(" or ")),
+        return key + " is "
+                + CustomJson.brief(states.stream().map(Object::toString).collect(Collectors.joining(" or ")),
                 STATE_SHOWN_MAX);
     }
 
@@ -111,7 +114,8 @@ final class PowerSetModel implements Model<Set<Object>, PowerSetModel.Move> {
     public String describeObstacle(Set<Object> states, Move move) {
         Optional<JsonNode> expected = states.size() > 1 ? Optional.empty()
                 : code.call(move.action()::says, () -> model.expected(states.iterator().next(), move.request()));
-        return expected.map(result -> "the model returns " + CustomJson.brief(result, STATE_SHOWN_MAX) + " when ").orElse("")
+        return expected.map(result -> "the model returns " + CustomJson.brief(result, STATE_SHOWN_MAX) + " when ")
+                .orElse("")
                 + CustomJson.brief(describe(states), STATE_IN_SUMMARY_MAX);
     }
 }

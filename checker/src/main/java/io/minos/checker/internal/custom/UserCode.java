@@ -1,19 +1,17 @@
 package io.minos.checker.internal.custom;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.history.internal.CustomJson;
+import io.minos.checker.internal.workload.UserFailure;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Calls a user's model or checker, and turns an exception or a call that never returns into a sentence about it. */
 final class UserCode {
     private static final long POLL_MILLIS = 50;
-    private static final int MESSAGE_MAX = 400;
 
     /** The user's code is wrong, so nothing is known about the store. */
     static final class Defect extends RuntimeException {
@@ -50,9 +48,7 @@ final class UserCode {
         } catch (HarnessFailure ofProgram) {
             throw defect("failed on " + what.get() + ": " + ofProgram.getMessage());
         } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
-            String place = Stream.of(e.getStackTrace()).filter(frame -> frame.getModuleName() == null).findFirst()
-                    .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber()).orElse("");
-            throw defect("threw " + CustomJson.brief(e, MESSAGE_MAX) + place + " on " + what.get());
+            throw defect("threw " + UserFailure.describe(e) + " on " + what.get());
         } finally {
             running = null;
         }

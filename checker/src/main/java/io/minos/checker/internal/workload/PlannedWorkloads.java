@@ -91,7 +91,8 @@ public final class PlannedWorkloads {
         return known.stream()
                 .filter(workload -> needsOwnCheck(workload) && history.run().path(WORKLOADS).has(workload.kind()))
                 .flatMap(workload -> workload.checks().isEmpty() && !(workload instanceof CustomWorkload)
-                        ? Stream.of(missingCheck(workload.kind(), workload.kind(), "has no check, so nothing judges it"))
+                        ? Stream.of(missingCheck(workload.kind(), workload.kind(),
+                                "has no check, so nothing judges it"))
                         : workload.checks().stream().map(own -> own.factory().apply(OptionalDouble.empty()))
                         .filter(check -> !check.concerns(history))
                         .<Check>map(check -> new MissingCheck(check.name(), workload.kind(),
@@ -102,7 +103,8 @@ public final class PlannedWorkloads {
     /** The registry of checks has entries for the built-in workloads. */
     private static boolean needsOwnCheck(WorkloadDefinition workload) {
         return !workload.operations().isEmpty()
-                || (workload.keyModel() == KeyModel.OTHER && !workload.getClass().getName().matches("io\\.minos\\..*\\.internal\\..*"));
+                || (workload.keyModel() == KeyModel.OTHER
+                        && !workload.getClass().getName().matches("io\\.minos\\..*\\.internal\\..*"));
     }
 
     private record MissingCheck(String name, String workload, String why) implements Check {

@@ -103,17 +103,20 @@ public class CustomCheckTest {
     private static final Stock STOCK = new Stock();
     /** An addition may be dropped, and only a later response tells. */
     private static final Modelled<Integer> LEAKY = new Modelled<>(0,
-            (level, op, result) -> op instanceof Add add ? List.of(level, level + add.amount()) : STOCK.next(level, op, result));
+            (level, op, result) -> op instanceof Add add ? List.of(level, level + add.amount())
+                    : STOCK.next(level, op, result));
     private static final Checked NEVER_NEGATIVE = new Checked(history -> history.stream()
             .filter(read -> read.result().asInt() < 0)
-            .map(read -> new Violation("Negative level", "The level is " + read.result() + ".", List.of(read.index()))).toList());
+            .map(read -> new Violation("Negative level", "The level is " + read.result() + ".", List.of(read.index())))
+            .toList());
 
     private final List<Event> events = new ArrayList<>();
 
     private void record(String process, Event.Type type, Op op, Object result) {
         CustomAction request = CustomAction.of("stock", "stock/1", op);
         events.add(new Event(events.size(), events.size(), process, "n1", type, request.f(),
-                type == Event.Type.OK ? request.answered(result) : request, type == Event.Type.FAIL ? "down" : null, null,
+                type == Event.Type.OK ? request.answered(result) : request, type == Event.Type.FAIL ? "down"
+                        : null, null,
                 type == Event.Type.FAIL ? "no route" : null));
     }
 
@@ -139,7 +142,8 @@ public class CustomCheckTest {
     }
 
     private CheckResult check(Specification specification) {
-        return CustomCheck.ofRun("stock", () -> specification, Duration.ofMinutes(1)).check(History.of(events), Budget.unlimited());
+        return CustomCheck.ofRun("stock", () -> specification, Duration.ofMinutes(1))
+                .check(History.of(events), Budget.unlimited());
     }
 
     private void assertUnknown(Specification specification, String... words) {
@@ -161,7 +165,8 @@ public class CustomCheckTest {
 
             assertThat(result.verdict() != Verdict.INVALID).as("%s", events).isEqualTo(hasOrder(model, 0, operations));
             if (result.verdict() == Verdict.VALID) assertThat(result.proved()).isTrue();
-            if (result.verdict() == Verdict.UNKNOWN) assertThat(result.reason()).containsPattern("no result dep|no operation was|accepts everything");
+            if (result.verdict() == Verdict.UNKNOWN) assertThat(result.reason())
+                    .containsPattern("no result dep|no operation was|accepts everything");
             verdicts.merge(result.verdict(), 1, Integer::sum);
         }
         assertThat(List.of(verdicts.get(Verdict.VALID), verdicts.get(Verdict.INVALID))).allMatch(count -> count > 50);
@@ -172,7 +177,8 @@ public class CustomCheckTest {
         List<Map.Entry<String, Op>> open = new ArrayList<>();
         for (int sent = 0; sent < 7 || !open.isEmpty(); ) {
             if (sent < 7 && (open.isEmpty() || random.nextBoolean())) {
-                Op op = List.of(new Add(1), new Add(2), new Take(2, "me"), new Level(), new Level()).get(random.nextInt(5));
+                Op op = List.of(new Add(1), new Add(2), new Take(2, "me"), new Level(), new Level())
+                        .get(random.nextInt(5));
                 open.add(Map.entry("" + sent, op));
                 record("" + sent++, Event.Type.INVOKE, op, null);
             } else {
@@ -180,14 +186,16 @@ public class CustomCheckTest {
                 Op op = ended.getValue();
                 int luck = random.nextInt(8);
                 record(ended.getKey(), luck == 0 ? Event.Type.FAIL : luck < 3 ? Event.Type.INFO : Event.Type.OK, op,
-                        op instanceof Add ? null : op instanceof Take ? (Object) random.nextBoolean() : (Object) random.nextInt(4));
+                        op instanceof Add ? null : op instanceof Take ? (Object) random.nextBoolean()
+                                : (Object) random.nextInt(4));
             }
         }
     }
 
     private static boolean hasOrder(NondeterministicModel<Integer, Op> model, int state, List<Operation> left) {
         return left.stream().noneMatch(Operation::ok) || left.stream()
-                .filter(first -> left.stream().noneMatch(other -> other.completed() < first.index())).anyMatch(first -> {
+                .filter(first -> left.stream().noneMatch(other -> other.completed() < first.index()))
+                .anyMatch(first -> {
                     CustomAction action = (CustomAction) first.action();
                     List<Operation> rest = left.stream().filter(other -> other.index() != first.index()).toList();
                     return model.next(state, (Op) action.request(), action.result()).stream()
@@ -196,7 +204,8 @@ public class CustomCheckTest {
     }
 
     @Test
-    void a_saved_run_is_judged_by_the_class_and_the_parameters_that_it_names(@TempDir Path directory) throws IOException {
+    void a_saved_run_is_judged_by_the_class_and_the_parameters_that_it_names(@TempDir Path directory)
+            throws IOException {
         ObjectNode run = JsonNodeFactory.instance.objectNode();
         PlannedWorkloads.write(new Stock(5, Duration.ofMillis(1500)), run);
         note(F.RUN, run);
@@ -221,7 +230,8 @@ public class CustomCheckTest {
 
         assertThat(check(STOCK).verdict()).isEqualTo(Verdict.VALID);
         assertUnknown(new Modelled<>(0, (level, op, result) -> List.of(level)), "the model accepts everything");
-        assertUnknown(new Modelled<>(0, (level, op, result) -> STOCK.next(level, op, op instanceof Level ? null : result)),
+        assertUnknown(
+                new Modelled<>(0, (level, op, result) -> STOCK.next(level, op, op instanceof Level ? null : result)),
                 "the model accepts every result of level");
     }
 
@@ -238,11 +248,15 @@ public class CustomCheckTest {
         fillAndRead();
 
         assertUnknown(new Modelled<>(0, (level, op, result) -> List.of(1 / level)),
-                "the model threw java.lang.ArithmeticException", "at CustomCheckTest.java:", "add stock/1 2 → null in the state 0");
-        assertUnknown(new Modelled<>(0, (level, op, result) -> List.of(level + 1)), "although that operation is declared a read");
-        assertUnknown(new Modelled<>(0, (level, op, result) -> result == null ? List.of() : STOCK.next(level, op, result)),
+                "the model threw java.lang.ArithmeticException", "at CustomCheckTest.java:",
+                "add stock/1 2 → null in the state 0");
+        assertUnknown(new Modelled<>(0, (level, op, result) -> List.of(level + 1)),
+                "although that operation is declared a read");
+        assertUnknown(
+                new Modelled<>(0, (level, op, result) -> result == null ? List.of() : STOCK.next(level, op, result)),
                 "but not without its result");
-        assertUnknown(new Modelled<List<Op>>(new ArrayList<>(), (log, op, result) -> log.add(op) ? List.of(log) : List.of()),
+        assertUnknown(
+                new Modelled<List<Op>>(new ArrayList<>(), (log, op, result) -> log.add(op) ? List.of(log) : List.of()),
                 "the model modified its state");
     }
 
@@ -251,7 +265,8 @@ public class CustomCheckTest {
         fillAndRead();
         var never = new CompletableFuture<List<Integer>>();
 
-        CheckResult result = CustomCheck.ofRun("stock", () -> new Modelled<>(0, (level, op, any) -> never.join()), Duration.ofSeconds(1))
+        CheckResult result = CustomCheck.ofRun("stock", () -> new Modelled<>(0, (level, op, any) -> never.join()),
+                Duration.ofSeconds(1))
                 .check(History.of(events), Budget.unlimited());
         never.complete(List.of());
 
@@ -265,7 +280,8 @@ public class CustomCheckTest {
 
         assertThat(check(NEVER_NEGATIVE).verdict()).isEqualTo(Verdict.VALID);
         assertUnknown(new Checked(history -> List.of()), "the checker accepts everything");
-        assertUnknown(new Checked(history -> List.of(new Violation("lost", "", List.of(999L)))), "names the operation 999");
+        assertUnknown(new Checked(history -> List.of(new Violation("lost", "", List.of(999L)))),
+                "names the operation 999");
         ok(new Level(), -1);
         assertThat(check(NEVER_NEGATIVE).violations()).map(found -> found.fingerprint().toString())
                 .containsExactly("workload-stock/custom/negative-level");
@@ -285,18 +301,32 @@ public class CustomCheckTest {
         assertUnknown(STOCK, "n1 did not answer the final level stock/1 (down: no route)");
     }
 
+    @Test
+    void a_workload_that_ends_before_the_first_fault_is_no_pass() {
+        phase("load");
+        fillAndRead();
+        note(F.FAULT_INJECT, JsonNodeFactory.instance.objectNode().put("id", "f1").put("kind", "kill"));
+        phase("final");
+        phase("done");
+
+        assertUnknown(STOCK, "had ended before the first fault");
+    }
+
     private void send(String name, Object value, Event.Type type, Object result) {
         var request = new CustomAction("stock", name, "stock/1", name.equals("read"), CustomJson.of(value), null);
         String process = "" + events.size();
-        events.add(new Event(events.size(), events.size(), process, "n1", Event.Type.INVOKE, request.f(), request, null, null));
+        events.add(new Event(events.size(), events.size(), process, "n1", Event.Type.INVOKE, request.f(), request,
+                null, null));
         events.add(new Event(events.size(), events.size(), process, "n1", type, request.f(),
-                type == Event.Type.OK ? request.answered(result) : request, type == Event.Type.OK ? null : "error-1000", null));
+                type == Event.Type.OK ? request.answered(result) : request, type == Event.Type.OK ? null
+                        : "error-1000", null));
     }
 
     @ParameterizedTest
     @CsvSource({"total-queue, 2, INFO, VALID", "total-queue, 3, INFO, INVALID", "total-queue, 2, FAIL, INVALID",
         "fifo-queue, 2, INFO, VALID", "fifo-queue, 3, INFO, INVALID", "fifo-queue, 1, FAIL, VALID"})
-    void an_indeterminate_dequeue_explains_one_missing_value(String model, int values, Event.Type type, Verdict verdict) {
+    void an_indeterminate_dequeue_explains_one_missing_value(String model, int values, Event.Type type,
+            Verdict verdict) {
         IntStream.rangeClosed(1, values).forEach(value -> send("enqueue", value, Event.Type.OK, null));
         send("dequeue", null, type, null);
         send("dequeue", null, Event.Type.OK, 1);
@@ -317,8 +347,10 @@ public class CustomCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, false, 1, VALID", "1, false, 3, INVALID", "1, true, 3, VALID", "2, true, 1, INVALID", "1, 0, 3, UNKNOWN"})
-    void a_built_in_model_reads_the_result_of_a_write_or_gives_no_verdict(int expected, String result, int read, Verdict verdict)
+    @CsvSource({"2, false, 1, VALID", "1, false, 3, INVALID", "1, true, 3, VALID", "2, true, 1, INVALID",
+            "1, 0, 3, UNKNOWN"})
+    void a_built_in_model_reads_the_result_of_a_write_or_gives_no_verdict(int expected, String result, int read,
+            Verdict verdict)
             throws IOException {
         send("write", 1, Event.Type.OK, true);
         send("write", 9, Event.Type.OK, false);

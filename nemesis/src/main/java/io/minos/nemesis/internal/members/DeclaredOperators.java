@@ -115,7 +115,8 @@ public final class DeclaredOperators implements Operators, Membership {
     public Set<String> list() throws IOException {
         Set<String> listed = new TreeSet<>();
         reach(Optional.empty(), "", members -> true).forEach((node, votes) -> listed.add(
-                node + (removals.containsKey(node) ? "#" + (removals.get(node) + 1) : "") + (votes ? "" : " (learner)")));
+                node + (removals.containsKey(node) ? "#" + (removals.get(node) + 1) : "")
+                        + (votes ? "" : " (learner)")));
         return listed;
     }
 

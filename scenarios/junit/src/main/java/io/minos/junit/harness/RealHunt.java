@@ -33,7 +33,8 @@ record RealHunt(Installation installation, Wishes wishes) {
                 wishes.seeds() > 1 ? wishes.seeds() : null, SHRINK_TIME, true);
         Overrides given = wishes.overrides();
         var printed = new StringWriter();
-        Verdict verdict = DrawnRuns.of(environment, wishes.scenario(), given.target().stream().toList(), given, false, true)
+        Verdict verdict =
+                DrawnRuns.of(environment, wishes.scenario(), given.target().stream().toList(), given, false, true)
                 .verdict(directory, OptionalLong.of(seed), limits, new PrintWriter(printed));
         return new Judged(Judged.Outcome.valueOf(verdict.name()),
                 verdict + ": the hunt from seed " + seed + "\n\n" + printed, seed, Optional.of(directory));

@@ -2,12 +2,12 @@ package io.minos.scenarios.generator;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.workload.UserFailure;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.OperationGenerator.Completion;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
-import io.minos.scenarios.internal.workload.GeneratorFailure;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -26,7 +26,7 @@ record ActionGenerator(OperationGenerator actions, String prefix, long number) i
     @Override
     public Optional<Step> next(RandomGenerator random, long nowNanos, int client) {
         var context = new OperationGenerator.Context(random, nowNanos, client, prefix + 0, number);
-        return GeneratorFailure.guard(prefix, () -> actions.next(context)).map(step ->
+        return UserFailure.inGenerator(prefix, () -> actions.next(context)).map(step ->
                 new Step(operation(step.f(), step.request()), new ActionGenerator(step.next(), prefix, number + 1)));
     }
 
@@ -41,6 +41,6 @@ record ActionGenerator(OperationGenerator actions, String prefix, long number) i
     public Generator observe(Operation operation, Outcome<Answer> outcome) {
         var completion = new Completion(operation.asked(), outcome.success().map(Answer::told).orElse(null),
                 outcome instanceof Outcome.Fail);
-        return new ActionGenerator(GeneratorFailure.guard(prefix, () -> actions.observe(completion)), prefix, number);
+        return new ActionGenerator(UserFailure.inGenerator(prefix, () -> actions.observe(completion)), prefix, number);
     }
 }

@@ -19,6 +19,7 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.internal.workload.FinalOperations;
+import io.minos.scenarios.internal.workload.RetryingClient;
 import io.minos.scenarios.load.FinalReads;
 import io.minos.scenarios.load.LoadPlan;
 import java.io.IOException;
@@ -149,7 +150,8 @@ final class FinalPhase implements LoadDriver {
     }
 
     private CompletableFuture<Boolean> answersRead(String node) {
-        return send(node, system::connect, timeout, Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + node)))
+        return send(node, system::connect, timeout,
+                Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + node)))
                 .thenApply(outcome -> outcome.success().isPresent());
     }
 
@@ -157,10 +159,13 @@ final class FinalPhase implements LoadDriver {
     private CompletableFuture<Boolean> serves(String node) {
         String key = SystemUnderTest.OWN_PREFIX + node;
         List<Operation> probes = !system.answers(F.READ) ? system.probes() : List.of(
-                Operation.request(new Action.Write(key, "recovered-" + written++)), Operation.request(new Action.Read(key)));
+                Operation.request(new Action.Write(key, "recovered-" + written++)),
+                Operation.request(new Action.Read(key)));
         return probes.stream()
-                .map(probe -> send(node, system::connect, timeout, probe).thenApply(outcome -> outcome.success().isPresent()))
-                .reduce(CompletableFuture.completedFuture(true), (one, other) -> one.thenCombine(other, Boolean::logicalAnd));
+                .map(probe -> send(node, system::connect, timeout, probe)
+                        .thenApply(outcome -> outcome.success().isPresent()))
+                .reduce(CompletableFuture.completedFuture(true),
+                        (one, other) -> one.thenCombine(other, Boolean::logicalAnd));
     }
 
     /** Restarts what is dead, and probes the nodes that are down. */
@@ -185,7 +190,8 @@ final class FinalPhase implements LoadDriver {
 
     private void readBack(String node) {
         if (system.answers(F.READ)) {
-            attempt(node, system::connect, timeout, Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + node)));
+            attempt(node, system::connect, timeout,
+                    Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + node)));
         }
     }
 
@@ -257,28 +263,15 @@ final class FinalPhase implements LoadDriver {
         }
     }
 
-    /** Sends the final operations of a user's workload. They are many, so each node keeps its client while it answers. */
+    /** Sends the final operations of a user's workload. */
     void perform(FinalOperations operations) throws InterruptedException {
-        Map<String, RecordedStore> clients = new HashMap<>();
-        Map<String, String> processes = new HashMap<>();
-        try {
-            operations.perform(system.nodes(), (node, request) -> {
-                long deadline = System.nanoTime() + READ_WITHIN.toNanos();
-                do {
-                    Optional<Answer> answer = clients
-                            .computeIfAbsent(node, any -> new RecordedStore(recorder, system.connect(node, READ_TIMEOUT), node))
-                            .perform(processes.computeIfAbsent(node, any -> ids.next()), Operation.request(request)).join().success();
-                    if (answer.isPresent()) {
-                        return answer.map(Answer::told);
-                    }
-                    clients.remove(node).disconnect();
-                    processes.remove(node);
-                    Thread.sleep(REST_MILLIS);
-                } while (!down.contains(node) && System.nanoTime() - deadline < 0);
-                return Optional.empty();
-            });
-        } finally {
-            clients.values().forEach(RecordedStore::disconnect);
+        List<String> nodes = system.nodes();
+        for (String node : nodes) {
+            Duration patience = down.contains(node) ? Duration.ZERO : READ_WITHIN;
+            try (var client = new RetryingClient(
+                    () -> new RecordedStore(recorder, system.connect(node, READ_TIMEOUT), node), ids::next, patience)) {
+                operations.perform(client, nodes.indexOf(node), nodes.size());
+            }
         }
     }
 

@@ -3,7 +3,10 @@ package io.minos.scenarios.scenario;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.assertion.TestTemplate;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
+import io.minos.checker.judge.ModelSpec;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.workload.CustomWorkload;
+import io.minos.checker.workload.Specification;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.scenarios.internal.parameters.ConfiguredFile;
@@ -36,15 +39,23 @@ final class WorkloadForm {
 
     static Workload read(Fields.Element element) {
         Record byDefault = (Record) anyFields(element).made(WorkloadForm::defaults);
-        List<String> allowed = Stream.concat(Stream.of(KIND), Components.of(byDefault).keySet().stream()).distinct().toList();
+        List<String> allowed = Stream.concat(Stream.of(KIND), Components.of(byDefault).keySet().stream()).distinct()
+                .toList();
         return Fields.of(element.file(), element.path(), element.node(), allowed).made(fields -> {
-            var workload = (WorkloadDefinition) Components.changed(byDefault, (name, value) -> value(fields, name, value));
+            var workload =
+                    (WorkloadDefinition) Components.changed(byDefault, (name, value) -> value(fields, name, value));
             if (workload instanceof AdapterWorkload defined) {
                 defined.flaw().ifPresent(flaw -> {
                     throw new IllegalArgumentException(flaw);
                 });
             } else if (workload instanceof TestCommandsWorkload commands) {
                 requireUsable(commands, fields);
+            }
+            if (workload instanceof CustomWorkload custom
+                    && custom.specification() instanceof Specification.BuiltIn named
+                    && CheckRegistry.model(named.model()).isEmpty()) {
+                throw new IllegalArgumentException("names the built-in model " + named.model() + ", and there are only "
+                        + String.join(", ", ModelSpec.names()));
             }
             return Workload.of(workload);
         });
@@ -86,7 +97,8 @@ final class WorkloadForm {
         }
         Optional<WorkloadDefinition> known = named(kind);
         Set<String> parameters = known.map(workload -> Components.of((Record) workload).keySet()).orElse(Set.of());
-        return AdapterWorkload.DEFINING_FIELDS.stream().anyMatch(field -> fields.has(field) && !parameters.contains(field))
+        return AdapterWorkload.DEFINING_FIELDS.stream()
+                .anyMatch(field -> fields.has(field) && !parameters.contains(field))
                 ? AdapterWorkload.defaults() : known.orElseThrow(() -> fields.unknown(KIND, kind, kinds()));
     }
 
@@ -105,7 +117,8 @@ final class WorkloadForm {
         } else if (byDefault instanceof Duration duration) {
             return fields.duration(name, duration);
         } else if (byDefault instanceof Path path) {
-            return Path.of(fields.file()).toAbsolutePath().resolveSibling(fields.text(name, path.toString())).normalize();
+            return Path.of(fields.file()).toAbsolutePath().resolveSibling(fields.text(name, path.toString()))
+                    .normalize();
         } else if (!fields.has(name)) {
             return byDefault;
         } else if (byDefault instanceof List) {
@@ -129,7 +142,8 @@ final class WorkloadForm {
         Optional<WorkloadDefinition> known = named(workload.kind()).filter(workload.getClass()::isInstance);
         String kind = known.isPresent() ? workload.kind() : workload.getClass().getName();
         Map<String, Object> defaults = Components.of((Record) known.orElseGet(
-                () -> workload instanceof AdapterWorkload ? AdapterWorkload.defaults() : WorkloadRegistry.ofClass(kind)));
+                () -> workload instanceof AdapterWorkload ? AdapterWorkload.defaults()
+                        : WorkloadRegistry.ofClass(kind)));
         Map<String, Object> fields = new LinkedHashMap<>(Map.of(KIND, kind));
         Components.of((Record) workload).forEach((name, value) -> {
             if (!omittedAtDefault.test(name) || !value.equals(defaults.get(name))) {

@@ -33,7 +33,8 @@ class CommandScheduleTest {
         var states = play(1, "first_a", "parallel_driver_a", "serial_driver_a", "anytime_a", "finally_a");
 
         assertThat(states.stream().map(running -> running.stream().map(name -> name.substring(0, 1)).sorted()
-                .collect(Collectors.joining()))).contains("appp", "as").allMatch(state -> state.matches("a?(p{0,3}|s)"));
+                .collect(Collectors.joining()))).contains("appp", "as")
+                .allMatch(state -> state.matches("a?(p{0,3}|s)"));
     }
 
     @Test

@@ -62,7 +62,8 @@ class ConfiguredStoreTest {
     Path directory;
 
     private String file(String more) throws IOException {
-        Files.writeString(directory.resolve("profile.yaml"), "settings: {draw: [sync: [always, never], cache: ['', 1]]}");
+        Files.writeString(directory.resolve("profile.yaml"),
+                "settings: {draw: [sync: [always, never], cache: ['', 1]]}");
         return Files.writeString(directory.resolve("kv.yaml"), STORE.replace("#more", more)).toString();
     }
 
@@ -76,12 +77,14 @@ class ConfiguredStoreTest {
     }
 
     private static List<Scenario> drawn(DrawnRuns hunt) {
-        return LongStream.rangeClosed(1, 64).mapToObj(seed -> ScenarioFile.parse("drawn", hunt.draw(seed).text())).toList();
+        return LongStream.rangeClosed(1, 64).mapToObj(seed -> ScenarioFile.parse("drawn", hunt.draw(seed).text()))
+                .toList();
     }
 
     private List<String> start(Scenario scenario, String node) throws IOException {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
-        return Stores.program(scenario.cluster().target()).command(new NodePlace(node, directory, List.of(address), address,
+        return Stores.program(scenario.cluster().target())
+                .command(new NodePlace(node, directory, List.of(address), address,
                 Map.of(node, List.of(address)), OptionalLong.empty()), scenario.cluster().flags());
     }
 
@@ -104,7 +107,8 @@ class ConfiguredStoreTest {
         String file = file("");
         Function<RunRequest, String> content = run -> ScenarioContent.of(run.written(file), run.scenario(file));
 
-        assertThat(Stream.of(with(), with("tag=x"), with("keys=2"), with("sync=never")).map(content)).doesNotHaveDuplicates();
+        assertThat(Stream.of(with(), with("tag=x"), with("keys=2"), with("sync=never")).map(content))
+                .doesNotHaveDuplicates();
         assertThat(content.apply(with("tag=plain"))).isEqualTo(content.apply(with()));
         assertThat(with("tag=a b").command(file, 1)).contains("--set 'tag=a b'");
         assertThat(hunt("", "tag=x").described().sha256()).isNotEqualTo(hunt("").described().sha256());
@@ -163,7 +167,8 @@ class ConfiguredStoreTest {
         List<Scenario> drawn = drawn(hunt("nodes: 2", "cache=5"));
 
         assertThat(drawn).filteredOn(run -> run.workloads().containsAll(written.workloads())).hasSizeBetween(40, 60);
-        assertThat(drawn.stream().flatMap(run -> run.faults().stream()).filter(fault -> fault.kind() == FaultKind.COMMAND))
+        assertThat(drawn.stream().flatMap(run -> run.faults().stream())
+                .filter(fault -> fault.kind() == FaultKind.COMMAND))
                 .hasSizeGreaterThan(20).extracting(FaultSpec::target).containsOnly(Target.parse("n2"));
         assertThat(drawn).extracting(run -> run.cluster().flags().toString())
                 .containsOnly("{cache=5, sync=always}", "{cache=5, sync=never}");
@@ -185,7 +190,8 @@ class ConfiguredStoreTest {
         StoreProgram program = Stores.program(drawn.get(0).cluster().target());
 
         assertThat(drawn.stream().flatMap(run -> run.faultKinds().stream())
-                .filter(kind -> kind.definition().action().isPresent() || kind == FaultKind.FAILOVER).map(FaultKind::text))
+                .filter(kind -> kind.definition().action().isPresent() || kind == FaultKind.FAILOVER)
+                .map(FaultKind::text))
                 .containsOnly(kinds.split(" ", -1));
         assertThat(drawn).allSatisfy(run -> assertThat(Plan.of(run, program, false).skippedFaults()).isEmpty());
     }

@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /** Holds the connections of a {@link SimpleStore} to one cluster, and ends their calls in time. Thread-safe. */
 final class BlockingConnections<C> implements AutoCloseable {
+    static final String TIMEOUT = "timeout";
     private static final Logger log = LoggerFactory.getLogger(BlockingConnections.class);
     private static final int CLOSE_SECONDS_MAX = 3;
 
@@ -89,7 +90,7 @@ final class BlockingConnections<C> implements AutoCloseable {
                     lost = true;
                 }
                 return Outcome.of(System.nanoTime() - deadlineNanos >= 0 && thrown instanceof TimeoutException
-                        ? new CallError("timeout", !wasOpen, "no response within " + timeout.toMillis() + " ms")
+                        ? new CallError(TIMEOUT, !wasOpen, "no response within " + timeout.toMillis() + " ms")
                         : error(thrown, !wasOpen));
             }, BlockingConnections.this::inBackground);
         }
@@ -123,7 +124,8 @@ final class BlockingConnections<C> implements AutoCloseable {
 
         C openedTo(InetSocketAddress address) throws Exception {
             C known = opened;
-            return known != null ? known : keep(Objects.requireNonNull(store.connect(address), "connect returned null"));
+            return known != null ? known
+                    : keep(Objects.requireNonNull(store.connect(address), "connect returned null"));
         }
 
         private synchronized C keep(C connection) throws TimeoutException {

@@ -70,14 +70,14 @@ final class SimpleNodes<C> implements StoreNodes {
 
     @Override
     public boolean serves(String node) {
-        if (!answers(node, STATUS_WITHIN)) {
+        if (!listens(node, STATUS_WITHIN)) {
             reasons.put(node, "nothing listens at " + SimpleStore.word(places.get(node).client()));
             return false;
         }
         listeningSinceNanos.putIfAbsent(node, System.nanoTime());
-        Optional<CallError> error = probe(node);
+        Optional<CallError> error = probe(node, REQUEST_WITHIN);
         boolean follows = error.filter(seen -> seen.name().equals(LeaderRedirect.REFUSED)).isPresent()
-                && running().stream().anyMatch(other -> probe(other).isEmpty());
+                && running().stream().anyMatch(other -> probe(other, REQUEST_WITHIN).isEmpty());
         if (error.isEmpty() || (follows && store.leaderOnly())) {
             reasons.remove(node);
             return true;
@@ -93,13 +93,13 @@ final class SimpleNodes<C> implements StoreNodes {
     }
 
     /** Sends a read, or for a store without keys the last of the workloads' probes, and returns its error. */
-    private Optional<CallError> probe(String node) {
-        return store.answers(F.READ) ? send(node, new Action.Read(Anomaly.PROBE_PREFIX + "ready"))
-                : probes.get().stream().reduce((write, read) -> read).flatMap(last -> send(node, last.asked()));
+    private Optional<CallError> probe(String node, Duration within) {
+        return store.answers(F.READ) ? send(node, new Action.Read(Anomaly.PROBE_PREFIX + "ready"), within)
+                : probes.get().stream().reduce((write, read) -> read).flatMap(last -> send(node, last.asked(), within));
     }
 
-    private Optional<CallError> send(String node, Action request) {
-        return new SimpleClient<>(store, direct.get(node), written, REQUEST_WITHIN).perform(Operation.request(request))
+    private Optional<CallError> send(String node, Action request, Duration within) {
+        return new SimpleClient<>(store, direct.get(node), written, within).perform(Operation.request(request))
                 .join().problem();
     }
 
@@ -121,6 +121,13 @@ final class SimpleNodes<C> implements StoreNodes {
 
     @Override
     public boolean answers(String node, Duration within) {
+        // The kernel accepts connections for a paused process, so only a response or an error shows that it runs.
+        return listens(node, within) && (store.tellsLeader()
+                ? direct.get(node).call(within, store::isLeader).join().problem() : probe(node, within))
+                .filter(error -> error.name().equals(BlockingConnections.TIMEOUT)).isEmpty();
+    }
+
+    private boolean listens(String node, Duration within) {
         try (var socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(places.get(node).client(), (int) within.toMillis());
             return true;
@@ -156,7 +163,7 @@ final class SimpleNodes<C> implements StoreNodes {
 
     @Override
     public Optional<String> put(String node, String key, byte[] value) {
-        return send(node, new Action.Write(key, "x".repeat(value.length))).map(CallError::toString);
+        return send(node, new Action.Write(key, "x".repeat(value.length)), REQUEST_WITHIN).map(CallError::toString);
     }
 
     @Override

@@ -41,7 +41,8 @@ record SimpleOperatorActions<C>(SimpleStore<C> store, Map<String, NodePlace> pla
 
     @Override
     public Optional<String> evidence(OperatorActions.Request request) throws IOException {
-        return call(request.node(), QUERY_WITHIN, connection -> store.evidence(connection, request.action()));
+        return call(request.node(), QUERY_WITHIN,
+                connection -> store.evidence(connection, request.action(), request.data()));
     }
 
     @Override

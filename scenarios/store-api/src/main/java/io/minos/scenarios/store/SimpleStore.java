@@ -4,6 +4,7 @@ import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.OperatorAction;
+import io.minos.nemesis.fault.OperatorActions;
 import io.minos.scenarios.store.internal.ClassPaths;
 import java.io.File;
 import java.io.IOException;
@@ -105,8 +106,12 @@ public abstract class SimpleStore<C> implements StoreKind, ReplicatedProgram {
         throw missingMethod("members");
     }
 
-    /** As {@link OperatorActions#evidence}, of the node that the action is for. */
-    public Optional<String> evidence(C connection, OperatorAction action) throws Exception {
+    /**
+     * As {@link OperatorActions#evidence}, of the node that the action is for.
+     *
+     * @param data where Minos sees the node's data directory; the node itself may have it on a private mount
+     */
+    public Optional<String> evidence(C connection, OperatorAction action, Path data) throws Exception {
         return Optional.empty();
     }
 

@@ -32,14 +32,14 @@ public record KafkaWorkload(int share, int logs, int operationsPerLog) implement
     /** The limit ends the polls of a log that keeps returning one message. */
     @Override
     public Optional<OperationGenerator> finalGenerator() {
-        return Optional.of(Generators.until(polled -> !ModelWorkload.result(polled).has(0),
+        return Optional.of(Generators.until(polled -> !polled.result().has(0),
                 Generators.limit(operationsPerLog + 1, consumer())));
     }
 
     /** Polls from behind the last message that any poll of the log has returned. */
     private static OperationGenerator consumer() {
         return Generators.stateful(0L, (offset, context) -> new Poll(offset), (offset, completion) -> {
-            JsonNode messages = ModelWorkload.result(completion);
+            JsonNode messages = completion.result();
             return Math.max(offset, messages.path(messages.size() - 1).path(0).asLong(-1) + 1);
         });
     }

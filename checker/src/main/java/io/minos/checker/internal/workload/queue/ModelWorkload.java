@@ -1,10 +1,6 @@
 package io.minos.checker.internal.workload.queue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.minos.checker.history.CustomAction;
-import io.minos.checker.history.internal.CustomJson;
 import io.minos.checker.workload.CustomWorkload;
-import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.Specification;
 import java.util.List;
 
@@ -23,10 +19,5 @@ interface ModelWorkload extends CustomWorkload {
     @Override
     default Draw huntDraw() {
         return new Draw(0.5, dice -> this);
-    }
-
-    /** Returns the result of a request; JSON's null if it has none. */
-    static JsonNode result(OperationGenerator.Completion completion) {
-        return CustomJson.of(completion.response() instanceof CustomAction response ? response.result() : null);
     }
 }

@@ -113,7 +113,8 @@ public final class ScenarioParameters {
             return Placeholders.filled(text, values);
         } else if (SCRIPTS.matcher(path).matches()) {
             return Placeholders.filledScript(text,
-                    names.stream().distinct().collect(Collectors.toMap(name -> name, name -> List.of(values.get(name)))));
+                    names.stream().distinct()
+                            .collect(Collectors.toMap(name -> name, name -> List.of(values.get(name)))));
         } else if (COMMANDS.matcher(path).matches()) {
             try {
                 return commands.apply(text, values);

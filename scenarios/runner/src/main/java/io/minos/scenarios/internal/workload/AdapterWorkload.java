@@ -1,10 +1,7 @@
 package io.minos.scenarios.internal.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.internal.ArgumentDraw;
-import io.minos.checker.history.internal.CustomJson;
-import io.minos.checker.internal.custom.JepsenTerms;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.registry.CheckRegistry;
@@ -39,7 +36,6 @@ public record AdapterWorkload(String kind, int share, List<String> writes, List<
         implements CustomWorkload {
     /** A workload of a file with one of these fields defines its kind. */
     public static final List<String> DEFINING_FIELDS = List.of("writes", "reads", "model", "checker");
-    private static final int DRAIN_MAX = 50_000;
     private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w-]{0,59}");
 
     public AdapterWorkload {
@@ -62,29 +58,36 @@ public record AdapterWorkload(String kind, int share, List<String> writes, List<
     /** Returns what is wrong with the workload, as a predicate. */
     public Optional<String> flaw() {
         Optional<String> badName = Stream.of(List.of(kind), writes, reads, finals, drain).flatMap(List::stream)
-                .filter(name -> !NAME.matcher(name).matches() || List.of("init", "error", ArgumentDraw.REQUEST).contains(name))
+                .filter(name -> !NAME.matcher(name).matches()
+                        || List.of("init", "error", ArgumentDraw.REQUEST).contains(name))
                 .findFirst();
         if (badName.isPresent()) {
-            return Optional.of("cannot have the name \"" + badName.get() + "\": its kind and its operations are words of"
+            return Optional.of("cannot have the name \"" + badName.get()
+                    + "\": its kind and its operations are words of"
                     + " letters, digits, dashes and underscores, other than init, draw and error");
         } else if (prefix().equals(Anomaly.PROBE_PREFIX) || WorkloadRegistry.all().stream()
                 .anyMatch(other -> other.kind().equals(kind) || other.prefix().equals(prefix()))) {
-            return Optional.of("defines a workload, and Minos already uses the name " + kind + "; give it another kind");
+            return Optional.of("defines a workload, and Minos already uses the name " + kind
+                    + "; give it another kind");
         } else if (writes.isEmpty() || !Collections.disjoint(writes, reads)) {
-            return Optional.of("must list the operations that may change something under writes, and only the others under reads");
+            return Optional.of(
+                    "must list the operations that may change something under writes, and only the others under reads");
         } else if (model.isEmpty() == checker.isEmpty()) {
             return Optional.of("must have either a model or a checker");
         }
         return isBuiltIn() ? unknownOperation() : model.isEmpty() ? Executables.missing("checker", checker, directory)
                 : Executables.missing("model", model, directory)
-                        .map(missing -> missing + (model.size() == 1 ? "; 'minos check --models' lists the built-in models" : ""));
+                        .map(missing -> missing
+                                + (model.size() == 1 ? "; 'minos check --models' lists the built-in models" : ""));
     }
 
     private Optional<String> unknownOperation() {
         List<String> known = CheckRegistry.model(model.get(0)).orElseThrow().operations().stream()
                 .map(line -> line.split("[ ,]", 2)[0]).filter(NAME.asMatchPredicate()).toList();
-        return Stream.of(writes, reads, finals, drain).flatMap(List::stream).filter(name -> !known.contains(name)).findFirst()
-                .map(name -> "has the operation " + name + ", and the model " + model.get(0) + " has only " + String.join(", ", known));
+        return Stream.of(writes, reads, finals, drain).flatMap(List::stream).filter(name -> !known.contains(name))
+                .findFirst()
+                .map(name -> "has the operation " + name + ", and the model " + model.get(0) + " has only "
+                        + String.join(", ", known));
     }
 
     private boolean isBuiltIn() {
@@ -106,18 +109,12 @@ public record AdapterWorkload(String kind, int share, List<String> writes, List<
 
     @Override
     public Optional<OperationGenerator> finalGenerator() {
-        Stream<String> drains = drain.isEmpty() && isBuiltIn() ? writes.stream().filter("dequeue"::equals).distinct() : drain.stream();
-        List<OperationGenerator> draining = drains.map(name -> Generators.until(AdapterWorkload::foundNothing,
-                Generators.limit(keys == 0 ? DRAIN_MAX : (int) Math.min(DRAIN_MAX, 2L * operationsPerKey), requests(name)))).toList();
+        if (finals.isEmpty() && drain.isEmpty()) return Optional.empty();
         Stream<OperationGenerator> once = (finals.isEmpty() ? reads.stream().distinct() : finals.stream())
                 .map(name -> Generators.limit(1, requests(name)));
-        return finals.isEmpty() && draining.isEmpty() ? Optional.empty()
-                : Optional.of(Generators.phases(Stream.concat(once, draining.stream()).toArray(OperationGenerator[]::new)));
-    }
-
-    private static boolean foundNothing(OperationGenerator.Completion completion) {
-        JsonNode result = CustomJson.of(completion.response() instanceof CustomAction response ? response.result() : null);
-        return result.isNull() || result.has(JepsenTerms.REFUSAL) || (result.isArray() && result.isEmpty());
+        Stream<OperationGenerator> draining = drain.stream()
+                .map(name -> FinalOperations.drain(requests(name), keys == 0 ? Integer.MAX_VALUE : operationsPerKey));
+        return Optional.of(Generators.phases(Stream.concat(once, draining).toArray(OperationGenerator[]::new)));
     }
 
     private OperationGenerator requests(String name) {
@@ -136,7 +133,8 @@ public record AdapterWorkload(String kind, int share, List<String> writes, List<
     }
 
     private AdapterWorkload withKeys(int other) {
-        return new AdapterWorkload(kind, share, writes, reads, finals, drain, model, checker, other, operationsPerKey, directory);
+        return new AdapterWorkload(kind, share, writes, reads, finals, drain, model, checker, other, operationsPerKey,
+                directory);
     }
 
     @Override

@@ -56,7 +56,8 @@ final class CheckerProgram implements HistoryChecker<CustomAction>, Closeable {
 
     /** The check interrupts this wait at its time limit. */
     private int run(Path input, Path output) throws IOException, InterruptedException {
-        TiedProcess started = TiedProcess.start(new ProcessBuilder(Stream.concat(Tether.words().stream(), command.stream()).toList())
+        TiedProcess started =
+                TiedProcess.start(new ProcessBuilder(Stream.concat(Tether.words().stream(), command.stream()).toList())
                 .directory(directory.toFile()).redirectInput(input.toFile()).redirectOutput(output.toFile())
                 .redirectError(files.errors().toFile()));
         process = started;
@@ -84,13 +85,15 @@ final class CheckerProgram implements HistoryChecker<CustomAction>, Closeable {
 
     private Violation violation(String line) {
         try {
-            JsonNode json = ProgramFiles.parse(line, one -> one.path("kind").isTextual() && one.path("message").isTextual()
+            JsonNode json =
+                    ProgramFiles.parse(line, one -> one.path("kind").isTextual() && one.path("message").isTextual()
                     && one.path("operations").valueStream().allMatch(JsonNode::isIntegralNumber),
                     "kind, message and the indices of operations");
             return new Violation(json.get("kind").asText(), json.get("message").asText(),
                     json.path("operations").valueStream().map(JsonNode::asLong).toList());
         } catch (IllegalArgumentException e) {
-            throw files.failure(command, "printed \"" + CustomJson.brief(line, LINE_SHOWN_MAX) + "\", which " + e.getMessage());
+            throw files.failure(command,
+                    "printed \"" + CustomJson.brief(line, LINE_SHOWN_MAX) + "\", which " + e.getMessage());
         }
     }
 

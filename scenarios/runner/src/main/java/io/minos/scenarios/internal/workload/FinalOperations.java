@@ -1,15 +1,20 @@
 package io.minos.scenarios.internal.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.internal.custom.JepsenTerms;
+import io.minos.checker.internal.workload.UserFailure;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.Generators;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.OperationGenerator.Completion;
 import io.minos.checker.workload.OperationGenerator.Context;
 import io.minos.checker.workload.OperationGenerator.Step;
+import io.minos.checker.workload.Specification;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +24,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads every object of a {@link CustomWorkload} on every node after the load. Without that, the loss of an object
@@ -30,17 +36,14 @@ public final class FinalOperations {
     /** The load never reaches these numbers, and they fit in an {@code int}. */
     private static final long FIRST_NUMBER = 1_000_000_000;
 
-    /** Sends a request until it succeeds. */
-    public interface Sender {
-        /** Returns the response, or nothing if the node is given up. */
-        Optional<Action> send(String node, Action request) throws InterruptedException;
-    }
-
     private final CustomWorkload workload;
     /** The latest distinct reads of each key. */
     private final Map<String, Set<CustomAction>> reads = new LinkedHashMap<>();
     private final Map<String, CustomAction> lastReadByName = new TreeMap<>();
     private final SplittableRandom random = new SplittableRandom(0);
+    private final Map<String, Integer> operations = new HashMap<>();
+    /** A request that empties the queues of a built-in model, which has no reads. */
+    private @Nullable CustomAction dequeue;
     private long number = FIRST_NUMBER;
 
     public FinalOperations(CustomWorkload workload) {
@@ -51,6 +54,10 @@ public final class FinalOperations {
     public void observe(Action action) {
         if (!(action instanceof CustomAction custom) || !custom.workload().equals(workload.kind())) return;
         Set<CustomAction> ofKey = reads.computeIfAbsent(custom.key(), key -> new LinkedHashSet<>());
+        operations.merge(custom.key(), 1, Integer::sum);
+        if (custom.name().equals("dequeue") && workload.specification() instanceof Specification.BuiltIn) {
+            dequeue = custom;
+        }
         if (custom.readOnly() && custom.result() != null) {
             lastReadByName.put(custom.name(), custom);
             ofKey.add(custom.withRequest(custom.request()));
@@ -58,13 +65,26 @@ public final class FinalOperations {
         }
     }
 
-    public void perform(List<String> nodes, Sender sender) throws InterruptedException {
-        for (int i = 0; i < nodes.size(); i++) {
-            for (String key : reads.keySet()) {
-                OperationGenerator generator = workload.finalGenerator().orElse(repeatedReads(key, i, nodes.size()));
-                if (!exhaust(generator, key, nodes.get(i), sender)) break;
-            }
+    /** Sends the operations of the node with this index, up to the first that the node does not answer. */
+    public void perform(RetryingClient client, int node, int nodes) throws InterruptedException {
+        for (String key : reads.keySet()) {
+            OperationGenerator generator = workload.finalGenerator().orElseGet(() -> dequeue == null
+                    ? repeatedReads(key, node, nodes)
+                    : drain(Generators.of(context -> onKey(dequeue, key)), operations.get(key)));
+            if (!exhaust(generator, key, client)) return;
         }
+    }
+
+    /** Repeats a request until it finds nothing. The limit ends the drain of a queue that keeps delivering a value. */
+    static OperationGenerator drain(OperationGenerator requests, int operationsOnKey) {
+        return Generators.until(completion -> {
+            JsonNode result = completion.result();
+            return result.isNull() || result.has(JepsenTerms.REFUSAL) || (result.isArray() && result.isEmpty());
+        }, Generators.limit((int) Math.min(REQUESTS_PER_KEY_MAX / 2, 2L * operationsOnKey), requests));
+    }
+
+    static CustomAction onKey(CustomAction request, String key) {
+        return new CustomAction(request.workload(), request.name(), key, request.readOnly(), request.request(), null);
     }
 
     /** The nodes divide a key's reads among themselves, and each gets at least one. */
@@ -72,7 +92,7 @@ public final class FinalOperations {
         List<CustomAction> all = new ArrayList<>(reads.get(key));
         lastReadByName.forEach((name, read) -> {
             if (all.stream().noneMatch(own -> own.name().equals(name))) {
-                all.add(new CustomAction(read.workload(), name, key, true, read.request(), null));
+                all.add(onKey(read, key));
             }
         });
         return Generators.phases(IntStream.range(0, all.isEmpty() ? 0 : Math.max(nodes, all.size()))
@@ -81,16 +101,16 @@ public final class FinalOperations {
     }
 
     /** Returns whether the node has answered every request. */
-    private boolean exhaust(OperationGenerator first, String key, String node, Sender sender) throws InterruptedException {
+    private boolean exhaust(OperationGenerator first, String key, RetryingClient client) throws InterruptedException {
         OperationGenerator generator = first;
         for (int sent = 0; sent < REQUESTS_PER_KEY_MAX; sent++) {
             OperationGenerator current = generator;
             var context = new Context(random, System.nanoTime(), 0, key, ++number);
-            Step step = GeneratorFailure.guard(workload.prefix(), () -> current.next(context)).orElse(null);
+            Step step = UserFailure.inGenerator(workload.prefix(), () -> current.next(context)).orElse(null);
             if (step == null) return true;
-            Optional<Action> response = sender.send(node, step.request());
+            Optional<Action> response = client.send(step.request());
             if (response.isEmpty()) return false;
-            generator = GeneratorFailure.guard(workload.prefix(),
+            generator = UserFailure.inGenerator(workload.prefix(),
                     () -> step.next().observe(new Completion(step.request(), response.get(), false)));
         }
         throw new HarnessFailure("the final generator of the workload " + workload.kind() + " has not ended after "

@@ -75,7 +75,8 @@ final class ModelProgram implements NondeterministicModel<JsonNode, CustomAction
             running.sendLine(request.toString());
             JsonNode step = answer(running, ModelProgram::isStep, "just state and result, or just a list of states");
             // One line too many would shift all later answers to the wrong steps.
-            if (running.next(operationsSeen.add(operation.name()) ? SURPLUS_WAIT : Duration.ZERO, line -> line).isPresent()) {
+            if (running.next(operationsSeen.add(operation.name()) ? SURPLUS_WAIT : Duration.ZERO, line -> line)
+                    .isPresent()) {
                 throw new IOException("printed more than one line for a step");
             }
             return step;
@@ -85,7 +86,8 @@ final class ModelProgram implements NondeterministicModel<JsonNode, CustomAction
     }
 
     private static boolean isStep(JsonNode json) {
-        return json.path("states").isArray() ? json.size() == 1 : json.size() == 2 && json.has(STATE) && json.has(RESULT);
+        return json.path("states").isArray() ? json.size() == 1 : json.size() == 2 && json.has(STATE)
+                && json.has(RESULT);
     }
 
     /** A program that has crashed on a corrupted result is started again. */
@@ -100,7 +102,8 @@ final class ModelProgram implements NondeterministicModel<JsonNode, CustomAction
         return running;
     }
 
-    private static JsonNode answer(TalkingProgram from, Predicate<JsonNode> isComplete, String needs) throws IOException {
+    private static JsonNode answer(TalkingProgram from, Predicate<JsonNode> isComplete, String needs)
+            throws IOException {
         return from.next(WAIT_MAX, line -> ProgramFiles.parse(line, isComplete, needs))
                 .orElseThrow(() -> new IOException("printed nothing"));
     }

@@ -1,6 +1,7 @@
 package io.minos.scenarios.internal.workload;
 
 import io.minos.checker.history.CustomAction;
+import io.minos.checker.internal.workload.UserFailure;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.OperationGenerator;
@@ -30,7 +31,8 @@ public final class WorkloadProbes implements Supplier<List<Operation>> {
     private final AtomicLong number = new AtomicLong(FIRST_NUMBER);
 
     public WorkloadProbes(List<WorkloadDefinition> definitions) {
-        workloads = definitions.stream().filter(CustomWorkload.class::isInstance).map(CustomWorkload.class::cast).toList();
+        workloads = definitions.stream().filter(CustomWorkload.class::isInstance).map(CustomWorkload.class::cast)
+                .toList();
     }
 
     /** Returns a new write and a new read, as far as the workloads have such requests. */
@@ -39,8 +41,8 @@ public final class WorkloadProbes implements Supplier<List<Operation>> {
         return Stream.of(false, true).flatMap(read -> workloads.stream().flatMap(workload -> samples(workload).stream()
                         .filter(request -> request.readOnly() == read && (read || isHarmless(request, workload))))
                         .limit(1))
-                .map(request -> Operation.request(new CustomAction(request.workload(), request.name(),
-                        Anomaly.PROBE_PREFIX + request.workload(), request.readOnly(), request.request(), null)))
+                .map(request -> FinalOperations.onKey(request, Anomaly.PROBE_PREFIX + request.workload()))
+                .map(Operation::request)
                 .toList();
     }
 
@@ -52,12 +54,13 @@ public final class WorkloadProbes implements Supplier<List<Operation>> {
 
     /** Returns one request of each name that the generator comes to if all its requests fail. */
     public List<CustomAction> samples(CustomWorkload workload) {
-        return GeneratorFailure.guard(workload.prefix(), () -> {
+        return UserFailure.inGenerator(workload.prefix(), () -> {
             Map<String, CustomAction> byName = new LinkedHashMap<>();
             OperationGenerator generator = workload.generator();
             var random = new SplittableRandom(0);
             for (int client = 0; client < SAMPLES; client++) {
-                Step step = generator.next(new Context(random, 0, client, workload.prefix() + 0, number.incrementAndGet()))
+                Step step = generator.next(
+                        new Context(random, 0, client, workload.prefix() + 0, number.incrementAndGet()))
                         .orElse(null);
                 if (step != null && step.request() instanceof CustomAction request) {
                     byName.putIfAbsent(request.name(), request);

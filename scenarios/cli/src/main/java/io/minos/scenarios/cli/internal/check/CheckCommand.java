@@ -134,7 +134,8 @@ public final class CheckCommand extends StoreCommand {
             specs.values().stream().filter(ModelSpec::hasConsistencyModels).forEach(each -> elle.requireForbiddenBy(each.consistency()));
         }
         Set<String> models = specs.values().stream().map(ModelSpec::model).collect(Collectors.toSet());
-        String name = models.size() == 1 ? models.iterator().next() : own.map(model -> model.getClass().getName()).orElse("");
+        String name = models.size() == 1 ? models.iterator().next()
+                : own.map(model -> model.getClass().getName()).orElse("");
         if (files.isEmpty()) {
             throw new ScenarioException("which history? give one FILE or more");
         }
@@ -275,7 +276,8 @@ public final class CheckCommand extends StoreCommand {
             Optional<CheckedFile> ofRun = transactionsOfRun(file, model, judge);
             if (ofRun.isPresent()) return ofRun.get();
             Recording recording = model.prepare(read(file, given()));
-            Judgement judgement = judgeAndReport(file, recording, checker.apply(recording), judge, () -> model.orders(recording));
+            Judgement judgement =
+                    judgeAndReport(file, recording, checker.apply(recording), judge, () -> model.orders(recording));
             return CheckedFile.of(recording, judgement, files.size() == 1 ? SubjectOptions.hint(model, judgement) : Optional.empty());
         } catch (HarnessFailure e) {
             return CheckedFile.wrong(file.toString(), FailureLog.line(e));
@@ -287,11 +289,13 @@ public final class CheckCommand extends StoreCommand {
     private CheckedFile byOwnModel(Path file, Specification model) {
         try {
             if (isOwnRun(HistoryFile.in(file))) {
-                throw new HarnessFailure(file + " is a run of Minos, which names its workloads' classes itself: omit --model");
+                throw new HarnessFailure(file
+                        + " is a run of Minos, which names its workloads' classes itself: omit --model");
             }
             Recording recording = read(file, given()).by(subject.keys());
             Check check = CustomCheck.of(recording, model, options.time());
-            return CheckedFile.of(recording, judgeAndReport(file, recording, check, options.judge(), List::of), Optional.empty());
+            return CheckedFile.of(recording, judgeAndReport(file, recording, check, options.judge(), List::of),
+                    Optional.empty());
         } catch (HarnessFailure e) {
             return CheckedFile.wrong(file.toString(), FailureLog.line(e));
         } catch (IOException e) {
@@ -302,7 +306,8 @@ public final class CheckCommand extends StoreCommand {
     private Judgement judgeAndReport(Path file, Recording recording, Check check, Judge judge,
             Supplier<List<Linearization>> orders) throws IOException {
         History history = recording.history(Map.of("file", file.toString(), "command", again()));
-        Judgement judgement = judge.requiringProofs(options.proofs(Optional.of(check.name()))).judge(history, List.of(check));
+        Judgement judgement = judge.requiringProofs(options.proofs(Optional.of(check.name())))
+                .judge(history, List.of(check));
         if (isReported(judgement)) {
             Path report = destination(file);
             HistoryWriter.write(report.resolve(Reports.HISTORY), history.events());
