@@ -78,10 +78,10 @@ public final class TargetsCommand extends StoreCommand {
     }
 
     private static void addWorkloads(TextTable table, Predicate<String> answers) {
-        List<Workload> all = ScenarioFile.workloads();
-        List<Workload> answered = all.stream().filter(workload -> workload.missing(answers).isEmpty()).toList();
+        List<Workload> answered = ScenarioFile.workloads().stream()
+                .filter(workload -> workload.missing(answers).isEmpty()).toList();
         if (!answered.isEmpty()) {
-            table.addRowValues("", "workloads: " + (answered.equals(all) ? "all" : answered.stream().map(Workload::kind).collect(Collectors.joining(", "))));
+            table.addRowValues("", "workloads: " + answered.stream().map(Workload::kind).collect(Collectors.joining(", ")));
         }
     }
 }
