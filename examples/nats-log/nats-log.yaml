@@ -15,8 +15,8 @@ cluster:
       cluster { name: logs, listen: "{host}:{peer-port}", advertise: "{advertised}", routes: [{routes}] }
   start: nats-server -c {data}/nats.conf
   version: nats-server --version
-  setup: python3 adapter.py {host}:{port} {nodes}
-  adapter: python3 adapter.py {host}:{port}
+  setup: python3 jetstream.py {host}:{port} {nodes}
+  adapter: python3 jetstream.py {host}:{port}
   speaks: [kafka]
 workloads: [{kind: kafka}]
 rate: 100
