@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.scenarios.internal.console.FailureLog;
 import io.minos.scenarios.store.Stores;
+import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -67,6 +69,14 @@ class ClassPathTest {
             assertThat(users.loadClass(JsonNode.class.getName())).isSameAs(JsonNode.class);
             assertThatThrownBy(() -> users.loadClass("ch.qos.logback.classic.Logger"))
                     .isInstanceOf(ClassNotFoundException.class);
+        }
+    }
+
+    @Test
+    void a_copy_of_the_same_protobuf_is_shared() throws Exception {
+        URL jar = ByteString.class.getProtectionDomain().getCodeSource().getLocation();
+        try (var users = new UserClassLoader(new URL[] {jar}, getClass().getClassLoader())) {
+            assertThat(users.loadClass(ByteString.class.getName())).isSameAs(ByteString.class);
         }
     }
 

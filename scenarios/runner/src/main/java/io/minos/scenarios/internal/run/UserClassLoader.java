@@ -2,8 +2,11 @@ package io.minos.scenarios.internal.run;
 
 import io.minos.scenarios.internal.console.FailureLog;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
@@ -21,14 +24,27 @@ final class UserClassLoader extends URLClassLoader {
     }
 
     private final ClassLoader minos;
+    /** A store may pass messages to Minos's etcd client, and then has Minos's protobuf among its own jars. */
+    private final boolean sharesProtobuf;
 
     UserClassLoader(URL[] places, ClassLoader minos) {
         super(FailureLog.USER_LOADER, places, getPlatformClassLoader());
         this.minos = minos;
+        sharesProtobuf = isSameOnBothSides("com/google/protobuf/RuntimeVersion.class");
     }
 
-    private static boolean isShared(String type) {
-        return type.startsWith("io.minos.") || type.startsWith("com.fasterxml.jackson.");
+    private boolean isSameOnBothSides(String resource) {
+        try (InputStream own = getResourceAsStream(resource); InputStream other = minos.getResourceAsStream(resource)) {
+            return findResource(resource) != null && own != null && other != null
+                    && Arrays.equals(own.readAllBytes(), other.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private boolean isShared(String type) {
+        return type.startsWith("io.minos.") || type.startsWith("com.fasterxml.jackson.")
+                || (sharesProtobuf && type.startsWith("com.google.protobuf."));
     }
 
     private boolean has(String type) {
