@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
 import io.minos.scenarios.internal.console.FailureLog;
 import io.minos.scenarios.store.Stores;
-import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Files;
