@@ -17,6 +17,7 @@ flags = parser.parse_args()
 primary, primary_address = flags.cluster.split(",")[0].split("=")
 stock: dict[str, int] = {}
 lock = threading.Lock()
+idle: list[http.client.HTTPConnection] = []
 
 
 def recover() -> None:
@@ -53,10 +54,13 @@ def perform(path: str) -> object:
 
 
 def forward(path: str, retries: int) -> object:
-    connection = http.client.HTTPConnection(primary_address, timeout=0.5)
+    with lock:
+        connection = idle.pop() if idle else http.client.HTTPConnection(primary_address, timeout=0.5)
     try:
         connection.request("POST", path)
-        return json.load(connection.getresponse())
+        result = json.load(connection.getresponse())
+        idle.append(connection)
+        return result
     except TimeoutError:
         if retries == 0:
             raise
@@ -64,6 +68,9 @@ def forward(path: str, retries: int) -> object:
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True
+
     def do_POST(self) -> None:
         try:
             body = json.dumps(perform(self.path) if flags.name == primary else forward(self.path, flags.retries))
