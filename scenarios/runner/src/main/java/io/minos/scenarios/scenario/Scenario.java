@@ -42,6 +42,8 @@ import java.util.stream.Stream;
  * @param experiment what is stated before anything breaks
  * @param promises what the store guarantees
  * @param avoidKnownBugs whether the load leaves out what triggers a known bug of the store's version
+ * @param majorityFirst whether a bare majority is healed first, and has to serve before the others are healed
+ * @param leaks whether the load and its faults are repeated for as long as the nodes' resources grow
  */
 public record Scenario(
         String name,
@@ -59,7 +61,9 @@ public record Scenario(
         OptionalLong seed,
         Experiment experiment,
         Guarantees promises,
-        boolean avoidKnownBugs) {
+        boolean avoidKnownBugs,
+        boolean majorityFirst,
+        boolean leaks) {
     public static final int NODES_MAX = 9;
     /** The key of scenario and suite files. */
     public static final String AVOID_KNOWN_BUGS = "avoidKnownBugs";
@@ -131,6 +135,15 @@ public record Scenario(
         require(limits.isEmpty() || checks.isEmpty() || checks.contains(AvailabilityCheck.NAME), "limits need the check " + AvailabilityCheck.NAME + ", which checks does not name");
     }
 
+    /** Creates a scenario of one round, after which all faults are healed together. */
+    public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults,
+            Duration duration, double rate, int concurrency, Duration timeout, Duration compactEvery,
+            List<String> checks, Map<Measure, Duration> limits, OptionalLong seed, Experiment experiment,
+            Guarantees promises, boolean avoidKnownBugs) {
+        this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks,
+                limits, seed, experiment, promises, avoidKnownBugs, false, false);
+    }
+
     /** The store states no promises. */
     public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults, Duration duration, double rate, int concurrency, Duration timeout,
             Duration compactEvery, List<String> checks, Map<Measure, Duration> limits, OptionalLong seed, Experiment experiment) {
@@ -152,6 +165,16 @@ public record Scenario(
     /** Returns this scenario with {@link #avoidKnownBugs}. */
     public Scenario avoidingKnownBugs() {
         return with(Map.of(AVOID_KNOWN_BUGS, true));
+    }
+
+    /** Returns this scenario with or without {@link #majorityFirst}. */
+    public Scenario withMajorityFirst(boolean wanted) {
+        return with(Map.of("majorityFirst", wanted));
+    }
+
+    /** Returns this scenario with or without {@link #leaks}. */
+    public Scenario withLeaks(boolean wanted) {
+        return with(Map.of("leaks", wanted));
     }
 
     /** Those of one family, such as {@link Workload.Operating}. */

@@ -45,10 +45,14 @@ public final class ScenarioFile {
     /** What only the simulator is told; real runs do without. */
     public static final String SIMULATION = "simulation";
 
+    static final String HEAL = "heal";
+    static final String MAJORITY_FIRST = "majority-first";
+    static final String LEAKS = "leaks";
     private static final String LIMITS = "limits";
 
     private static final List<String> TOP = Stream.of(List.of("name", "description", "cluster", "workloads", "faults", "duration",
             "rate", "concurrency", "timeout", "compactEvery", "checks", Scenario.AVOID_KNOWN_BUGS, Guarantees.FIELD, LIMITS),
+            List.of(HEAL, LEAKS),
             Experiment.FIELDS, List.of("seed", ScenarioParameters.FIELD, SIMULATION)).flatMap(List::stream).toList();
     private static final String ATTACH = "attach";
     private static final String MAELSTROM = "maelstrom";
@@ -154,7 +158,18 @@ public final class ScenarioFile {
                 top.whole("seed").map(OptionalLong::of).orElse(OptionalLong.empty()),
                 Experiment.read(top),
                 PromisesSection.read(top),
-                top.truth(Scenario.AVOID_KNOWN_BUGS, false)));
+                top.truth(Scenario.AVOID_KNOWN_BUGS, false),
+                healsMajorityFirst(top),
+                top.truth(LEAKS, false)));
+    }
+
+    private static boolean healsMajorityFirst(Fields top) {
+        List<String> orders = List.of("all", MAJORITY_FIRST);
+        String order = top.text(HEAL, orders.get(0));
+        if (!orders.contains(order)) {
+            throw top.unknown(HEAL, order, orders);
+        }
+        return order.equals(MAJORITY_FIRST);
     }
 
     /** Returns what a file says under {@code cluster}, without its comments and layout. */

@@ -47,6 +47,12 @@ public final class ScenarioText {
         if (s.avoidKnownBugs()) {
             text.field(Scenario.AVOID_KNOWN_BUGS, "true");
         }
+        if (s.majorityFirst()) {
+            text.field(ScenarioFile.HEAL, ScenarioFile.MAJORITY_FIRST);
+        }
+        if (s.leaks()) {
+            text.field(ScenarioFile.LEAKS, "true");
+        }
         PromisesSection.write(s.promises(), text);
         Map<String, Object> limits = new LinkedHashMap<>();
         s.limits().forEach((measure, limit) -> limits.put(measure.text(), YamlText.duration(limit)));

@@ -50,7 +50,8 @@ public record ProgramProfile(StoreProfile whole, StoreSettings settings, Guarant
 
     private static ProgramProfile read(StoreProfile whole) {
         ProfileNode stated = whole.at("guarantees").withOnly("reads", "isolation", "durable", "faults", "except",
-                "settle", "strongestWith", "detects", "sparseRevisions", "notJudged", "byDefault");
+                "settle", "strongestWith", "detects", "sparseRevisions", "notJudged", "byDefault", "availableWith");
+        availableWith(whole);
         stated.at("byDefault").truth(false);
         whole.at("scenario").text();
         stopSignal(whole);
@@ -100,6 +101,21 @@ public record ProgramProfile(StoreProfile whole, StoreSettings settings, Guarant
     /** Returns whether a scenario without promises is judged by the documented guarantees. */
     public boolean isDocumentedByDefault() {
         return whole.at("guarantees").at("byDefault").truth(false);
+    }
+
+    /** Returns whether the store guarantees that any majority of its nodes serves without the others. */
+    public boolean isAvailableWithMajority() {
+        return availableWith(whole).equals("majority");
+    }
+
+    /** Returns whether the profile denies that guarantee. A profile may also leave it open. */
+    public boolean needsAllNodes() {
+        return availableWith(whole).equals("all");
+    }
+
+    private static String availableWith(StoreProfile whole) {
+        return whole.at("guarantees").at("availableWith")
+                .optional(name -> name.oneOf(List.of("majority", "all"), String::toString)).orElse("");
     }
 
     /** Returns the built-in scenario that runs if the user names none. */
