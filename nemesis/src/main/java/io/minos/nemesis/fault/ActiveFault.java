@@ -1,6 +1,7 @@
 package io.minos.nemesis.fault;
 
 import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.NodeHolds;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
@@ -11,15 +12,17 @@ public final class ActiveFault {
     private final FaultSpec spec;
     private final List<String> targets;
     private final Fault fault;
+    private final NodeHolds.Hold hold;
     private final List<Evidence> evidence = new CopyOnWriteArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
     private volatile boolean healed;
 
-    ActiveFault(String id, FaultSpec spec, List<String> targets, Fault fault) {
+    ActiveFault(String id, FaultSpec spec, List<String> targets, Fault fault, NodeHolds.Hold hold) {
         this.id = id;
         this.spec = spec;
         this.targets = List.copyOf(targets);
         this.fault = fault;
+        this.hold = hold;
     }
 
     /** As in the history. */
@@ -58,6 +61,10 @@ public final class ActiveFault {
     /** Returns the lock that a thread holds while it injects, observes or heals this fault. */
     ReentrantLock lock() {
         return lock;
+    }
+
+    NodeHolds.Hold hold() {
+        return hold;
     }
 
     Fault fault() {

@@ -9,9 +9,11 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Messages;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.LastingKeys;
+import io.minos.nemesis.internal.NodeHolds;
 import io.minos.nemesis.internal.trigger.MomentSources;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Network;
@@ -47,6 +49,7 @@ public final class Nemesis {
     private final FaultJournal journal;
     private final RandomGenerator random;
     private final Targets targets;
+    private final NodeHolds holds;
     private final List<ActiveFault> faults = new CopyOnWriteArrayList<>();
     private final MomentSources moments;
     /** The leader that {@link #hasTarget} has found for each thread's next injection. */
@@ -89,6 +92,7 @@ public final class Nemesis {
         Capabilities observed = cluster.with(MomentSources.class, moments).with(LastingKeys.class, lastingKeys);
         this.cluster = cluster.find(MomentSources.Reporter.class).map(more -> more.stackOn(observed)).orElse(observed);
         journal = new FaultJournal(recorder);
+        holds = new NodeHolds(this.cluster);
         this.random = random;
         targets = new Targets(cluster, (kind, node) -> unhealed().stream().anyMatch(active -> active.spec().kind() == kind && active.targets().contains(node)), this::allowed);
     }
@@ -123,8 +127,9 @@ public final class Nemesis {
         try {
             targets.any(kill, leaderFor(kill));
             List<String> hit = targets.choose(kill, Optional.empty(), new SplittableRandom(0));
-            new ActiveFault("", kill, hit, create(new Injection("", kill, hit, cluster, random, overlapOfNext())))
-                    .describe();
+            NodeHolds.Hold hold = hold(kill, hit);
+            Fault fault = create(new Injection("", kill, hit, hold.cluster(), random, overlapOfNext()));
+            new ActiveFault("", kill, hit, fault, hold).describe();
             HostProcess.of(Host.HERE, ProcessHandle.current().pid());
         } catch (IOException | RuntimeException e) {
             log.debug("the rehearsal of an injection failed", e);
@@ -143,6 +148,7 @@ public final class Nemesis {
         try {
             journal.injecting(active.id(), spec, active.targets());
             log.info("{} injecting {}", active.id(), active.describe());
+            active.hold().acquire();
             long injectedNanos = System.nanoTime();
             guarded("inject", active.fault()::inject, seen);
             moments.evidence(injectedNanos).ifPresent(exact ->
@@ -181,15 +187,24 @@ public final class Nemesis {
                 throw new IllegalStateException(spec.kind().text() + " needs nodes that Minos has started");
             }
             List<String> hit = targets.choose(spec, leader, random);
-            Fault fault = create(new Injection(id, spec, hit, cluster, random, overlapOfNext(), () -> cutByOthers(id)));
-            active = new ActiveFault(id, spec, hit, fault);
+            NodeHolds.Hold hold = hold(spec, hit);
+            Fault fault = create(
+                    new Injection(id, spec, hit, hold.cluster(), random, overlapOfNext(), () -> cutByOthers(id)));
+            active = new ActiveFault(id, spec, hit, fault, hold);
         } catch (RuntimeException e) {
-            active = new ActiveFault(id, spec, List.of(), new NoFault());
+            active = new ActiveFault(id, spec, List.of(), new NoFault(), holds.of(List.of()));
             seen.add(Evidence.against("exception", "no target: " + message(e)));
         }
         active.lock().lock();
         faults.add(active);
         return active;
+    }
+
+    private NodeHolds.Hold hold(FaultSpec spec, List<String> hit) {
+        FaultDefinition definition = spec.kind().definition();
+        boolean takesDown = definition.breaks(FaultDefinition.Part.PROCESS)
+                && definition.facts(spec.parameters()).traits().contains(FaultTrait.ENDS_PROCESS);
+        return holds.of(takesDown ? hit : List.of());
     }
 
     private Fault create(Injection injection) {
@@ -272,7 +287,8 @@ public final class Nemesis {
 
     private void heal(ActiveFault active, Step heal, boolean last) {
         List<Evidence> seen = new ArrayList<>();
-        Optional<String> error = attempt("heal", heal, seen);
+        Optional<String> error = attempt("heal", heal, seen)
+                .or(() -> attempt("heal", unused -> active.hold().release(), seen));
         if (error.isPresent()) {
             // That it stays broken says nothing against its having been at work.
             seen.add(Evidence.note("heal-failed", "heal: " + error.get())

@@ -100,6 +100,20 @@ final class NemesisTest {
         return details(fault, Weight.FOR).stream().filter(detail -> detail.contains("probe")).toList();
     }
 
+    @Test
+    void a_heal_leaves_a_node_down_until_the_last_fault_that_has_it_down_is_healed() {
+        ActiveFault first = nemesis.inject(spec(FaultKind.KILL, "n1,n2"));
+        ActiveFault second = nemesis.inject(spec(FaultKind.KILL, "n2"));
+
+        nemesis.heal(first);
+
+        assertThat(first.healed()).isTrue();
+        assertThat(cluster.pid("n1")).isPresent();
+        assertThat(cluster.pid("n2")).isEmpty();
+        nemesis.heal(second);
+        assertThat(cluster.pid("n2")).isPresent();
+    }
+
     // What is written down
 
     @Test

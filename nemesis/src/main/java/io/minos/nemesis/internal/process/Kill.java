@@ -15,6 +15,7 @@ import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.NodeHolds;
 import io.minos.nemesis.network.Network;
 import io.minos.nemesis.process.HostProcess;
 import java.io.IOException;
@@ -129,6 +130,9 @@ public final class Kill implements Fault {
             cluster.processes().startDamaged(node);
         } else {
             cluster.processes().start(node);
+        }
+        if (cluster.find(NodeHolds.Hold.class).filter(hold -> hold.hasDeferred(node)).isPresent()) {
+            return Evidence.note("process", node + " stays down until another fault is healed");
         }
         long pid = cluster.pid(node).orElseThrow(() -> new IOException(node + " was started and has no process"));
         return Evidence.note("process", node + ": started again as pid " + pid);
