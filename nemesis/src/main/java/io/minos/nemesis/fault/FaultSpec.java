@@ -5,8 +5,10 @@ import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.internal.IoPointSpec;
 import io.minos.nemesis.internal.NamedWays;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.crash.CrashParameters;
 import io.minos.nemesis.network.Way;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +97,12 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
 
     /** Returns the other kinds whose work it does and whose needs it has, as a torn write has those of a power cut. */
     public List<FaultKind> includedKinds() {
-        return kind == FaultKind.IO_POINT ? IoPointSpec.of(parameters).includedKinds() : List.of();
+        List<FaultKind> kinds = new ArrayList<>(
+                kind == FaultKind.IO_POINT ? IoPointSpec.of(parameters).includedKinds() : List.of());
+        if (CrashParameters.needDevices(parameters)) {
+            kinds.add(FaultKind.READ_ONLY_DISK);
+        }
+        return kinds;
     }
 
     /** Returns the parameter by which it promotes a learner, if that is true. */

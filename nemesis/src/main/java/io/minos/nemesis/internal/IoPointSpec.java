@@ -7,6 +7,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.IoAction;
 import io.minos.nemesis.fault.IoActivity;
 import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.crash.CrashParameters;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +41,8 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
             given -> bounded("down", "0s", given));
 
     public static Parameter<?>[] parameters() {
-        return new Parameter<?>[] {CALL, FILE, COUNT, POSITION, ACTION, DELAY, DURING, KEEP, DOWN};
+        return new Parameter<?>[] {CALL, FILE, COUNT, POSITION, ACTION, DELAY, DURING, KEEP, DOWN,
+            CrashParameters.STATE, CrashParameters.POSIX};
     }
 
     public static IoPointSpec of(Map<String, String> given) {

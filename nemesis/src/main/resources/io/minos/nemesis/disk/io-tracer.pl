@@ -34,7 +34,7 @@ my $OPTIONS = 0x1f;    # TRACESYSGOOD, TRACEFORK, TRACEVFORK, TRACECLONE, TRACEE
 my ($NT_PRSTATUS, $NT_ARM_SYSTEM_CALL, $EVENT_STOP, $SIGTRAP, $WALL, $EINTR) = (1, 0x404, 128, 5, 0x40000000, 4);
 my ($AT_FDCWD, $O_CREAT, $O_APPEND, $MS_SYNC, $SECTOR, $PAGE, $PATH_MAX) = (-100, 0x40, 0x400, 4, 512, 4096, 4096);
 my %ERRNO = (EIO => 5, ENOSPC => 28);
-my $SIGSTOP = 19;
+my ($SIGSTOP, $ERESTARTSYS) = (19, 512);
 my $TICK = 0.02;
 
 my %wanted = map { $_ => 1 } split /,/, $rule{calls};
@@ -45,6 +45,7 @@ my @directories = split /\n/, $rule{directories};
 my ($root, @descendants);
 my %threads;    # all that are traced
 my %inside;     # by thread, the selected call that it is in
+my %restarted;  # by thread, the call that a signal has interrupted while it waited for disk-recorder.pl
 my %held;       # by thread, [until when, what to do then]
 my %stopped;    # the threads that SIGSTOP has stopped
 my ($count, $frozen, $done, $ticked) = (0, 0, 0, 0);
@@ -85,10 +86,12 @@ sub set_register {
     transfer_registers($SETREGSET, $thread, $NT_PRSTATUS, \$registers);
 }
 
+# The kernel has no call with the new number, and disk-recorder.pl learns from it which sync has failed.
 sub skip_call {
-    my ($thread) = @_;
-    return set_register($thread, $INTEL_CALL_NUMBER, -1) if $intel;
-    my $none = pack 'l', -1;
+    my ($thread, $call) = @_;
+    my $number = $call->{name} =~ /^(?:f|fdata|m)sync$/ ? 0x4000 + $call->{number} : -1;
+    return set_register($thread, $INTEL_CALL_NUMBER, $number) if $intel;
+    my $none = pack 'l', $number;
     transfer_registers($SETREGSET, $thread, $NT_ARM_SYSTEM_CALL, \$none);
 }
 
@@ -189,7 +192,7 @@ sub take_effect {
     } elsif (my $errno = $ERRNO{$rule{effect}}) {
         return fail_call($thread, $call) if $rule{position} eq 'after';
         # The result is set at the entry too, so that the call fails if this tracer is killed before it returns.
-        skip_call($thread);
+        skip_call($thread, $call);
         set_register($thread, $RESULT, -$errno);
         $call->{skipped} = 1;
     }
@@ -233,8 +236,13 @@ sub enter {
     my ($thread, $number, @arguments) = @_;
     my ($name, $form) = @{$selected{$number}};
     my ($file) = selected_file($thread, $name, $form, @arguments) or return resume($thread);
+    my $again = delete $restarted{$thread};
+    if ($again && $again->{number} == $number) {
+        $inside{$thread} = $again;
+        return resume($thread);
+    }
     return resume($thread) if $done || in_start_script();
-    my $call = {name => $name, file => $file, fd => descriptor($arguments[0]), began => now()};
+    my $call = {name => $name, number => $number, file => $file, fd => descriptor($arguments[0]), began => now()};
     if ($rule{effect} eq 'tear') {
         $call->{tear} = tear($thread, $number, @arguments) or return resume($thread);
     }
@@ -244,7 +252,11 @@ sub enter {
 }
 
 sub leave {
-    my ($thread, $call) = @_;
+    my ($thread, $call, $result) = @_;
+    if ($result == -$ERESTARTSYS && !$call->{skipped}) {
+        $restarted{$thread} = $call;
+        return resume($thread);
+    }
     return finish($thread, $call) unless $call->{hit};
     return fail_call($thread, $call) if $call->{skipped};
     return complete_tear($thread, $call) if $call->{tear};
@@ -317,7 +329,7 @@ while ($frozen || !$done || grep { $_->{skipped} } values %inside) {
     my ($state, $signal, $event) = unpack 'C3', $status;
     $ticked = 1 if delete $stopped{$thread};
     if ($state != 0x7f) {
-        delete $_->{$thread} for \%threads, \%inside, \%held;
+        delete $_->{$thread} for \%threads, \%inside, \%restarted, \%held;
     } elsif ($frozen) {
         next;
     } elsif ($signal == ($SIGTRAP | 0x80)) {
@@ -326,7 +338,7 @@ while ($frozen || !$done || grep { $_->{skipped} } values %inside) {
         if ($stop == 1 && $selected{$number}) {
             enter($thread, unpack 'x24 Q7', $info);
         } elsif ($stop == 2 && $inside{$thread}) {
-            leave($thread, delete $inside{$thread});
+            leave($thread, delete $inside{$thread}, unpack 'x24 q', $info);
         } else {
             syscall $PTRACE, $SYSCALL, $thread, 0, 0;
         }

@@ -15,6 +15,7 @@ import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.HostProcess;
 import io.minos.nemesis.process.Placeholders;
@@ -115,6 +116,7 @@ public final class ByCommand implements Fault {
         Attempts attempts = new Attempts();
         for (String node : targets) {
             attempts.attempt(() -> inject(node, seen));
+            cluster.find(RecordedDisks.class).ifPresent(disks -> disks.of(node).assumeSynced());
         }
         observe(seen);
         attempts.finish();

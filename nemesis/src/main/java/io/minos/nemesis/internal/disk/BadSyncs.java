@@ -23,6 +23,7 @@ import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.crash.RecordedDisks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -169,9 +170,16 @@ public final class BadSyncs implements Fault {
             seen.accept(errors.isEmpty() ? Evidence.against("syncs", node + " had none")
                     : Evidence.malfunction("syncs", node + ": " + String.join("; ", errors)));
         }
+        reportFailedWrites(cluster, node, seen);
         if (factor == 0 && cluster.pid(node).isEmpty()) {
             cluster.processes().start(node);
             seen.accept(Evidence.note("process", node + " had ended and was started again"));
         }
+    }
+
+    static void reportFailedWrites(Capabilities cluster, String node, Consumer<Evidence> seen) {
+        cluster.find(RecordedDisks.class).map(disks -> disks.of(node).failedWrites()).filter(lost -> !lost.isEmpty())
+                .ifPresent(lost -> seen.accept(Evidence.note("disk", "Unless " + node
+                        + " writes these pages again, its next restart loses " + String.join("; ", lost))));
     }
 }

@@ -196,6 +196,9 @@ final class IoTrap {
                 : aboutCall(spec.action() == IoAction.EIO ? FaultTrait.FAILS_DISK : FaultTrait.FILLS_DISK);
         seen.accept(Evidence.proof("system-call", describe(hit.get())).stating(facts)
                 .hitAt(Objects.requireNonNull(tracer).hitNanos().orElseThrow()));
+        if (powerCut != null && spec.action() == IoAction.TORN_WRITE && !hit.get().name().equals("msync")) {
+            powerCut.keep(hit.get().file());
+        }
         if (powerCut != null || spec.action() == IoAction.KILL) {
             crash = powerCut != null ? powerCut : new Kill(cluster, List.of(node));
             crash.inject(seen);
@@ -264,6 +267,7 @@ final class IoTrap {
     }
 
     void restart(Consumer<Evidence> seen) throws IOException {
+        BadSyncs.reportFailedWrites(cluster, node, seen);
         killSurvivor(seen);
         if (crash != null) {
             crash.heal(seen);

@@ -4,6 +4,7 @@ import static io.minos.nemesis.internal.Aim.ALL;
 import static io.minos.nemesis.internal.Aim.FOLLOWER;
 import static io.minos.nemesis.internal.Aim.LEADER;
 
+import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
@@ -14,9 +15,13 @@ import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
-import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.crash.CrashParameters;
+import io.minos.nemesis.internal.crash.CrashState;
+import io.minos.nemesis.internal.crash.DiskRecorder;
+import io.minos.nemesis.internal.crash.RecordedDisk;
+import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.nemesis.internal.process.Kill;
 import io.minos.nemesis.process.Signal;
 import java.io.IOException;
@@ -32,33 +37,48 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The machines lose power, all at the same moment: the processes are gone, and of what they wrote only what was synced is left. A killed process alone loses nothing, since
+ * The machines lose power, all at the same moment: the processes are gone, and what they have not synced may be lost. A killed process alone loses nothing, since
  * the system still writes it. Healing starts the nodes on what they have.
  */
 public final class PowerCut implements Fault {
-    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, PowerCut::new)
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, PowerCut::new,
+                    CrashParameters.STATE, CrashParameters.POSIX)
             .needs(Capability.PROCESSES, Capability.DISKS)
-            .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CRASHES, FaultTrait.LOSES_UNSYNCED_DATA).by(Mechanism.DEVICES)
+            .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CRASHES, FaultTrait.LOSES_UNSYNCED_DATA)
+            .needing(here -> missing())
             .drawn(Role.OUTAGE.of(4, LEADER, FOLLOWER, ALL, ALL, ALL))
-            .says("The targets lose power: they are killed, and unsynced data is lost.");
+            .says("The targets lose power: they are killed, and some or all unsynced data is lost.");
 
     private static final String WRITTEN = "power-cut-written";
 
+    private final Injection injection;
     private final NodeDisks disks;
     private final Capabilities cluster;
     private final List<String> targets;
     private final Kill kill;
     private final Set<String> dark = new LinkedHashSet<>();
+    private List<String> synced = List.of();
 
     PowerCut(Injection it) {
         this(it, it.targets());
     }
 
     PowerCut(Injection it, List<String> nodes) {
+        injection = it;
         disks = it.disks();
         cluster = it.cluster();
         targets = leaderLast(nodes, it.cluster().leader());
         kill = new Kill(it.cluster(), targets);
+    }
+
+    /** Root can do without the recorder, and then gets the one state that ext4 leaves. */
+    private static Optional<String> missing() {
+        return DiskRecorder.missing().filter(lack -> Devices.missing().isPresent());
+    }
+
+    /** Notes that the tracer has synced this file, which the recorder cannot see. */
+    void keep(String file) {
+        synced = List.of(file);
     }
 
     /** So it is also started last, and the others begin without what only it has: that must be nothing which the store has acknowledged. */
@@ -68,24 +88,45 @@ public final class PowerCut implements Fault {
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
-        Devices devices = disks.failing();
+        Optional<RecordedDisks> recorded = cluster.find(RecordedDisks.class);
+        Optional<Devices> devices = recorded.isPresent() ? Optional.empty() : Optional.of(disks.failing());
         Attempts attempts = new Attempts();
+        targets.forEach(node -> attempts.attempt(() -> stop(node)));
+        targets.forEach(node -> attempts.attempt(() -> requireData(node, seen)));
+        devices.ifPresent(failing -> shutDown(failing, attempts));
+        List<Evidence> ended = new ArrayList<>();
+        attempts.attempt(() -> kill.inject(ended::add));
+        // Nodes that lose power together must all lack a write before the cluster loses it.
+        CrashState state = CrashParameters.state(injection.spec().parameters())
+                .orElseGet(() -> CrashState.draw(injection.random()));
         for (String node : targets) {
-            attempts.attempt(() -> stop(node));
+            attempts.attempt(() ->
+                    seen.accept(recorded.isPresent() ? drop(recorded.get().of(node), node, state) : look(node)));
         }
+        ended.forEach(seen); // what the disk lost says more
+        attempts.finish();
+    }
+
+    private void shutDown(Devices devices, Attempts attempts) {
         for (String node : targets) {
-            attempts.attempt(() -> requireData(node, seen));
             attempts.attempt(() -> Files.writeString(disks.diskFromHere(node).resolve(WRITTEN), node));
         }
         dark.addAll(targets);
         attempts.attempt(() -> devices.cutPower(targets));
-        List<Evidence> ended = new ArrayList<>();
-        attempts.attempt(() -> kill.inject(ended::add));
-        for (String node : targets) {
-            attempts.attempt(() -> seen.accept(look(node)));
+    }
+
+    private Evidence drop(RecordedDisk disk, String node, CrashState state) throws IOException {
+        if (cluster.pid(node).isPresent()) {
+            return Evidence.malfunction("disk", node + " still runs, so its files were left as they are");
         }
-        ended.forEach(seen); // what the disk lost says more
-        attempts.finish();
+        String lost = disk.cutPower(state, CrashParameters.POSIX.in(injection.spec().parameters()), synced,
+                injection.random()).describe(injection.id(), node, cluster.nodes().commandOutputs());
+        if (!disk.wasUsed()) {
+            return Evidence.against("disk", "Minos has not seen " + node + " write to its data directory");
+        }
+        List<String> unseen = disk.unseen();
+        return Evidence.proof("disk", unseen.isEmpty() ? lost : lost + ". Minos could not see how "
+                + Quantity.of(unseen.size(), "file") + " changed, such as " + unseen.get(0) + ", and kept the changes");
     }
 
     /** A node that keeps its files elsewhere is only killed, and loses nothing of what it has not synced. */
@@ -108,6 +149,10 @@ public final class PowerCut implements Fault {
         disks.failing().mountAgain(node);
         dark.remove(node);
         Path disk = disks.diskFromHere(node);
+        if (CrashParameters.needRecorder(injection.spec().parameters())) {
+            return Evidence.malfunction("disk", node + " is on ext4, which chooses the crash state itself, because "
+                    + DiskRecorder.missing().map("the recorder "::concat).orElse("another fault needs ext4"));
+        }
         boolean kept = Files.exists(disk.resolve(Devices.SYNCED));
         boolean lost = Files.notExists(disk.resolve(WRITTEN)) || Files.size(disk.resolve(WRITTEN)) == 0;
         Files.deleteIfExists(disk.resolve(WRITTEN));

@@ -4,6 +4,7 @@ import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.internal.crash.DiskRecorder;
 import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
@@ -60,7 +61,35 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
     private static Set<FaultKind> kinds(Scenario scenario) {
         Set<FaultKind> kinds = new TreeSet<>(scenario.faultKinds());
         scenario.faults().forEach(fault -> kinds.addAll(fault.includedKinds()));
+        // A failed sync loses unsynced data, which only a store that bears power cuts has to expect.
+        if (scenario.faults().stream().anyMatch(ClusterSpec::failsSyncs)
+                && scenario.promises().covers(FaultKind.POWER_CUT.text()) && DiskRecorder.missing().isEmpty()) {
+            kinds.add(FaultKind.POWER_CUT);
+        }
         return kinds;
+    }
+
+    private static boolean failsSyncs(FaultSpec fault) {
+        return fault.kindsToCover().contains(FaultKind.DISK_ERROR)
+                || (fault.kind() == FaultKind.IO_POINT && fault.kindsToCover().contains(FaultKind.DISK_FULL));
+    }
+
+    /** Returns the same cluster with disks that can lose power. */
+    public ClusterSpec withPowerCuts() {
+        Set<FaultKind> kinds = new TreeSet<>(faults);
+        kinds.add(FaultKind.POWER_CUT);
+        return new ClusterSpec(program, cluster, directory, toxiproxy, random, kinds, fillsQuota, bypass, imposedFlags,
+                workloads);
+    }
+
+    /** Returns whether each node has ext4 on a device that can fail. Such a device also loses power by itself. */
+    boolean hasDevices() {
+        return faults.stream().anyMatch(FaultKind::needsDevices)
+                || (faults.contains(FaultKind.POWER_CUT) && DiskRecorder.missing().isPresent());
+    }
+
+    boolean hasRecordedDisks() {
+        return faults.contains(FaultKind.POWER_CUT) && !hasDevices();
     }
 
     private static Map<String, String> imposedFlags(StoreProgram program, Scenario scenario) {
@@ -93,7 +122,7 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
 
     /** Returns false if this kind needs devices, a spare node or a name server, and the cluster is made without. */
     public boolean isPreparedFor(FaultKind kind) {
-        return kind.needsDevices() ? faults.stream().anyMatch(FaultKind::needsDevices)
+        return kind == FaultKind.POWER_CUT ? hasRecordedDisks() || hasDevices() : kind.needsDevices() ? hasDevices()
                 : Stream.of(Capability.SPARE_NODE, Capability.NAMES).filter(kind.needs()::contains).allMatch(this::needs);
     }
 

@@ -3,7 +3,7 @@ package io.minos.scenarios.cluster;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.NodeDisks;
-import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Network;
 import io.minos.nemesis.network.NodeAddress;
@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -35,6 +36,7 @@ abstract class LocalNodes implements Placement {
     final List<String> names;
     private final ClusterSpec spec;
     private final Path directory;
+    private final Optional<RecordedDisks> recorded;
     private final List<NodePlace> places = new ArrayList<>();
 
     /** Says at which addresses one node dials another. */
@@ -47,8 +49,8 @@ abstract class LocalNodes implements Placement {
         names = Stream.concat(spec.founders().stream(), Stream.of("n" + (spec.cluster().nodes() + 1))
                 .filter(spare -> spec.needs(Capability.SPARE_NODE))).toList();
         directory = directoryOfDisks(spec);
-        disks = NodeDisks.open(directory, names, spec.cluster().diskBytes(),
-                spec.faults().stream().anyMatch(FaultKind::needsDevices));
+        disks = NodeDisks.open(directory, names, spec.cluster().diskBytes(), spec.hasDevices());
+        recorded = spec.hasRecordedDisks() ? Optional.of(new RecordedDisks(disks, names)) : Optional.empty();
     }
 
     /** Under root, a user's command may start the store as another user, who must be able to reach its data. */
@@ -93,6 +95,10 @@ abstract class LocalNodes implements Placement {
     @Override
     public NodeProcess process(NodePlace place, StartLine start, Set<String> unset, Path log,
             BiConsumer<Integer, Boolean> onExit) {
+        if (recorded.isPresent()) {
+            return new RecordedNode(place.name(), start, unset, log, onExit, recorded.get().of(place.name()),
+                    command -> inNetwork(place.name(), disks.wrap(command)));
+        }
         return new NodeProcess(place.name(), () -> inNetwork(place.name(), disks.wrap(start.words())), unset, log,
                 onExit);
     }
@@ -123,7 +129,8 @@ abstract class LocalNodes implements Placement {
 
     @Override
     public Capabilities stackOn(Capabilities cluster) {
-        return cluster.with(Network.class, fabric()).with(Fabric.class, fabric()).with(NodeDisks.class, disks);
+        return recorded.map(all -> cluster.with(RecordedDisks.class, all)).orElse(cluster)
+                .with(Network.class, fabric()).with(Fabric.class, fabric()).with(NodeDisks.class, disks);
     }
 
     @Override
@@ -131,11 +138,13 @@ abstract class LocalNodes implements Placement {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("network", fabric().describe());
         boolean lowered = places.get(0).bytesMax().orElse(disks.bytesEach()) < disks.bytesEach();
-        facts.put("disk", disks.describe() + (lowered ? "; the quota is lowered, since a fault fills it" : ""));
+        facts.put("disk", disks.describe() + (recorded.isPresent() ? "; unsynced writes are tracked" : "")
+                + (lowered ? "; the quota is lowered, since a fault fills it" : ""));
         return facts;
     }
 
     final void removeDisks() throws IOException {
+        recorded.ifPresent(RecordedDisks::close);
         disks.close();
         FileTrees.delete(directory);
         FileTrees.delete(certificates());

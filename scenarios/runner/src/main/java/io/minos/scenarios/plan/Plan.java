@@ -11,6 +11,7 @@ import io.minos.nemesis.disk.Mounts;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.internal.crash.CrashParameters;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.reports.Caveats;
@@ -354,6 +355,11 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             throw new ScenarioException(scenario + ": this " + fault.kind().text() + " needs the operator actions"
                     + " add-learner and promote; declare them, or give it the parameter " + parameter + ": false");
         });
+        if (CrashParameters.needDevices(fault.parameters())) {
+            offer.lacks(FaultKind.READ_ONLY_DISK).ifPresent(lack -> {
+                throw new ScenarioException(scenario + ": the state ext4 " + lack.reason() + "; choose another state");
+            });
+        }
         for (FaultKind included : fault.includedKinds()) {
             offer.lacks(included).ifPresent(lack -> {
                 throw new ScenarioException(scenario + ": this " + fault.kind().text() + " includes " + included.text()

@@ -1,0 +1,157 @@
+package io.minos.nemesis.internal.crash;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/** Draws one state of a disk after a crash. It does no I/O. */
+final class CrashDraw {
+    private final PageCache cache;
+    private final long nanos;
+    private final List<UnsyncedChange> changes;
+    private final CrashState state;
+    private final boolean posix;
+    private final RandomGenerator random;
+    /** The changes that reach the disk, each write with those of its sectors that do. */
+    private final Map<UnsyncedChange, Set<Long>> kept = new HashMap<>();
+    private final Map<Inode, Sectors> contents = new HashMap<>();
+    private final Map<Inode, Map<String, Inode>> directories = new HashMap<>();
+    private final Set<Object> droppedKeys = new HashSet<>();
+    private final Set<Inode> notResized = new HashSet<>();
+
+    /** @param posix whether only the sync of a directory saves its entries, which otherwise persist in any order */
+    CrashDraw(PageCache cache, long nanos, CrashState state, boolean posix, RandomGenerator random) {
+        this.cache = cache;
+        this.nanos = nanos;
+        this.posix = posix;
+        this.random = random;
+        changes = cache.unsynced(nanos);
+        this.state = state == CrashState.TORN && changes.stream().noneMatch(CrashDraw::canTear)
+                ? CrashState.PREFIX : state;
+    }
+
+    private static boolean canTear(UnsyncedChange change) {
+        return change instanceof DataChange write && write.sectors.size() > 1;
+    }
+
+    private boolean isSaved(UnsyncedChange change) {
+        return !posix && change instanceof EntryChange entry && entry.savedWithFile;
+    }
+
+    CrashedDisk draw() {
+        int end = endOfPrefix();
+        for (int i = 0; i < changes.size(); i++) {
+            UnsyncedChange change = changes.get(i);
+            boolean wanted = switch (state) {
+                case NOTHING -> false;
+                case PREFIX -> i < end;
+                case TORN -> i <= end;
+                case SUBSET -> random.nextBoolean();
+                case NAMES, ZEROS -> !(change instanceof DataChange data) || data.resizes;
+                case DATA -> change instanceof DataChange;
+                case EVERYTHING -> true;
+            };
+            if (change instanceof DataChange data) {
+                decideData(data, wanted, state == CrashState.TORN && i == end);
+            } else {
+                decideEntry((EntryChange) change, wanted);
+            }
+        }
+        NavigableMap<String, Inode> files = cache.files(this::entries);
+        NavigableMap<String, DiskImage.Entry> image = new TreeMap<>();
+        files.forEach((path, file) -> image.put(path, new DiskImage.Entry(file.number, file.attributes, content(file))));
+        return new CrashedDisk(state, new DiskImage(image), dropped(files));
+    }
+
+    /** Half of the prefixes end at the latest change, because a crash point is aimed at that one. */
+    private int endOfPrefix() {
+        int[] ends = IntStream.range(0, changes.size())
+                .filter(i -> state == CrashState.TORN ? canTear(changes.get(i)) : !isSaved(changes.get(i))).toArray();
+        return ends.length == 0 ? 0 : ends[random.nextBoolean() ? ends.length - 1 : random.nextInt(ends.length)];
+    }
+
+    private Sectors content(Inode file) {
+        return contents.computeIfAbsent(file, absent -> file.durable.copy());
+    }
+
+    private Map<String, Inode> entries(Inode directory) {
+        return directories.computeIfAbsent(directory, absent -> new TreeMap<>(directory.durableEntries));
+    }
+
+    /** A write that follows a resize goes to blocks that the resize has freed or allocated, so it needs the resize. */
+    private void decideData(DataChange change, boolean wanted, boolean torn) {
+        if (wanted && !notResized.contains(change.file)) {
+            Set<Long> sectors = torn ? tear(change) : change.sectors.keySet();
+            change.applyTo(content(change.file), sectors);
+            kept.put(change, sectors);
+        } else if (change.resizes) {
+            notResized.add(change.file);
+        } else if (state == CrashState.ZEROS) {
+            content(change.file).extendTo(change.size);
+        }
+    }
+
+    private Set<Long> tear(DataChange write) {
+        List<Long> sectors = new ArrayList<>(write.sectors.keySet());
+        if (random.nextBoolean()) {
+            Collections.shuffle(sectors, new Random(random.nextLong()));
+        }
+        return new HashSet<>(sectors.subList(0, random.nextInt(1, sectors.size())));
+    }
+
+    private void decideEntry(EntryChange change, boolean wanted) {
+        boolean possible = droppedKeys.isEmpty()
+                || (posix && !change.followsAll() && Collections.disjoint(droppedKeys, change.keys()));
+        if (isSaved(change) || (wanted && possible)) {
+            change.applyTo(this::entries);
+            kept.put(change, Set.of());
+        } else {
+            droppedKeys.addAll(change.keys());
+        }
+    }
+
+    /** Lists what the disk lacks, newest first. Writes to a file that is gone are left out. */
+    private List<String> dropped(Map<String, Inode> files) {
+        List<String> lines = new ArrayList<>(failedWrites(files));
+        Map<Inode, Set<Long>> writtenLater = new HashMap<>();
+        files.values().forEach(file -> writtenLater.put(file, new HashSet<>()));
+        for (int i = changes.size() - 1; i >= 0; i--) {
+            UnsyncedChange change = changes.get(i);
+            String age = ", " + Math.max(0, (nanos - change.nanos) / 1_000_000) + " ms old";
+            if (change instanceof DataChange data && !writtenLater.containsKey(data.file)) {
+                continue;
+            }
+            if (change instanceof DataChange write && !write.resizes) {
+                Set<Long> onDisk = Objects.requireNonNull(writtenLater.get(write.file));
+                onDisk.addAll(kept.getOrDefault(write, Set.of()));
+                var missing = new TreeSet<>(write.sectors.keySet());
+                missing.removeIf(onDisk::contains);
+                if (!missing.isEmpty()) {
+                    lines.add(write.describe(missing) + age);
+                }
+            } else if (!kept.containsKey(change)) {
+                lines.add("the " + change.call + (change instanceof EntryChange entry && entry.savedWithFile
+                        ? " (which ext4, XFS and Btrfs would have kept)" : "") + age);
+            }
+        }
+        return lines;
+    }
+
+    static List<String> failedWrites(Map<String, Inode> files) {
+        return files.entrySet().stream().filter(file -> !file.getValue().failed.isEmpty())
+                .map(file -> "the " + DiskEvent.of(DiskEvent.Kind.WRITE, 0, file.getKey()).call() + " ("
+                        + DataChange.bytes(file.getValue().failed, 0, file.getValue().cached.size())
+                        + ") whose sync failed").toList();
+    }
+}

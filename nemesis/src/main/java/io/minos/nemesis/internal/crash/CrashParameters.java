@@ -1,0 +1,34 @@
+package io.minos.nemesis.internal.crash;
+
+import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.Parameters;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The parameters by which a fault chooses a crash state. */
+public final class CrashParameters {
+    private static final String RANDOM = "random";
+    private static final String EXT4 = "ext4";
+
+    public static final Parameter<String> STATE = Parameters.oneOf("state", RANDOM,
+            Stream.concat(Stream.of(CrashState.values()).map(CrashState::text), Stream.of(RANDOM, EXT4))
+                    .toArray(String[]::new));
+    public static final Parameter<Boolean> POSIX = Parameters.flag("posix", "false");
+
+    private CrashParameters() {}
+
+    /** Returns the state that the parameters fix. */
+    public static Optional<CrashState> state(Map<String, String> given) {
+        return Stream.of(CrashState.values()).filter(state -> state.text().equals(STATE.in(given))).findFirst();
+    }
+
+    /** Returns whether the parameters ask for a real file system on a device that loses power. */
+    public static boolean needDevices(Map<String, String> given) {
+        return EXT4.equals(given.get(STATE.name()));
+    }
+
+    public static boolean needRecorder(Map<String, String> given) {
+        return state(given).isPresent() || POSIX.in(given);
+    }
+}

@@ -1,0 +1,56 @@
+package io.minos.nemesis.internal.crash;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A node's files after a crash, and the changes that they lack. */
+public final class CrashedDisk {
+    private static final int QUOTED_MAX = 8;
+
+    private final CrashState state;
+    private final DiskImage image;
+    private final List<String> dropped;
+
+    CrashedDisk(CrashState state, DiskImage image, List<String> dropped) {
+        this.state = state;
+        this.image = image;
+        this.dropped = List.copyOf(dropped);
+    }
+
+    DiskImage image() {
+        return image;
+    }
+
+    public CrashState state() {
+        return state;
+    }
+
+    /** Returns a phrase for each change that did not reach the disk, newest first. */
+    public List<String> dropped() {
+        return dropped;
+    }
+
+    /** Replaces the content of the directory by these files. */
+    public void write(Path directory) throws IOException {
+        image.write(directory);
+    }
+
+    /** Returns the loss as a fault's evidence. A list that is too long to quote goes to a file in the directory. */
+    public String describe(String fault, String node, Path commands) throws IOException {
+        if (dropped.isEmpty()) {
+            return node + " lost nothing" + (state == CrashState.NOTHING ? ", because it had synced everything" : "");
+        }
+        String text = node + " kept " + state.kept() + ". It lost "
+                + dropped.stream().limit(QUOTED_MAX).collect(Collectors.joining("; "));
+        if (dropped.size() <= QUOTED_MAX) {
+            return text;
+        }
+        Path list = Files.createDirectories(commands).resolve(fault + "-" + node + "-dropped.txt");
+        Files.write(list, dropped);
+        return text + "; and " + (dropped.size() - QUOTED_MAX) + " more, which " + commands.getFileName() + "/"
+                + list.getFileName() + " lists";
+    }
+}

@@ -1,0 +1,143 @@
+package io.minos.nemesis.internal.crash;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All files of a data directory at one moment, except sockets and pipes.
+ *
+ * @param files by relative path, so a directory precedes its entries; the data directory's own path is empty
+ */
+record DiskImage(NavigableMap<String, Entry> files) {
+    /** @param content the same object for all hard links of a file */
+    record Entry(long inode, FileAttributes attributes, Sectors content) {
+        boolean is(int type) {
+            return attributes.type() == type;
+        }
+    }
+
+    static DiskImage read(Path directory) throws IOException {
+        NavigableMap<String, Entry> files = new TreeMap<>();
+        for (Path file : walk(directory)) {
+            Map<String, Object> stat = Files.readAttributes(file, "unix:ino,mode,uid,gid", LinkOption.NOFOLLOW_LINKS);
+            Function<String, Number> field = name -> (Number) Objects.requireNonNull(stat.get(name));
+            var attributes = new FileAttributes(field.apply("mode").intValue(), field.apply("uid").intValue(),
+                    field.apply("gid").intValue(),
+                    Files.isSymbolicLink(file) ? Files.readSymbolicLink(file).toString() : "");
+            boolean regular = attributes.type() == FileAttributes.REGULAR;
+            if (regular || attributes.type() == FileAttributes.DIRECTORY || !attributes.target().isEmpty()) {
+                files.put(directory.relativize(file).toString(), new Entry(field.apply("ino").longValue(), attributes,
+                        regular ? Sectors.read(file) : new Sectors()));
+            }
+        }
+        return new DiskImage(files);
+    }
+
+    private static List<Path> walk(Path directory) throws IOException {
+        if (Files.notExists(directory, LinkOption.NOFOLLOW_LINKS)) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.walk(directory)) {
+            return all.sorted(Comparator.reverseOrder()).toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private static void delete(Path tree) throws IOException {
+        for (Path file : walk(tree)) {
+            Files.delete(file);
+        }
+    }
+
+    /** Returns the image with the permissions and owners that its files have in another one. */
+    DiskImage withAttributesOf(DiskImage other) {
+        NavigableMap<String, Entry> changed = new TreeMap<>(files);
+        changed.replaceAll((path, file) -> {
+            Entry later = other.files.getOrDefault(path, file);
+            return later.is(file.attributes().type()) && !file.is(FileAttributes.SYMBOLIC_LINK)
+                    ? new Entry(file.inode(), later.attributes(), file.content()) : file;
+        });
+        return new DiskImage(changed);
+    }
+
+    /** Returns the most space that {@link #writeOver} can need beyond what the old image takes. */
+    long bytesBeyond(DiskImage old) {
+        Map<Long, Sectors> existing = new HashMap<>();
+        old.files.values().forEach(file -> existing.put(file.inode(), file.content()));
+        return files.values().stream().mapToLong(file -> {
+            Sectors before = existing.getOrDefault(file.inode(), new Sectors());
+            return file.content().differenceFrom(before).tailMap((before.size() + Sectors.BYTES - 1) / Sectors.BYTES)
+                    .keySet().stream().map(sector -> sector / Sectors.PER_PAGE).distinct().count();
+        }).sum() * Sectors.PER_PAGE * Sectors.BYTES;
+    }
+
+    /** Replaces whatever the directory holds. */
+    void write(Path directory) throws IOException {
+        delete(directory);
+        writeOver(new DiskImage(new TreeMap<>()), directory);
+    }
+
+    /** Changes a directory that holds the old image. Files that both have keep their inodes and their blocks. */
+    void writeOver(DiskImage old, Path directory) throws IOException {
+        Path aside = Files.createTempDirectory(Files.createDirectories(directory).getParent(), "moved-");
+        Map<Long, Entry> moved = new HashMap<>();
+        for (Map.Entry<String, Entry> named : old.files.descendingMap().entrySet()) {
+            Entry file = named.getValue();
+            if (file.is(FileAttributes.REGULAR) && moved.putIfAbsent(file.inode(), file) == null) {
+                Files.move(directory.resolve(named.getKey()), aside.resolve(Long.toString(file.inode())));
+            } else if (!file.is(FileAttributes.DIRECTORY) || !hasDirectory(named.getKey())) {
+                delete(directory.resolve(named.getKey()));
+            }
+        }
+        Map<Sectors, Path> written = new HashMap<>();
+        for (Map.Entry<String, Entry> named : files.entrySet()) {
+            Entry file = named.getValue();
+            Path path = directory.resolve(named.getKey());
+            Path first = written.putIfAbsent(file.content(), path);
+            if (file.is(FileAttributes.DIRECTORY)) {
+                Files.createDirectories(path);
+            } else if (file.is(FileAttributes.SYMBOLIC_LINK)) {
+                Files.createSymbolicLink(path, Path.of(file.attributes().target()));
+            } else if (first != null) {
+                Files.createLink(path, first);
+            } else {
+                writeFile(file.content(), path, moved.remove(file.inode()), aside);
+            }
+        }
+        for (Map.Entry<String, Entry> named : files.descendingMap().entrySet()) {
+            named.getValue().attributes().applyTo(directory.resolve(named.getKey()));
+        }
+        delete(aside);
+    }
+
+    private boolean hasDirectory(String path) {
+        return files.containsKey(path) && files.get(path).is(FileAttributes.DIRECTORY);
+    }
+
+    private static void writeFile(Sectors content, Path path, @Nullable Entry old, Path aside) throws IOException {
+        if (old == null) {
+            content.write(path, new Sectors());
+            return;
+        }
+        Files.move(aside.resolve(Long.toString(old.inode())), path);
+        if (!content.isSameAs(old.content())) {
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
+            content.write(path, old.content());
+        }
+    }
+}

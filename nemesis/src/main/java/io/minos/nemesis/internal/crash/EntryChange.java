@@ -1,0 +1,55 @@
+package io.minos.nemesis.internal.crash;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** A creation, rename or removal, which reaches the disk wholly or not at all. */
+final class EntryChange extends UnsyncedChange {
+    record Name(Inode directory, String name) {}
+
+    final Inode file;
+    final boolean creates;
+    /** What each name refers to after the change. */
+    final Map<Name, Optional<Inode>> entries;
+    /** Whether a sync of the file has saved the change on ext4, XFS and Btrfs, although POSIX does not require it. */
+    boolean savedWithFile;
+
+    EntryChange(DiskEvent event, Inode file, Map<Name, Optional<Inode>> entries) {
+        super(event);
+        this.file = file;
+        this.entries = entries;
+        creates = event.kind() == DiskEvent.Kind.CREATE;
+    }
+
+    /** Returns the names and the file. Two changes that share any of them reach the disk in their order. */
+    Set<Object> keys() {
+        Set<Object> keys = new HashSet<>(entries.keySet());
+        keys.add(file);
+        return keys;
+    }
+
+    /** Returns whether it needs all earlier changes of entries, without which it could cut off a part of the tree. */
+    boolean followsAll() {
+        return (file.isDirectory() && !creates) || directories().distinct().count() > 1;
+    }
+
+    Stream<Inode> directories() {
+        return entries.keySet().stream().map(Name::directory);
+    }
+
+    void applyTo(Function<Inode, Map<String, Inode>> directories) {
+        entries.forEach((name, after) -> {
+            Map<String, Inode> directory = directories.apply(name.directory());
+            after.ifPresentOrElse(inode -> directory.put(name.name(), inode), () -> directory.remove(name.name()));
+        });
+    }
+
+    @Override
+    void commit() {
+        applyTo(directory -> directory.durableEntries);
+    }
+}

@@ -1,0 +1,281 @@
+package io.minos.nemesis.internal.crash;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Follows a data directory through its events, and knows which changes are not durable yet. It does no I/O. */
+final class PageCache {
+    /** By default Linux looks every 5 s for data that has been dirty for 30 s, and writes it back. */
+    private static final long WRITEBACK_NANOS = Duration.ofSeconds(35).toNanos();
+
+    private Inode root = new Inode(-1, new FileAttributes(FileAttributes.DIRECTORY | 0x1ed, 0, 0, ""));
+    private final Map<Long, Inode> inodes = new HashMap<>();
+    private final Set<UnsyncedChange> unsynced = new LinkedHashSet<>();
+    private final Deque<EntryChange> unsyncedEntries = new ArrayDeque<>();
+
+    Inode root() {
+        return root;
+    }
+
+    /** Returns the changes that a crash at this time may undo, oldest first. */
+    List<UnsyncedChange> unsynced(long nanos) {
+        writeBack(nanos);
+        return List.copyOf(unsynced);
+    }
+
+    void apply(DiskEvent event) {
+        writeBack(event.nanos());
+        switch (event.kind()) {
+            case CREATE, LINK -> name(event.path()).ifPresent(name -> create(event, name));
+            case RENAME, EXCHANGE, REMOVE -> move(event);
+            case SYNC_ALL -> List.copyOf(unsynced).forEach(this::commit);
+            default -> (event.inode() == 0 ? find(event.path()) : Optional.ofNullable(inodes.get(event.inode())))
+                    .ifPresent(file -> apply(event, file));
+        }
+    }
+
+    private void apply(DiskEvent event, Inode file) {
+        switch (event.kind()) {
+            case WRITE, CONTENT -> write(event, file, file.cached.overwritten(event.offset(), event.data()),
+                    event.offset() + event.data().limit());
+            case RESIZE -> resize(event, file);
+            case INDIRECT -> file.indirect = true;
+            default -> sync(event, file);
+        }
+    }
+
+    private void writeBack(long nanos) {
+        while (!unsynced.isEmpty() && nanos - unsynced.iterator().next().nanos > WRITEBACK_NANOS) {
+            commit(unsynced.iterator().next());
+        }
+    }
+
+    private void commit(UnsyncedChange change) {
+        unsynced.remove(change);
+        if (change instanceof EntryChange entry) {
+            unsyncedEntries.remove(entry);
+        }
+        change.commit();
+    }
+
+    private Optional<Inode> find(String path) {
+        return path.isEmpty() ? Optional.of(root)
+                : name(path).map(name -> name.directory().cachedEntries.get(name.name()));
+    }
+
+    private Optional<EntryChange.Name> name(String path) {
+        int slash = path.lastIndexOf('/');
+        return path.isEmpty() ? Optional.empty() : find(path.substring(0, Math.max(0, slash)))
+                .map(directory -> new EntryChange.Name(directory, path.substring(slash + 1)));
+    }
+
+    private void create(DiskEvent event, EntryChange.Name name) {
+        if (find(event.path()).filter(file -> file.number == event.inode()).isPresent()) {
+            return; // Two threads have raced to create it.
+        }
+        if (event.kind() == DiskEvent.Kind.CREATE) {
+            inodes.put(event.inode(), new Inode(event.inode(), new FileAttributes(event.data().getInt(0),
+                    event.data().getInt(4), event.data().getInt(8), event.other())));
+        }
+        Optional<Inode> file = Optional.ofNullable(inodes.get(event.inode()));
+        file.ifPresent(known -> add(new EntryChange(event, known, Map.of(name, file))));
+    }
+
+    private void move(DiskEvent event) {
+        Optional<Inode> file = find(event.path());
+        Optional<EntryChange.Name> to = name(event.other());
+        Optional<Inode> replaced = to.flatMap(name -> find(event.other()));
+        if (file.isEmpty() || file.equals(replaced) || event.path().isEmpty()) {
+            return;
+        }
+        Map<EntryChange.Name, Optional<Inode>> entries = new LinkedHashMap<>();
+        entries.put(name(event.path()).orElseThrow(), replaced.filter(any -> event.kind() == DiskEvent.Kind.EXCHANGE));
+        to.ifPresent(name -> entries.put(name, file));
+        add(new EntryChange(event, file.get(), entries));
+    }
+
+    private void add(EntryChange change) {
+        change.applyTo(directory -> directory.cachedEntries);
+        change.entries.forEach((name, file) -> file.ifPresent(moved -> moved.parent = name.directory()));
+        unsynced.add(change);
+        unsyncedEntries.add(change);
+    }
+
+    private void add(DataChange change) {
+        change.applyTo(change.file.cached, change.sectors.keySet());
+        change.file.unsynced.add(change);
+        unsynced.add(change);
+    }
+
+    private void write(DiskEvent event, Inode file, NavigableMap<Long, byte[]> sectors, long end) {
+        if (event.kind() == DiskEvent.Kind.CONTENT && end <= file.cached.size()) {
+            sectors.entrySet().removeIf(sector -> Arrays.equals(sector.getValue(), file.cached.get(sector.getKey())));
+        }
+        if (!file.failed.isEmpty()) { // A write makes all of its page dirty again.
+            for (long sector : List.copyOf(sectors.keySet())) {
+                long first = sector - sector % Sectors.PER_PAGE;
+                file.failed.subSet(first, first + Sectors.PER_PAGE)
+                        .forEach(failed -> sectors.putIfAbsent(failed, file.cached.get(failed)));
+            }
+        }
+        if (!sectors.isEmpty()) {
+            add(new DataChange(event, file, Math.max(end, file.cached.size()), sectors));
+            file.failed.removeAll(sectors.keySet());
+        }
+    }
+
+    private void resize(DiskEvent event, Inode file) {
+        if (event.length() != file.cached.size()) {
+            add(new DataChange(event, file, event.length(), new TreeMap<>()));
+            file.failed.tailSet((event.length() + Sectors.BYTES - 1) / Sectors.BYTES).clear();
+        }
+    }
+
+    private void sync(DiskEvent event, Inode file) {
+        boolean fails = event.kind() == DiskEvent.Kind.FAILED_SYNC;
+        boolean savesInode = event.kind() == DiskEvent.Kind.FSYNC || file.isDirectory()
+                || file.cached.size() != file.durable.size();
+        long page = (long) Sectors.PER_PAGE * Sectors.BYTES;
+        syncSectors(file, event.offset() / page * Sectors.PER_PAGE,
+                (event.offset() + event.length() + page - 1) / page * Sectors.PER_PAGE, fails);
+        if (fails) {
+            return;
+        }
+        if (file.isDirectory()) {
+            withPrerequisites(change -> change.directories().anyMatch(file::equals)).forEach(this::commit);
+        }
+        Set<Inode> path = new HashSet<>();
+        Inode above = file;
+        while (above != null && path.add(above)) {
+            above = above.parent;
+        }
+        withPrerequisites(change -> !change.savedWithFile && (savesInode || change.creates)
+                && path.contains(change.file)).forEach(change -> change.savedWithFile = true);
+    }
+
+    /** Any sync saves the file's size, so the writes before its last resize count as a part of the range. */
+    private void syncSectors(Inode file, long from, long to, boolean fails) {
+        long resizes = file.unsynced.stream().filter(change -> change.resizes).count();
+        for (DataChange change : List.copyOf(file.unsynced)) {
+            Set<Long> covered = change.sectors.subMap(from, to).keySet();
+            if (fails) {
+                covered.stream().filter(sector -> sector * Sectors.BYTES < file.cached.size())
+                        .forEach(file.failed::add);
+            } else {
+                change.applyTo(file.durable, covered);
+            }
+            covered.clear();
+            if (resizes > 0 || change.sectors.isEmpty()) {
+                commit(change);
+            }
+            resizes -= change.resizes ? 1 : 0;
+        }
+    }
+
+    /** Returns the selected changes and those that have to reach the disk before them, oldest first. */
+    private Deque<EntryChange> withPrerequisites(Predicate<EntryChange> selected) {
+        Deque<EntryChange> needed = new ArrayDeque<>();
+        Set<Object> keys = new HashSet<>();
+        boolean all = false;
+        Iterator<EntryChange> newestFirst = unsyncedEntries.descendingIterator();
+        while (newestFirst.hasNext()) {
+            EntryChange change = newestFirst.next();
+            if (all || selected.test(change) || (!keys.isEmpty() && !Collections.disjoint(keys, change.keys()))) {
+                needed.addFirst(change);
+                keys.addAll(change.keys());
+                all |= change.followsAll();
+            }
+        }
+        return needed;
+    }
+
+    /** Returns the files that the node sees, by path. */
+    NavigableMap<String, Inode> files() {
+        return files(directory -> directory.cachedEntries);
+    }
+
+    NavigableMap<String, Inode> files(Function<Inode, Map<String, Inode>> entries) {
+        NavigableMap<String, Inode> files = new TreeMap<>(Map.of("", root));
+        for (var next = files.firstEntry(); next != null; next = files.higherEntry(next.getKey())) {
+            String prefix = next.getKey().isEmpty() ? "" : next.getKey() + "/";
+            entries.apply(next.getValue()).forEach((name, file) -> files.put(prefix + name, file));
+        }
+        return files;
+    }
+
+    /** Forgets the files that no crash can bring back, and returns about how much memory the others take. */
+    long prune() {
+        Set<Inode> reachable = new HashSet<>(files().values());
+        reachable.addAll(files(directory -> directory.durableEntries).values());
+        unsyncedEntries.forEach(change -> reachable.add(change.file));
+        inodes.values().retainAll(reachable);
+        return reachable.stream().mapToLong(file -> file.cached.storedBytes()).sum() + unsynced.stream()
+                .mapToLong(change -> change instanceof DataChange data ? data.sectors.size() : 1).sum() * Sectors.BYTES;
+    }
+
+    /**
+     * Compares this model with the real files of a stopped node. A change that no event explains may have been
+     * synced, so it counts as durable, and so does whatever it might depend on.
+     *
+     * @return the paths with such changes
+     */
+    Set<String> reconcile(DiskImage real, long nanos) {
+        NavigableMap<String, Inode> known = files();
+        Set<String> unseen = new TreeSet<>(known.keySet());
+        unseen.addAll(real.files().keySet());
+        unseen.removeIf(path -> known.containsKey(path) && real.files().containsKey(path)
+                && known.get(path).number == real.files().get(path).inode());
+        if (!unseen.isEmpty()) {
+            adoptEntries(real);
+        }
+        real.files().forEach((path, found) -> {
+            Inode file = find(path).orElseThrow();
+            file.attributes = found.attributes();
+            if (file.indirect && found.content().size() == file.cached.size()) {
+                write(DiskEvent.of(DiskEvent.Kind.CONTENT, nanos, path), file,
+                        found.content().differenceFrom(file.cached), 0);
+            } else if (!found.content().isSameAs(file.cached)) {
+                if (!file.indirect) {
+                    unseen.add(path);
+                }
+                List.copyOf(file.unsynced).forEach(this::commit);
+                file.failed.clear();
+                file.cached = found.content().copy();
+                file.durable = found.content().copy();
+            }
+            file.indirect = false;
+        });
+        return unseen;
+    }
+
+    private void adoptEntries(DiskImage real) {
+        List.copyOf(unsyncedEntries).forEach(this::commit);
+        real.files().forEach((path, found) -> {
+            Inode file = inodes.computeIfAbsent(found.inode(), number -> new Inode(number, found.attributes()));
+            file.cachedEntries.clear();
+            file.durableEntries.clear();
+            name(path).ifPresentOrElse(name -> {
+                file.parent = name.directory();
+                name.directory().cachedEntries.put(name.name(), file);
+                name.directory().durableEntries.put(name.name(), file);
+            }, () -> root = file);
+        });
+    }
+}

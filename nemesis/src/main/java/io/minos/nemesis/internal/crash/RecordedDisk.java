@@ -1,0 +1,202 @@
+package io.minos.nemesis.internal.crash;
+
+import io.minos.nemesis.disk.NodeDisks;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** One node's data directory through all of the node's lives, with what it has not synced. Thread-safe. */
+public final class RecordedDisk {
+    private static final long PRUNE_EVERY_BYTES = 8 << 20;
+
+    private final NodeDisks disks;
+    private final String node;
+    private final long bytesMax;
+    /** Guards the model, which the recorder's thread changes while another thread waits for the recorder. */
+    private final Object lock = new Object();
+    private PageCache cache = new PageCache();
+    private @Nullable DiskJournal journal;
+    private @Nullable String failure;
+    private long bytesSincePruning;
+    private long events;
+    private @Nullable DiskRecorder recorder;
+    private Set<String> unseen = Set.of();
+    private boolean recording = true;
+
+    /** @param bytesMax how much data the model may hold */
+    RecordedDisk(NodeDisks disks, String node, long bytesMax) {
+        this.disks = disks;
+        this.node = node;
+        this.bytesMax = bytesMax;
+    }
+
+    /** Returns the command by which a node starts. Call {@link #beforeStart} and {@link #started} around it. */
+    public synchronized List<String> command(List<String> command) throws IOException {
+        return recording ? DiskRecorder.recorded(command) : command;
+    }
+
+    /** Notes what has changed while the node was down. Pages whose sync has failed leave the cache now. */
+    public synchronized void beforeStart() throws IOException {
+        if (!recording) {
+            return;
+        }
+        finishRecorder();
+        synchronized (lock) {
+            if (failure != null) {
+                return;
+            }
+            DiskImage real = reconcile();
+            if (!failedWrites().isEmpty()) {
+                DiskImage evicted = draw(CrashState.EVERYTHING, false, new SplittableRandom(0)).image();
+                evicted.writeOver(real, directory());
+                cache.files().values().forEach(file -> file.failed.clear());
+                reconcile();
+            }
+        }
+    }
+
+    public synchronized void started(long pid) throws IOException {
+        if (recording) {
+            Path data = disks.disk(node).toRealPath().resolve(disks.dataDir(node).getFileName());
+            recorder = new DiskRecorder(pid, data, disks::wrap, this::accept);
+        }
+    }
+
+    /** A failure must not end the recorder, since the node cannot write without it. */
+    private void accept(DiskEvent event) {
+        synchronized (lock) {
+            if (failure != null) {
+                return;
+            }
+            try {
+                follow(event);
+            } catch (RuntimeException e) {
+                failure = Objects.requireNonNullElse(e.getMessage(), e.toString());
+                cache = new PageCache();
+            }
+        }
+    }
+
+    private void follow(DiskEvent event) {
+        events++;
+        cache.apply(event);
+        if (journal != null) {
+            journal.add(event);
+        }
+        bytesSincePruning += event.data().limit() + Sectors.BYTES;
+        if (bytesSincePruning > PRUNE_EVERY_BYTES) {
+            bytesSincePruning = 0;
+            if (cache.prune() + (journal == null ? 0 : journal.bytes()) > bytesMax) {
+                throw new IllegalStateException("they take more than " + (bytesMax >> 20)
+                        + " MiB; write less, or give Minos a larger heap");
+            }
+        }
+    }
+
+    private void finishRecorder() throws IOException {
+        DiskRecorder ending = recorder;
+        recorder = null;
+        if (ending != null) {
+            ending.finish();
+        }
+    }
+
+    public Path directory() {
+        return disks.dataDirFromHere(node);
+    }
+
+    private DiskImage reconcile() throws IOException {
+        if (failure != null) {
+            throw new IOException("the writes of " + node + " cannot be tracked: " + failure);
+        }
+        DiskImage real = DiskImage.read(directory());
+        unseen = cache.reconcile(real, System.nanoTime());
+        if (journal != null) {
+            journal.add(real, System.nanoTime(), unseen);
+        }
+        return real;
+    }
+
+    private CrashedDisk draw(CrashState state, boolean posix, RandomGenerator random) {
+        return new CrashDraw(cache, System.nanoTime(), state, posix, random).draw();
+    }
+
+    /**
+     * Puts the files of a node that has ended into a state that a power cut could leave.
+     *
+     * @param synced files that have been synced from outside the node
+     */
+    public synchronized CrashedDisk cutPower(CrashState state, boolean posix, List<String> synced,
+            RandomGenerator random) throws IOException {
+        finishRecorder();
+        synchronized (lock) {
+            DiskImage real = reconcile();
+            synced.forEach(file -> cache.apply(DiskEvent.of(DiskEvent.Kind.FDATASYNC, System.nanoTime(), file)));
+            CrashedDisk crashed = draw(state, posix, random);
+            if (crashed.image().bytesBeyond(real) > directory().toFile().getUsableSpace()) {
+                // The space of removed files is in use again, which a file system allows only after their removal.
+                crashed = draw(CrashState.NAMES, posix, random);
+            }
+            crashed.image().writeOver(real, directory());
+            cache = new PageCache();
+            return crashed;
+        }
+    }
+
+    /** Takes all changes so far for durable, because a program outside the node may have synced them. */
+    public void assumeSynced() {
+        synchronized (lock) {
+            cache.apply(DiskEvent.of(DiskEvent.Kind.SYNC_ALL, System.nanoTime(), ""));
+            cache.files().values().forEach(file -> file.indirect = false);
+        }
+    }
+
+    /** Returns a phrase for each file with writes that a failed sync has kept from the disk. */
+    public List<String> failedWrites() {
+        synchronized (lock) {
+            return CrashDraw.failedWrites(cache.files());
+        }
+    }
+
+    /** Returns whether the recorder has ever seen the node touch a file. */
+    public boolean wasUsed() {
+        synchronized (lock) {
+            return events > 0;
+        }
+    }
+
+    /** Returns the paths that had changed in the node's last life without the recorder seeing how. */
+    public synchronized List<String> unseen() {
+        return unseen.contains("") ? List.of() : List.copyOf(unseen);
+    }
+
+    /** Keeps every event from now on. Call it before the first start. */
+    public void beginJournal() {
+        synchronized (lock) {
+            journal = new DiskJournal(node);
+        }
+    }
+
+    /** Returns the journal of a node that has ended. Its later lives are not recorded. */
+    public synchronized DiskJournal endJournal() throws IOException {
+        finishRecorder();
+        recording = false;
+        synchronized (lock) {
+            reconcile();
+            cache = new PageCache();
+            return Objects.requireNonNull(journal);
+        }
+    }
+
+    synchronized void close() {
+        recording = false;
+        if (recorder != null) {
+            recorder.abandon();
+        }
+    }
+}

@@ -1,0 +1,344 @@
+# Reports every change of the files below one directory, for a process that start-recorded.pl has started.
+# It executes writes, renames and removals on behalf of the process (seccomp_unotify(2)), one at a time, so it knows
+# their order and their results. Unlike a tracer, it leaves ptrace(2) free for other faults.
+#
+# Arguments: the architecture and the directory; without a directory it prints the calls to filter.
+# Input: a line with the pid; it ends with its input. DiskEvent.java describes the output.
+use strict;
+
+my ($architecture, $root) = @ARGV;
+my $intel = $architecture eq 'amd64';
+my ($IOCTL, $PPOLL, $CLOCK_GETTIME, $VM_READV, $PWRITEV2, $RENAMEAT2, $UNLINKAT, $FALLOCATE, $FTRUNCATE, $FCNTL,
+    $LSEEK, $CLOSE) = $intel ? (16, 271, 228, 310, 328, 316, 263, 285, 77, 72, 8, 3)
+    : (29, 73, 113, 270, 287, 276, 35, 47, 46, 25, 62, 57);
+my ($PIDFD_OPEN, $PIDFD_GETFD, $RECEIVE, $SEND, $SET_FLAGS) = (434, 438, 0xc0502100, 0xc0182101, 0x40082104);
+my ($CWD, $REMOVEDIR, $EXCHANGE, $MS_SYNC, $MAP_SHARED, $PROT_WRITE) = (-100, 0x200, 2, 4, 1, 2);
+my ($O_CREAT, $O_EXCL, $O_TRUNC, $O_APPEND, $O_DSYNC, $O_PATH) = (0x40, 0x80, 0x200, 0x400, 0x1000, 0x200000);
+my ($RWF_SYNCS, $RWF_APPEND, $ZEROING, $F_GETFL, $SEEK_DATA, $ENOSYS) = (6, 16, 0x12, 3, 3, 38);
+my ($PAGE, $CHUNK, $IOV_MAX, $WRITE_MAX, $WHOLE) = (4096, 65536, 1024, 1 << 30, 1 << 62);
+# io-tracer.pl adds this to the number of a sync that it makes fail.
+my $FAILED = 0x4000;
+
+my $thread;       # the caller
+my %expected;     # by thread, [path, time] of a file that its last call may create
+my %indirect;     # by inode, a handle of each file that changes without a write, such as a mapped one
+my %reported;     # by inode and offset, what was last reported of such a file
+my (%mappings, %pidfds);    # by thread
+my $last_mmap = 0;
+
+# For each call: its numbers on x86-64 and AArch64, its handler, and an argument with the bits that select the call.
+# A handler returns the call's result, or nothing if the kernel is to execute it.
+my @CALLS = (
+    [1, 64, sub { on_write($_[0], pack('q2', @_[1, 2]), -1, 0) }],
+    [18, 68, sub { on_write($_[0], pack('q2', @_[1, 2]), $_[3], 0) }],
+    [20, 66, sub { on_writev(@_[0 .. 2], -1, 0) }],
+    [296, 70, sub { on_writev(@_[0 .. 3], 0) }],
+    [328, 287, sub { on_writev(@_[0 .. 3, 5]) }],
+    [74, 82, sub { on_sync('FSYNC', @_) }],
+    [75, 83, sub { on_sync('FDATASYNC', @_) }],
+    [26, 227, sub { on_msync('SYNC_RANGE', @_) }, 2, $MS_SYNC],
+    [$FAILED + 74, $FAILED + 82, sub { on_sync('FAILED_SYNC', @_) }],
+    [$FAILED + 75, $FAILED + 83, sub { on_sync('FAILED_SYNC', @_) }],
+    [$FAILED + 26, $FAILED + 227, sub { on_msync('FAILED_SYNC', @_) }, 2, $MS_SYNC],
+    [162, 81, \&on_sync_all], [306, 267, \&on_sync_all],
+    [77, 46, sub { on_resize($FTRUNCATE, @_) }], [285, 47, sub { on_resize($FALLOCATE, @_) }],
+    [76, 45, sub { on_truncate(scalar path_at($CWD, $_[0]), $_[1]) }],
+    [2, -1, sub { on_create($CWD, @_) }, 1, $O_CREAT | $O_TRUNC], [257, 56, \&on_create, 2, $O_CREAT | $O_TRUNC],
+    [85, -1, sub { on_create($CWD, $_[0], $O_TRUNC) }],
+    [437, 437, sub { on_create(@_[0, 1], unpack 'q', memory($_[2], 8)) }],                 # openat2
+    [83, -1, sub { on_create($CWD, $_[0]) }], [258, 34, sub { on_create(@_[0, 1]) }],      # mkdir
+    [86, -1, sub { on_create($CWD, $_[1]) }], [265, 37, sub { on_create(@_[2, 3]) }],      # link
+    [88, -1, sub { on_create($CWD, $_[1]) }], [266, 36, sub { on_create(@_[1, 2]) }],      # symlink
+    [82, -1, sub { on_rename($CWD, $_[0], $CWD, $_[1], 0) }], [264, 38, sub { on_rename(@_[0 .. 3], 0) }],
+    [316, 276, \&on_rename],
+    [87, -1, sub { on_remove($CWD, $_[0], 0) }], [84, -1, sub { on_remove($CWD, $_[0], $REMOVEDIR) }],
+    [263, 35, \&on_remove],
+    [9, 222, \&on_mmap, 3, $MAP_SHARED],
+    [40, 71, \&on_indirect],                                                               # sendfile
+    [275, 76, sub { on_indirect($_[2]) }], [326, 285, sub { on_indirect($_[2]) }],         # splice, copy_file_range
+    # A sync through io_uring or AIO would be missed, so the process has to do without them.
+    [425, 425, sub { -$ENOSYS }], [206, 0, sub { -$ENOSYS }]);
+my $column = $intel ? 0 : 1;
+@CALLS = grep { $_->[$column] >= 0 } @CALLS;
+my %handlers = map { $_->[$column] => $_->[2] } @CALLS;
+
+sub now {
+    my $time = "\0" x 16;
+    syscall $CLOCK_GETTIME, 1, $time;
+    my ($seconds, $nanos) = unpack 'q2', $time;
+    return $seconds * 1_000_000_000 + $nanos;
+}
+
+sub report {
+    my ($kind, $inode, $path, %field) = @_;
+    print pack 'N/a q>4 (N/a)3', $kind, $field{time} // now(), $inode, $field{offset}, $field{length},
+        substr("$path/", 1 + length $root, -1), $field{other}, $field{data};
+    return;
+}
+
+sub int32 { unpack 'l', pack 'q', $_[0] }
+sub is_inside { index("$_[0]/", "$root/") == 0 }
+sub result { $_[0] < 0 ? -(0 + $!) : $_[0] }
+
+sub memory {
+    my ($address, $length) = @_;
+    open my $memory, '<', "/proc/$thread/mem" or return '';
+    sysseek $memory, $address, 0;
+    sysread $memory, my $bytes, $length;
+    return $bytes;
+}
+
+# Returns the path with its directory resolved.
+sub path_at {
+    my ($at, $address) = @_;
+    my $path = unpack 'Z*', memory($address, $PAGE);
+    return if $path eq '';
+    $path = "/proc/$thread/" . (int32($at) == $CWD ? 'cwd' : 'fd/' . int32($at)) . "/$path" if $path !~ m{^/};
+    $path =~ s{^/proc/(?:thread-)?self/}{/proc/$thread/};
+    my ($parent, $name) = $path =~ m{^(.*/)([^/]+)/*\z}s or return;
+    return if $name eq '.' || $name eq '..';
+    sysopen my $directory, $parent, $O_PATH or return;
+    return readlink('/proc/self/fd/' . fileno $directory) . "/$name";
+}
+
+# The kernel creates files itself, with the caller's credentials. They are reported before the next change.
+sub report_creations {
+    for my $creator (sort { $expected{$a}[1] <=> $expected{$b}[1] } keys %expected) {
+        my ($path, $time) = @{$expected{$creator}};
+        my $returned = $creator == $thread || !-e "/proc/$creator";
+        my @stat = lstat $path;
+        report($stat[3] > 1 && !-d _ ? 'LINK' : 'CREATE', $stat[1], $path, time => $time, other => scalar readlink($path),
+            data => pack 'N3', @stat[2, 4, 5]) if @stat;
+        delete $expected{$creator} if @stat || $returned;
+    }
+}
+
+# Returns the inode and the path of one of the caller's descriptors, and its name in /proc.
+sub file_of {
+    my $link = "/proc/$thread/fd/" . int32($_[0]);
+    my $path = readlink $link;
+    return unless is_inside($path);
+    report_creations();
+    my @stat = stat $link;
+    return -f _ || -d _ ? ($stat[1], $path, $link) : ();
+}
+
+# Returns a descriptor that shares the offset and the flags of the caller's, or -1. Thread ids are reused.
+sub borrow {
+    my ($fd, $inode) = @_;
+    for (1, 2) {
+        if (!$pidfds{$thread}) {
+            open my $status, '<', "/proc/$thread/status" or last;
+            my ($pid) = map { /^Tgid:\s*(\d+)/ } <$status>;
+            $pidfds{$thread} = syscall $PIDFD_OPEN, 0 + $pid, 0;
+        }
+        my $own = syscall $PIDFD_GETFD, $pidfds{$thread}, int32($fd), 0;
+        return $own if keys %pidfds < 200 && $own >= 0 && (stat "/proc/self/fd/$own")[1] == $inode;
+        syscall $CLOSE, $_ for $own, values %pidfds;
+        %pidfds = ();
+    }
+    return -1;
+}
+
+sub on_writev {
+    my ($fd, $vector, $count, @rest) = @_;
+    $count = int32($count);
+    return if $count < 1 || $count > $IOV_MAX || !file_of($fd);
+    return on_write($fd, memory($vector, 16 * $count), @rest);
+}
+
+sub on_write {
+    my ($fd, $remote, $offset, $flags) = @_;
+    my ($inode, $path) = file_of($fd) or return;
+    my $length = 0;
+    $length += $_ for unpack '(x8 Q)*', $remote;
+    return if $length == 0 || $length > $WRITE_MAX;
+    my $buffer = "\0" x ($length + $PAGE);
+    my $address = unpack 'Q', pack 'P', $buffer;
+    my $padding = -$address % $PAGE;    # O_DIRECT needs aligned memory
+    my $local = pack 'Q2', $address + $padding, $length;
+    return if syscall($VM_READV, 0 + $thread, $local, 1, $remote, length($remote) >> 4, 0) != $length;
+    (my $own = borrow($fd, $inode)) >= 0 or return;
+    my $written = result(syscall $PWRITEV2, $own, $local, 1, $offset, 0, int32($flags));
+    if ($written > 0) {
+        my $mode = syscall $FCNTL, $own, $F_GETFL;
+        $offset = $mode & $O_APPEND || $flags & $RWF_APPEND ? (-s "/proc/self/fd/$own") - $written
+            : $offset < 0 ? syscall($LSEEK, $own, 0, 1) - $written : $offset;
+        my @range = ($inode, $path, offset => $offset, length => $written);
+        delete $reported{$inode};
+        report('WRITE', @range, data => substr $buffer, $padding, $written);
+        report('SYNC_RANGE', @range) if $mode & $O_DSYNC || $flags & $RWF_SYNCS;
+    }
+    syscall $CLOSE, $own;
+    return $written;
+}
+
+sub on_resize {
+    my ($call, $fd, @arguments) = @_;
+    my ($inode, $path) = file_of($fd) or return;
+    (my $own = borrow($fd, $inode)) >= 0 or return;
+    my $result = result(syscall $call, $own, @arguments[0 .. 2]);
+    my $size = (stat "/proc/self/fd/$own")[7];
+    syscall $CLOSE, $own;
+    delete $reported{$inode};
+    report('RESIZE', $inode, $path, length => $size);
+    my ($mode, $offset, $length) = @arguments;
+    if ($call == $FALLOCATE && $mode & $ZEROING && $result == 0) {
+        my $end = $offset + $length < $size ? $offset + $length : $size;
+        for (; $offset < $end; $offset += $CHUNK) {
+            report('CONTENT', $inode, $path, offset => $offset, data => substr "\0" x $CHUNK, 0, $end - $offset);
+        }
+    }
+    return $result;
+}
+
+sub on_truncate {
+    my ($path, $size) = @_;
+    return unless is_inside($path);
+    report_creations();
+    my @stat = lstat $path;
+    return unless -f _ && truncate $path, $size;
+    delete $reported{$stat[1]};
+    report('RESIZE', $stat[1], $path, length => $size);
+    return 0;
+}
+
+sub on_create {
+    my ($at, $address, $flags) = @_;
+    my $path = path_at($at, $address);
+    return unless is_inside($path);
+    report_creations();
+    if (!lstat $path) {
+        $expected{$thread} = [$path, now()];
+    } elsif (($flags & ($O_TRUNC | $O_EXCL)) == $O_TRUNC) {
+        on_truncate($path, 0);
+    }
+    return;
+}
+
+# An open handle would keep the space of a removed file in use.
+sub close_removed {
+    for my $inode (grep { !(stat $indirect{$_})[3] } keys %indirect) {
+        delete $_->{$inode} for \%indirect, \%reported;
+    }
+}
+
+sub on_rename {
+    my ($from, $to, $flags) = (scalar path_at(@_[0, 1]), scalar path_at(@_[2, 3]), int32($_[4]));
+    return unless is_inside($from) && is_inside($to);
+    report_creations();
+    my $result = result(syscall $RENAMEAT2, $CWD, $from, $CWD, $to, $flags);
+    report($flags & $EXCHANGE ? 'EXCHANGE' : 'RENAME', 0, $from, other => substr $to, 1 + length $root) if !$result;
+    close_removed();
+    return $result;
+}
+
+sub on_remove {
+    my ($at, $address, $flags) = @_;
+    my $path = path_at($at, $address);
+    return unless is_inside($path);
+    report_creations();
+    my $result = result(syscall $UNLINKAT, $CWD, $path, int32($flags));
+    report('REMOVE', 0, $path) if !$result;
+    close_removed();
+    return $result;
+}
+
+sub on_mmap {
+    ($last_mmap, %mappings) = now();
+    return $_[2] & $PROT_WRITE ? on_indirect($_[4]) : ();
+}
+
+sub on_indirect {
+    my ($inode, $path, $link) = file_of($_[0]) or return;
+    return if $indirect{$inode};
+    open my $file, '<', $link or return;
+    $indirect{$inode} = $file;
+    return report('INDIRECT', $inode, $path);
+}
+
+# Reports what a part of such a file holds now.
+sub report_content {
+    my ($inode, $from, $to) = @_;
+    my $file = $indirect{$inode} or return;
+    my $path = readlink '/proc/self/fd/' . fileno $file;
+    while (defined($from = sysseek $file, $from, $SEEK_DATA) && $from < $to) {
+        sysread $file, my $bytes, $to - $from < $CHUNK ? $to - $from : $CHUNK or last;
+        my @pages = unpack "(a$PAGE)*", $bytes;
+        my @offsets = map { $from + $PAGE * $_ } 0 .. $#pages;
+        report('CONTENT', $inode, $path, offset => $from, data => $bytes)
+            if grep { $reported{$inode}{$offsets[$_]} ne $pages[$_] } 0 .. $#pages;
+        @{$reported{$inode}}{@offsets} = @pages;
+        $from += length $bytes;
+    }
+}
+
+sub on_sync {
+    my ($kind, $fd) = @_;
+    my ($inode, $path) = file_of($fd) or return;
+    report_content($inode, 0, $WHOLE);
+    return report($kind, $inode, $path, length => $WHOLE);
+}
+
+sub on_sync_all {
+    report_creations();
+    report_content($_, 0, $WHOLE) for keys %indirect;
+    return report('SYNC_ALL', 0, $root);
+}
+
+sub shared_mappings {
+    open my $maps, '<', "/proc/$thread/maps" or return [];
+    return [map { /^(\w+)-(\w+) ...s (\w+) \S+ (\d+) +(.*)/ ? [hex $1, hex $2, hex $3, $4, $5] : () } <$maps>];
+}
+
+sub on_msync {
+    my ($kind, $start, $length) = @_;
+    my $end = $start + $length + -$length % $PAGE;
+    # An mmap may still be under way, and an mremap is not seen.
+    $mappings{$thread} = shared_mappings()
+        if now() - $last_mmap < 1e9 || !grep { $_->[0] <= $start && $end <= $_->[1] } @{$mappings{$thread}};
+    for (grep { $_->[0] < $end && $start < $_->[1] && is_inside($_->[4]) } @{$mappings{$thread}}) {
+        my ($low, $high, $offset, $inode, $path) = @$_;
+        my ($from, $to) = map { $offset + $_ - $low } $start > $low ? $start : $low, $end < $high ? $end : $high;
+        report_content($inode, $from, $to);
+        report($kind, $inode, $path, offset => $from, length => $to - $from);
+    }
+    return;
+}
+
+sub take_listener {
+    my ($pid) = @_;
+    my $pidfd = syscall $PIDFD_OPEN, $pid, 0;
+    while (!select my $input = "\1", undef, undef, 0.002) {
+        opendir my $fds, "/proc/$pid/fd" or next;
+        for my $fd (grep { readlink("/proc/$pid/fd/$_") =~ /seccomp notify/ } readdir $fds) {
+            my $listener = syscall $PIDFD_GETFD, $pidfd, 0 + $fd, 0;
+            return $listener if $listener >= 0;
+            die "pidfd_getfd: $!\n" if $! == 1 || $! == $ENOSYS;    # otherwise it was killed meanwhile
+        }
+    }
+    exit;
+}
+
+if (!defined $root) {
+    print join ',', map { join ':', @$_[$column, 3 .. $#$_] } @CALLS;
+    exit;
+}
+$| = 1;
+$0 = 'minos-disk-recorder';
+$SIG{INT} = $SIG{HUP} = $SIG{TERM} = $SIG{QUIT} = 'IGNORE';
+my $listener = take_listener(0 + (<STDIN> // exit));
+syscall $IOCTL, $listener, $SET_FLAGS, 1;    # Linux 6.6 then switches to this process without the scheduler
+my $polled = pack '(l s s)2', $listener, 1, 0, 0, 1, 0;
+while (1) {
+    syscall($PPOLL, $polled, 2, 0, 0, 0) > 0 or next;
+    my ($calls, $input) = unpack '(x6 s)2', $polled;
+    last if $input || $calls & 0x10;    # POLLHUP
+    my $request = "\0" x 80;
+    syscall($IOCTL, $listener, $RECEIVE, $request) == 0 or next;    # a signal has interrupted the call
+    (my $id, $thread, my ($number, @arguments)) = unpack 'Q L x4 l x12 q6', $request;
+    my ($result) = $handlers{$number}->(@arguments);
+    my $response = pack 'Q q l L', $id, !defined $result ? (0, 0, 1) : $result < 0 ? (0, $result, 0) : ($result, 0, 0);
+    syscall $IOCTL, $listener, $SEND, $response;
+}
+report_creations();
