@@ -13,6 +13,8 @@ import io.minos.etcd.api.DefragmentRequest;
 import io.minos.etcd.api.DefragmentResponse;
 import io.minos.etcd.api.DeleteRangeRequest;
 import io.minos.etcd.api.DeleteRangeResponse;
+import io.minos.etcd.api.DowngradeRequest;
+import io.minos.etcd.api.DowngradeResponse;
 import io.minos.etcd.api.HashKVRequest;
 import io.minos.etcd.api.HashKVResponse;
 import io.minos.etcd.api.LeaderRequest;
@@ -101,6 +103,9 @@ public record Rpc<Q extends Message, R extends Message>(String path, R answer, P
     public static final Rpc<DefragmentRequest, DefragmentResponse> DEFRAGMENT = writing("/v3/maintenance/defragment", DefragmentResponse.getDefaultInstance());
     /** To be asked of the leader; answered when the other one leads. */
     public static final Rpc<MoveLeaderRequest, MoveLeaderResponse> MOVE_LEADER = writing("/v3/maintenance/transfer-leadership", MoveLeaderResponse.getDefaultInstance());
+    /** Since etcd 3.5. */
+    public static final Rpc<DowngradeRequest, DowngradeResponse> DOWNGRADE =
+            writing("/v3/maintenance/downgrade", DowngradeResponse.getDefaultInstance());
     /** The answer's token says who asks, in the header {@code Authorization}. */
     public static final Rpc<AuthenticateRequest, AuthenticateResponse> AUTHENTICATE = reading("/v3/auth/authenticate", AuthenticateResponse.getDefaultInstance());
     /** The gateway of etcd 3.4 has no path for it; {@code /v3/maintenance/hash} is the RPC {@code Hash} in every version. */

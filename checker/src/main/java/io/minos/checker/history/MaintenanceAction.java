@@ -17,10 +17,15 @@ public sealed interface MaintenanceAction extends Action.Administration {
      *
      * @param revision 0 for the member's newest, which the header then names
      * @param compactRevision at most 0 if the member has never compacted
+     * @param hashRevision up to which the member has hashed; 0 before etcd 3.6, which does not report it
      */
     @Name(HASH_KV)
     record HashKv(long revision, @Answer(required = true) @Nullable Long hash,
-            @Answer(required = true) long compactRevision) implements MaintenanceAction {
+            @Answer(required = true) long compactRevision, @Answer long hashRevision) implements MaintenanceAction {
+        public HashKv(long revision, @Nullable Long hash, long compactRevision) {
+            this(revision, hash, compactRevision, 0);
+        }
+
         public HashKv(long revision) {
             this(revision, null, 0);
         }

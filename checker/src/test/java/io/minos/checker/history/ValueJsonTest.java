@@ -121,7 +121,7 @@ class ValueJsonTest {
                 both(MaintenanceAction.HASH_KV, new MaintenanceAction.HashKv(5), "hash the keys at revision 5",
                         new MaintenanceAction.HashKv(5, 0L, 3),
                         "hash the keys at revision 5 → 0, compacted at 3",
-                        "{'revision':5,'hash':0,'compactRevision':3}"),
+                        "{'revision':5,'hash':0,'compactRevision':3,'hashRevision':0}"),
                 both(MaintenanceAction.STATUS, new MaintenanceAction.Status(), "status",
                         new MaintenanceAction.Status("3.6.0", "a", 2, 9, 8, 20, 10, false, List.of()),
                         "status → version 3.6.0, leader a, term 2, committed 9, applied 8, 10 of 20 bytes in use, errors []",

@@ -5,19 +5,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The rows of the coverage table: those of Minos's schema, and those that only newer versions of etcd have. */
+/** The rows of the coverage table, which are those of etcd's schema. */
 public final class CoverageRows {
     private static final Map<String, String> NOT_GENERATED = read("not-generated.txt");
-    private static final Map<String, String> NOT_IN_SCHEMA = read("not-in-schema.txt");
     private static final Map<String, String> ALWAYS_REFUSED = read("always-refused.txt");
-    private static final List<String> NAMES = merged();
+    private static final List<String> NAMES = ApiSchema.ETCD.names();
 
     private CoverageRows() {}
 
@@ -28,10 +26,6 @@ public final class CoverageRows {
 
     /** Returns why no workload sends what this row names, or an empty text if one does. */
     public static String reason(String name) {
-        String newer = NOT_IN_SCHEMA.get(name);
-        if (newer != null) {
-            return newer;
-        }
         String listed = name;
         while (!NOT_GENERATED.containsKey(listed) && !listed.isEmpty()) {
             String parent = ApiCoverage.parentOf(listed);
@@ -49,19 +43,6 @@ public final class CoverageRows {
     /** Returns the names that {@code not-generated.txt} lists. Each stands for the rows below it too. */
     public static List<String> notGenerated() {
         return List.copyOf(NOT_GENERATED.keySet());
-    }
-
-    private static List<String> merged() {
-        List<String> names = new ArrayList<>(ApiSchema.ETCD.names());
-        for (String newer : NOT_IN_SCHEMA.keySet()) {
-            String parent = ApiCoverage.parentOf(newer);
-            int after = names.size() - 1;
-            while (!parent.isEmpty() && !(names.get(after) + ".").replace('=', '.').startsWith(parent + ".")) {
-                after--;
-            }
-            names.add(after + 1, newer);
-        }
-        return List.copyOf(names);
     }
 
     /** A file has reasons, each on a line of its own and followed by indented lines with the names that it is for. */

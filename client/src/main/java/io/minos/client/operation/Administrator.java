@@ -44,7 +44,8 @@ record Administrator(EtcdStore store) {
                     update.id(), update.peerUrls(), members(answer.getMembersList()), attributes(answer.getMembersList())));
         } else if (asked instanceof MaintenanceAction.HashKv hash) {
             return store.send(Rpc.HASH_KV, HashKVRequest.newBuilder().setRevision(hash.revision()).build(),
-                    answer -> new MaintenanceAction.HashKv(hash.revision(), Integer.toUnsignedLong(answer.getHash()), answer.getCompactRevision()));
+                    answer -> new MaintenanceAction.HashKv(hash.revision(), Integer.toUnsignedLong(answer.getHash()),
+                            answer.getCompactRevision(), answer.getHashRevision()));
         } else if (asked instanceof MaintenanceAction.Status) {
             return store.send(Rpc.STATUS, StatusRequest.getDefaultInstance(), Administrator::status);
         } else if (asked instanceof Administration.Alarms) {

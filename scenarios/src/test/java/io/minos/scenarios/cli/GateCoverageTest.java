@@ -49,7 +49,7 @@ class GateCoverageTest extends GateFixture {
             {answered: Put, under: partition}            | No counted run sent anything under an effective partition
             Put.*                                        | Put.key (never sent), Put.value
             all                                          | more; the policy demands 1.
-            RangeStream.*                                | No workload sends RangeStream. Minos's schema
+            RangeStream.*                                | No workload sends RangeStream. The workloads send
             """)
     void missing_coverage_is_not_enough_evidence(String demand, String says) {
         twoRuns();

@@ -105,6 +105,8 @@ public final class MaintenanceResponses {
         long revision = hash.revision() == 0 ? operation.revision() : hash.revision();
         if (operation.ok() && revision > operation.revision()) {
             wrong("wrong-outcome", operation, "hashes a revision that its member has not reached");
+        } else if (hash.hashRevision() != 0 && hash.hashRevision() != revision) {
+            wrong("wrong-outcome", operation, "reports a hash of revision " + hash.hashRevision());
         } else if (operation.ok() && hash.compactRevision() > revision) {
             wrong("wrong-outcome", operation, "hashes a revision below its own compact revision");
         } else if (operation.ok() && hash.compactRevision() > 0

@@ -49,7 +49,7 @@ final class ServiceRules {
         }
         return Optional.ofNullable(switch (site.field()) {
             case "HashKv.hash" -> isCompared(operation, site.parent(HashKv.class)) ? site.offByOne() : List.of();
-            case "HashKv.compactRevision" -> List.of(site.to("far", FAR));
+            case "HashKv.compactRevision", "HashKv.hashRevision" -> List.of(site.to("far", FAR));
             case "Status.version" -> hasLaterStatus(operation) ? byType(site) : List.of();
             case "Status.leader" -> List.of(site.to("changed", "c4a26ed"));
             case "Status.raftTerm" -> List.of(site.to("below the header", Objects.requireNonNull(operation.facts()).raftTerm() - 1));

@@ -3,6 +3,8 @@ package io.minos.scenarios.store.etcd;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.client.EtcdClient;
+import io.minos.client.Rpc;
+import io.minos.etcd.api.DowngradeRequest;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -51,7 +53,9 @@ final class Takeover {
         if (cluster < CAN_GO_DOWN || next < cluster - 1) {
             throw new IOException("etcd 3." + next + " does not start on data of etcd 3." + cluster);
         }
-        return Optional.of(Downgrade.enable(member, "3." + next).problem()
+        DowngradeRequest enable = DowngradeRequest.newBuilder().setAction(DowngradeRequest.DowngradeAction.ENABLE)
+                .setVersion("3." + next).build();
+        return Optional.of(member.await(Rpc.DOWNGRADE, enable).problem()
                 .map(error -> "the cluster does not go down to 3." + next + " yet: " + error.detail())
                 .orElse("the cluster is on its way down to 3." + next));
     }
