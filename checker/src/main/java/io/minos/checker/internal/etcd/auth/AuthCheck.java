@@ -9,6 +9,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.etcd.api.AuthErrors;
+import io.minos.checker.internal.facts.MemberProgress;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class AuthCheck implements Check {
                 + "only if one is missing. Logins, users and roles are as the administrator's changes leave them.", history);
         List<Operation> calls = history.operations(AuthCall.class);
         AuthStore store = new AuthStore(calls);
-        MemberProgress members = new MemberProgress(history);
+        MemberProgress members = MemberProgress.of(history);
         AuthTokens tokens = new AuthTokens(calls, members);
         AuthResponses responses = new AuthResponses(store, ruling);
         AuthDecisions decisions = new AuthDecisions(history, store, members, tokens, ruling);

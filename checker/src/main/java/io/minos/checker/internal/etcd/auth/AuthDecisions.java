@@ -7,6 +7,7 @@ import io.minos.checker.history.Credentials;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.etcd.api.AuthErrors;
+import io.minos.checker.internal.facts.MemberProgress;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Impossible;
 import java.util.ArrayList;
@@ -108,9 +109,12 @@ public final class AuthDecisions {
         return Math.max(login, members.appliedBefore(request));
     }
 
-    /** A simple token or a certificate gets the member's revision of the auth store; a signed token has its login's. */
+    /**
+     * A signed token has its login's revision of the auth store. A simple token or a certificate gets the member's,
+     * which a member that is catching up reads before it waits for the login (auth/store.go, authInfoFromToken).
+     */
     private void checkOldRevision(Operation request, Credentials caller) {
-        long local = localState(request, caller);
+        long local = members.appliedBefore(request);
         long from = caller.isSigned() ? Math.min(local, tokens.login(caller).map(Operation::index).orElse(0L)) : local;
         if (!store.mayChange(from, request)) {
             ruling.anomaly("wrongly-denied", "#" + request.index() + " was refused for an old revision of the auth store, but no "

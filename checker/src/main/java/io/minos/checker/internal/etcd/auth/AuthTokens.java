@@ -6,6 +6,7 @@ import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.Credentials;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.etcd.api.AuthErrors;
+import io.minos.checker.internal.facts.MemberProgress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

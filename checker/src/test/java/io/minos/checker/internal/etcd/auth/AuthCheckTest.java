@@ -371,4 +371,14 @@ class AuthCheckTest {
         }
         assertThat(result().verdict()).isEqualTo(Verdict.VALID);
     }
+
+    @Test
+    void a_member_that_is_catching_up_may_give_a_token_a_revision_from_before_its_login() {
+        node = "n2";
+        ann("Put", "{key:'w'}", "auth-revision-old");
+        ann("Put", "{key:'w'}", OK);
+        assertThat(anomalies()).isEmpty();
+        ann("Put", "{key:'w'}", "auth-revision-old");
+        assertThat(anomalies()).containsExactly("wrongly-denied");
+    }
 }
