@@ -118,7 +118,8 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
      * read that missed what a later one observed. Nor does it grant a lease.
      */
     public static boolean isBeyondLoss(Anomaly anomaly) {
-        return anomaly.kind().equals("stale") || anomaly.kind().equals("never-granted");
+        return anomaly.kind().equals("stale") || anomaly.kind().equals("never-granted")
+                || anomaly.kind().equals("beyond-loss");
     }
 
     /** A waiver of the violations that stand must clear neither the check's doubts nor the violations that were left out. */

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -41,12 +42,19 @@ record ModelSearch(NondeterministicModel<Object, Object> model, UserCode code) {
         Budget bounded = budget.limited(WORDS_MAX + WORDS_PER_OPERATION * entries.size() / Math.max(1, keys.size()));
         var judge = new LinearJudge(history, ruling, bounded);
         Set<String> undecided = new LinkedHashSet<>(keys);
+        Set<String> violated = new LinkedHashSet<>();
         Groups.share(keys.size(), bounded, Crew.ALONE, (share, index) -> {
             String key = keys.get(index);
-            return decide(key, objects.get(key), judge, share, false) && undecided.remove(key);
+            Optional<Finding> finding = decide(key, objects.get(key), judge, share, false);
+            if (finding.orElse(null) instanceof Finding.NotLinearizable) violated.add(key);
+            return finding.isPresent() && undecided.remove(key);
         });
         undecided.forEach(key -> ruling.unfinished("the search on " + key + " ran out of time or memory; give each key"
                 + " fewer operations, or raise --check-time"));
+        for (String key : violated) {
+            new LossBound(key, new PowerSetModel(key, model, code, true), objects.get(key), history,
+                    bounded.share(2 * violated.size())).check(ruling);
+        }
         judge.summary();
         List<Move> answered = objects.values().stream().flatMap(List::stream).filter(span -> !span.optional())
                 .map(Span::action).toList();
@@ -69,16 +77,17 @@ record ModelSearch(NondeterministicModel<Object, Object> model, UserCode code) {
         return objects;
     }
 
-    /** Returns whether the key was decided. A model counts as deterministic until a step shows otherwise. */
-    private boolean decide(String key, List<Span<Move>> spans, LinearJudge judge, Budget budget, boolean branches) {
+    /** Returns nothing if the key is undecided. A model counts as deterministic until a step shows otherwise. */
+    private Optional<Finding> decide(String key, List<Span<Move>> spans, LinearJudge judge, Budget budget,
+            boolean branches) {
         var object = new PowerSetModel(key, model, code, branches);
         try {
             Finding finding = JustInTime.both().check(spans, object, budget.share(1));
-            if (finding instanceof Finding.Undecided) return false;
+            if (finding instanceof Finding.Undecided) return Optional.empty();
             judge.rule(key, spans, spans, finding, object);
-            return true;
+            return Optional.of(finding);
         } catch (PowerSetModel.TooManyStates e) {
-            return !branches && decide(key, spans, judge, budget, true);
+            return branches ? Optional.empty() : decide(key, spans, judge, budget, true);
         }
     }
 

@@ -36,7 +36,7 @@ final class PowerSetModel implements Model<Set<Object>, PowerSetModel.Move> {
     private final NondeterministicModel<Object, Object> model;
     private final UserCode code;
     private final boolean branches;
-    private final Object initial;
+    private final Set<Object> initial;
     private final Set<String> triedWithoutResult = new HashSet<>();
 
     /**
@@ -48,15 +48,25 @@ final class PowerSetModel implements Model<Set<Object>, PowerSetModel.Move> {
         this.model = model;
         this.code = code;
         this.branches = branches;
-        initial = code.call(() -> "its initial state", model::initial);
-        if (initial == null || !initial.equals(code.call(() -> "its initial state", model::initial))) {
+        Object state = code.call(() -> "its initial state", model::initial);
+        if (state == null || !state.equals(code.call(() -> "its initial state", model::initial))) {
             throw code.defect("needs a state that is not null and has equals, such as a record or a Map");
         }
+        initial = Set.of(state);
+    }
+
+    /** Creates the same object, which begins in any of these states. */
+    PowerSetModel(PowerSetModel object, Set<Object> initial) {
+        key = object.key;
+        model = object.model;
+        code = object.code;
+        branches = true;
+        this.initial = initial;
     }
 
     @Override
     public Set<Object> initial() {
-        return Set.of(initial);
+        return initial;
     }
 
     @Override

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.ExcusingCheck;
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
@@ -367,5 +369,26 @@ public class CustomCheckTest {
         send("read", null, Event.Type.OK, 2);
 
         assertThat(check(new Specification.BuiltIn("counter")).verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 4, 14, false", "5, 0, 10, false", "2, 1, 11, true", "1, 3, 13, true", "1, 1, 1, true"})
+    void a_fault_may_undo_any_writes_and_explains_nothing_else(int during, int settled, int refilled, boolean invalid) {
+        ObjectNode run = JsonNodeFactory.instance.objectNode();
+        run.putObject(Guarantees.FIELD).put("reads", "linearizable").put("isolation", "strict-serializable")
+                .put("durable", false).put("settleMillis", 0).putArray("except");
+        ObjectNode fault = JsonNodeFactory.instance.objectNode().put("id", "f1").put("kind", "kill");
+        note(F.RUN, run);
+        ok(new Add(1), null);
+        ok(new Add(4), null);
+        note(F.FAULT_INJECT, fault);
+        ok(new Level(), during);
+        note(F.FAULT_HEALED, fault);
+        ok(new Level(), settled);
+        ok(new Add(10), null);
+        ok(new Level(), refilled);
+        CheckResult result = new ExcusingCheck(CustomCheck.ofRun("stock", () -> STOCK, Duration.ofMinutes(1)),
+                ExcusingCheck.Scope.WHOLE_HISTORY, true).check(History.of(events), Budget.unlimited());
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(invalid ? Verdict.INVALID : Verdict.VALID);
     }
 }
