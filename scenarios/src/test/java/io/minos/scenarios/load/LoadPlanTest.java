@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
+import io.minos.checker.internal.workload.Magnitudes;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class LoadPlanTest {
@@ -181,5 +183,30 @@ class LoadPlanTest {
         plan.ended("s", order.operation(), Outcome.of(new CallError("timeout", false, "")), 0);
         assertThat(plan.next(399 * MILLI)).isEmpty();
         assertThat(plan.next(400 * MILLI)).isPresent();
+    }
+
+    @Test
+    void some_writes_are_read_at_once_at_another_node() {
+        LoadPlan<String> plan = plan(List.of("a1", "b1", "c1", "a2"), List.of(), Duration.ZERO, REGISTERS);
+        int followUps = 0;
+        for (long now = 0; now < 10 * SECOND; now = plan.nextDueNanos()) {
+            LoadPlan.Order<String> first = plan.next(now).orElseThrow();
+            plan.ended(first.client(), first.operation(), ok(first.operation(), 7), now);
+            for (LoadPlan.Order<String> second : plan.next(now).stream().toList()) {
+                assertThat(second.operation().asked()).isEqualTo(new Action.Read(first.operation().asked().firstKey()));
+                assertThat(second.client().charAt(0)).isNotEqualTo(first.client().charAt(0));
+                plan.ended(second.client(), second.operation(), ok(second.operation(), 7), now);
+                followUps++;
+            }
+        }
+        assertThat(followUps).isBetween(10, 80);
+    }
+
+    @Test
+    void numbers_come_from_every_order_of_magnitude() {
+        var random = new SplittableRandom(1);
+        assertThat(LongStream.range(0, 2_000).map(i -> Magnitudes.upTo(Long.MAX_VALUE, random))
+                .map(Long::highestOneBit).distinct()).hasSize(63).allMatch(number -> number > 0);
+        assertThat(LongStream.range(0, 200).map(i -> Magnitudes.upTo(5, random))).containsOnly(1L, 2L, 3L, 4L, 5L);
     }
 }

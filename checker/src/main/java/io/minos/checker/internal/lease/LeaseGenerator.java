@@ -2,6 +2,7 @@ package io.minos.checker.internal.lease;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.LeaseAction;
+import io.minos.checker.internal.workload.Magnitudes;
 import io.minos.checker.workload.OperationGenerator;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,8 @@ public record LeaseGenerator(String prefix, long ttlSeconds, int keysPerLease, i
     }
 
     private Step grant(int index, Slot slot, RandomGenerator random, long nowNanos) {
-        long id = wholeApi && random.nextInt(100) < SERVERS_ID_PERCENT ? 0 : slot.lease();
+        long id = !wholeApi ? slot.lease()
+                : random.nextInt(100) < SERVERS_ID_PERCENT ? 0 : Magnitudes.spread(slot.lease(), random);
         Slot after = new Slot(id, Phase.ASKED_FOR, random.nextBoolean() ? EAGER_PERCENT : LAZY_PERCENT, 0);
         if (wholeApi && random.nextInt(100) < LATE_PERCENT) {
             // A leader looks for expired leases every 500 ms, so some renewals aim between the expiry and the revocation.

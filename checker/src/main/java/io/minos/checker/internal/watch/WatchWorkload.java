@@ -83,7 +83,7 @@ public record WatchWorkload(int streams, int old, Duration restartEvery, boolean
     @Override
     public Draw huntDraw() {
         return new Draw(18, 0.75, dice -> {
-            int count = dice.between(3, 8);
+            int count = (int) dice.scaled(2, 16);
             int each = dice.pick(List.of(1, 2, 4));
             return new WatchWorkload(count, dice.between(1, count - 1), Duration.ofMillis(dice.scaled(300, 3_000)),
                     dice.chance(0.4), dice.chance(0.6), each, dice.chance(0.4) ? 1 : 0, each > 1 && dice.chance(0.2));

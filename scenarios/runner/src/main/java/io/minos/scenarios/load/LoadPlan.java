@@ -21,10 +21,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -57,6 +59,11 @@ public final class LoadPlan<C> {
     private final Readers<C> readers;
     private final Sessions<C> sessions;
     private final HeldLeases leases = new HeldLeases();
+    private final FollowUps followUps;
+    private final int nodes;
+    /** The follow-ups that are yet to be sent, and the clients that have one. No generator learns of them. */
+    private final Deque<Order<C>> immediate = new ArrayDeque<>();
+    private final Set<C> followingUp = new HashSet<>();
     private Generator generator;
     private long dueNanos;
     private int underWay;
@@ -98,6 +105,8 @@ public final class LoadPlan<C> {
         this.pace = new Pace(scenario.rate());
         this.generator = mix(scenario, supports);
         this.working = clients.working();
+        this.followUps = new FollowUps(scenario);
+        this.nodes = scenario.cluster().nodes();
         this.idle = new ArrayDeque<>(clients.working());
         this.readers = new Readers<>(clients.reading(), Duration.ofSeconds(1).toNanos() / Math.max(1, readsPerSecond(scenario)), nowNanos,
                 answers.test(Operation.request(new Action.Read("", true))));
@@ -126,7 +135,8 @@ public final class LoadPlan<C> {
     /** What is to be done now; empty: nothing, for now. */
     public Optional<Order<C>> next(long nowNanos) {
         wake(nowNanos);
-        Optional<Order<C>> order = readers.next(nowNanos, random).or(() -> sessions.next(nowNanos, random));
+        Optional<Order<C>> order = Optional.ofNullable(immediate.poll()).or(() -> readers.next(nowNanos, random))
+                .or(() -> sessions.next(nowNanos, random));
         if (order.isEmpty() && nowNanos >= dueNanos && !idle.isEmpty()) {
             order = work(nowNanos);
             dueNanos = order.isEmpty() ? nowNanos + ASK_AGAIN_AFTER.toNanos()
@@ -202,7 +212,11 @@ public final class LoadPlan<C> {
         if (readers.ended(client) || sessions.ended(client, outcome, goOnNanos)) {
             return;
         }
-        generator = generator.observe(operation, outcome);
+        if (!followingUp.remove(client)) {
+            generator = generator.observe(operation, outcome);
+            outcome.success().flatMap(answer -> followUps.after(answer, random)).map(Operation::request).filter(answers)
+                    .ifPresent(followUp -> sendElsewhere(followUp, client));
+        }
         if (outcome instanceof Outcome.Ok<Answer> ok) {
             revision = Math.max(revision, ok.value().facts().revision());
             idle.add(client);
@@ -211,6 +225,17 @@ public final class LoadPlan<C> {
         } else {
             resting.add(new Resting<>(goOnNanos, client));
         }
+    }
+
+    /** Gives the request to an idle client of another node, in place of the next request that is due. */
+    private void sendElsewhere(Operation request, C acknowledged) {
+        int node = working.indexOf(acknowledged) % nodes;
+        idle.stream().filter(client -> working.indexOf(client) % nodes != node).findFirst().ifPresent(client -> {
+            idle.remove(client);
+            followingUp.add(client);
+            immediate.add(new Order<>(client, request));
+            dueNanos += pace.intervalNanos(random);
+        });
     }
 
     /** How long a client does nothing after it. */

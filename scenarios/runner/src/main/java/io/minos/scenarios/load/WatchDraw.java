@@ -3,6 +3,7 @@ package io.minos.scenarios.load;
 import com.google.protobuf.ByteString;
 import io.minos.checker.history.ByteText;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.workload.Magnitudes;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.WatchOptions;
 import io.minos.client.operation.WatchSpec;
@@ -19,7 +20,7 @@ import java.util.random.RandomGenerator;
  */
 final class WatchDraw {
     private static final int RECENT_KEYS_MAX = 12;
-    private static final int RECENT_REVISIONS = 100;
+    private static final int REVISIONS_BACK_MAX = 1_000;
     /** Far enough for several large values, so that their response must be split. */
     private static final int REVISIONS_BACK_FOR_FRAGMENTS = 1_500;
     private static final int REVISIONS_AHEAD_MAX = 30;
@@ -113,24 +114,25 @@ final class WatchDraw {
         if (kind == 0 && !takenIds.isEmpty()) {
             return oneOf(takenIds, random);
         }
-        return kind < 5 ? nextId++ : 0;
+        return kind < 5 ? Magnitudes.spread(nextId++, random) : 0;
     }
 
     private long start(WatchOptions options, RandomGenerator random) {
         int kind = random.nextInt(20);
         if (kind == 0 && workload.negative()) {
-            return -1 - random.nextInt(2);
+            return -Magnitudes.upTo(random.nextInt(4) > 0 ? 2 : Long.MAX_VALUE, random);
         } else if (kind < 7 || revision == 0) {
             return 0;
         } else if (kind < 9 && workload.future()) {
-            return revision + 2 + random.nextInt(REVISIONS_AHEAD_MAX);
+            long ahead = random.nextInt(4) > 0 ? REVISIONS_AHEAD_MAX : Long.MAX_VALUE - revision - 1;
+            return revision + 1 + Magnitudes.upTo(ahead, random);
         } else if (options.fragment() && options.binary()) {
             return Math.max(compacted + 1, revision - REVISIONS_BACK_FOR_FRAGMENTS);
         } else if (kind >= 16 && !options.key().isEmpty()) {
             // The first revision finds out where the store is compacted.
             return kind == 16 ? 1 : Math.max(1, compacted - 1 + random.nextInt(3));
         }
-        return Math.max(1, revision + 1 - random.nextInt(RECENT_REVISIONS));
+        return Math.max(1, revision + 2 - Magnitudes.upTo(REVISIONS_BACK_MAX, random));
     }
 
     private static <T> T oneOf(List<T> choices, RandomGenerator random) {

@@ -44,7 +44,7 @@ public record ReadersWorkload(int rate) implements ClientWorkload {
 
     @Override
     public Draw huntDraw() {
-        return new Draw(16, 0.8, dice -> new ReadersWorkload(dice.pick(List.of(20, 40, 80))));
+        return new Draw(16, 0.8, dice -> new ReadersWorkload((int) dice.scaled(10, 100)));
     }
 
     @Override

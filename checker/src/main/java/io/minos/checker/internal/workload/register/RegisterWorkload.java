@@ -63,8 +63,8 @@ public record RegisterWorkload(int share, int keys, int operationsPerKey, int va
 
     @Override
     public Draw huntDraw() {
-        return new Draw(1, 0.75, dice -> new RegisterWorkload(dice.between(2, 5), dice.between(1, 6),
-                (int) dice.scaled(40, 120), dice.pick(List.of(0, 0, 0, 1_024, 8_192)), 3));
+        return new Draw(1, 0.75, dice -> new RegisterWorkload(dice.between(2, 5), (int) dice.scaled(1, 30),
+                (int) dice.scaled(40, 120), dice.chance(0.5) ? 0 : (int) dice.scaled(16, 16_000), 3));
     }
 
     @Override

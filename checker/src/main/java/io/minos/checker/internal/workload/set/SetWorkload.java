@@ -52,7 +52,7 @@ public record SetWorkload(int share, int elementsPerSet) implements WorkloadDefi
 
     @Override
     public Draw huntDraw() {
-        return new Draw(3, 0.35, dice -> new SetWorkload(dice.between(1, 3), (int) dice.scaled(50, 300)));
+        return new Draw(3, 0.35, dice -> new SetWorkload(dice.between(1, 3), (int) dice.scaled(20, 1_000)));
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.internal.workload.Magnitudes;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.ApiJson;
@@ -64,7 +65,10 @@ public record ApiGenerator(Options options, Observations seen, long serial, @Nul
     }
 
     private int largeSize(RandomGenerator random) {
-        int kind = options.largeValues() ? random.nextInt(4) : 0;
+        int kind = options.largeValues() ? random.nextInt(5) : 0;
+        if (kind == 4) {
+            return (int) Magnitudes.upTo(REQUEST_BYTES_MAX >> 10, random) << 10;
+        }
         return REQUEST_BYTES_MAX + (kind == 0 ? 1 : kind == 1 ? GRPC_OVERHEAD_BYTES : -random.nextInt(4096));
     }
 
@@ -72,8 +76,11 @@ public record ApiGenerator(Options options, Observations seen, long serial, @Nul
     private LeaseGrantRequest grant(RequestDraw draw, RandomGenerator random) {
         int kind = random.nextInt(10);
         long used = draw.lease();
-        long id = kind < 5 || used == Observations.FIRST_LEASE ? Observations.FIRST_LEASE + 1 + serial : kind < 8 ? 0 : used;
-        long ttl = random.nextInt(10) > 0 ? TTL_SECONDS + serial : TTL_SECONDS_MAX + random.nextInt(2);
+        long id = kind < 5 || used == Observations.FIRST_LEASE
+                ? Magnitudes.spread(Observations.FIRST_LEASE + 1 + serial, random) : kind < 8 ? 0 : used;
+        long ttl = random.nextInt(10) > 0 ? TTL_SECONDS + Magnitudes.upTo(TTL_SECONDS_MAX - TTL_SECONDS, random)
+                : TTL_SECONDS_MAX - 1
+                        + Magnitudes.upTo(random.nextInt(3) > 0 ? 2 : Long.MAX_VALUE - TTL_SECONDS_MAX, random);
         return LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build();
     }
 

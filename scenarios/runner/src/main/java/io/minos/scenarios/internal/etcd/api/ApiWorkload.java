@@ -59,7 +59,7 @@ public record ApiWorkload(int share, int keys, boolean largeValues, boolean revi
 
     @Override
     public Draw huntDraw() {
-        return new Draw(2, 0.6, dice -> new ApiWorkload(dice.between(2, 6), dice.between(2, 16), dice.chance(0.15),
+        return new Draw(2, 0.6, dice -> new ApiWorkload(dice.between(2, 6), (int) dice.scaled(2, 64), dice.chance(0.15),
                 dice.chance(0.4), false));
     }
 

@@ -1,6 +1,7 @@
 package io.minos.scenarios.internal.etcd.api;
 
 import com.google.protobuf.ByteString;
+import io.minos.checker.internal.workload.Magnitudes;
 import io.minos.client.operation.EtcdStore;
 import io.minos.etcd.api.KeyValue;
 import java.nio.charset.StandardCharsets;
@@ -39,6 +40,11 @@ final class Operands {
 
     int below(int bound) {
         return random.nextInt(bound);
+    }
+
+    /** Returns a number from 1 to {@code max}, of any order of magnitude. */
+    long upTo(long max) {
+        return Magnitudes.upTo(max, random);
     }
 
     static ByteString bytes(String text) {
@@ -85,7 +91,7 @@ final class Operands {
             return ByteString.EMPTY;
         }
         String unique = (kind < 12 ? (char) random.nextInt(256) : (char) ('a' + random.nextInt(26))) + "-" + tag + "." + values++;
-        return bytes(kind == 99 ? unique + "x".repeat(random.nextInt(LARGE_VALUE_BYTES)) : unique);
+        return bytes(kind >= 96 ? unique + "x".repeat((int) upTo(LARGE_VALUE_BYTES)) : unique);
     }
 
     /** Returns a unique value of this size. */
@@ -106,7 +112,8 @@ final class Operands {
         } else if (kind < 92) {
             return seen.revision() + random.nextInt(4);
         }
-        return kind < 97 ? seen.revision() + 1_000_000 : -1 - random.nextInt(2);
+        return kind < 97 ? seen.revision() + upTo(Long.MAX_VALUE - seen.revision())
+                : -upTo(percent(50) ? 2 : Long.MAX_VALUE);
     }
 
     long recentRevision() {
@@ -123,8 +130,11 @@ final class Operands {
         return seen.keys().isEmpty() || percent(25) ? KeyValue.newBuilder().setKey(key()).build() : oneOf(seen.keys());
     }
 
-    /** Returns a number that is equal or next to this one. */
+    /** Returns a number that is equal or next to this one, or now and then any number. */
     long near(long number) {
+        if (percent(5)) {
+            return (percent(25) ? -1 : 1) * upTo(Long.MAX_VALUE);
+        }
         return percent(60) ? number : number - 1 + random.nextInt(3);
     }
 }

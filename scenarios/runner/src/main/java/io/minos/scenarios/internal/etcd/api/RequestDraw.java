@@ -83,7 +83,8 @@ public final class RequestDraw {
             range.setRangeEnd(draw.end(range.getKey()));
         }
         if (draw.percent(30)) {
-            range.setLimit(draw.percent(92) ? 1 + draw.below(5) : draw.oneOf(List.of(-1L, Long.MAX_VALUE)));
+            range.setLimit(draw.percent(80) ? 1 + draw.below(5)
+                    : draw.percent(60) ? draw.upTo(Long.MAX_VALUE) : draw.oneOf(List.of(-1L, Long.MAX_VALUE)));
         }
         if (draw.percent(30)) {
             range.setRevision(draw.revision());
@@ -140,11 +141,12 @@ public final class RequestDraw {
         return txn.build();
     }
 
-    /** Returns a transaction with as many operations as etcd accepts by default, or with one more. */
+    /** Returns a transaction with as many operations as etcd accepts by default, with one more, or with fewer. */
     private TxnRequest longTxn() {
         TxnRequest.Builder txn = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put()));
         RangeRequest count = everything().toBuilder().setCountOnly(true).build();
-        for (int i = TXN_OPERATIONS_MAX - draw.below(2); i > 0; i--) {
+        long ranges = draw.percent(30) ? draw.upTo(TXN_OPERATIONS_MAX) : TXN_OPERATIONS_MAX - draw.below(2);
+        for (long i = ranges; i > 0; i--) {
             txn.addSuccess(RequestOp.newBuilder().setRequestRange(count));
         }
         return txn.build();

@@ -60,7 +60,7 @@ public record KubernetesWorkload(int share, int objects, int informers, int oper
 
     @Override
     public Draw huntDraw() {
-        return new Draw(8, 0.15, dice -> new KubernetesWorkload(dice.between(2, 5), dice.between(2, 16),
+        return new Draw(8, 0.15, dice -> new KubernetesWorkload(dice.between(2, 5), (int) dice.scaled(2, 100),
                 dice.between(1, 4), dice.pick(List.of(0, 50, 200))));
     }
 }
