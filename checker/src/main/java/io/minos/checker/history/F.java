@@ -88,6 +88,8 @@ public final class F {
     public static final String LEASES = "leases";
     public static final String WATCH = "watch";
     public static final String WATCH_RESPONSE = "watch-response";
+    /** {@code {"stream"}}: a note that a progress request is sent on a shared watch stream. */
+    public static final String WATCH_PROGRESS_REQUEST = "watch-progress-request";
     public static final String FAULT_INJECT = "fault-inject";
     public static final String FAULT_ACTIVE = "fault-active";
     public static final String FAULT_HIT = "fault-hit";

@@ -52,6 +52,35 @@ public final class Script {
         return add(process, "n" + node, Event.Type.FAIL, request.f(), request, error, null);
     }
 
+    /** Adds a refusal with the store's words. */
+    public Script failed(int node, Action request, String error, String text) {
+        failed(node, request, error);
+        Event last = events.remove(events.size() - 1);
+        events.add(new Event(last.index(), last.timeNanos(), last.process(), last.node(), last.type(), last.f(),
+                request, error, null, text));
+        return this;
+    }
+
+    /** Adds an event of a watch at n1. */
+    public Script ofWatch(String process, Event.Type type, Value value) {
+        return add(process, "n1", type, value instanceof Action ? F.WATCH : F.WATCH_RESPONSE, value, null, null);
+    }
+
+    /** Returns the beginning of a run with etcd's client. */
+    public static Script ofEtcd() {
+        return new Script().run("target", "etcd", "concurrency", "1", "protocol", "gRPC");
+    }
+
+    public Script writeAt(int node, long revision) {
+        Action write = new Action.Write("m/key", "v" + revision);
+        return ok(node, write, write, revision);
+    }
+
+    public Script inTerm(long other) {
+        term = other;
+        return this;
+    }
+
     public Script write(long revision) {
         return ok(new Action.Write("m/key", "v" + revision), revision);
     }

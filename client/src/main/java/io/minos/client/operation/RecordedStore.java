@@ -1,5 +1,6 @@
 package io.minos.client.operation;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Event;
@@ -128,6 +129,13 @@ public final class RecordedStore {
     /** Records one more watch on a stream that this store has opened. Closing the result cancels that watch alone. */
     public WatchedStream watch(String process, String watch, WatchSpec spec, SharedWatchStream stream, WatchSink sink) {
         return stream.watch(watch, spec, invoked(process, WatchRequests.action(watch, spec, stream.name(), stream.readPause()), sink));
+    }
+
+    /** Records a progress request and sends it. It is a note, since no response says which request it answers. */
+    public void requestProgress(SharedWatchStream stream) {
+        recorder.record(Event.RUNNER, null, Type.INFO, F.WATCH_PROGRESS_REQUEST,
+                JsonNodeFactory.instance.objectNode().put("stream", stream.name()), null, null);
+        stream.requestProgress();
     }
 
     /** Records the invocation, and returns the sink that records the rest. */

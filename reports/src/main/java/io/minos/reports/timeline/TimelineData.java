@@ -88,6 +88,7 @@ public final class TimelineData implements AutoCloseable {
         line = shortened(rawLine);
         lastIndex = event.index();
         if (originNanos == 0 && event.timeNanos() >= EPOCH_NANOS_MIN) originNanos = event.timeNanos();
+        if (event.f().equals(F.WATCH_PROGRESS_REQUEST)) return; // They would crowd out the faults.
         if (event.process().equals(Event.NEMESIS) || event.process().equals(Event.RUNNER)) {
             note(event, rawLine.remaining() <= LINE_BYTES_MAX);
         } else if (event.f().equals(F.WATCH_RESPONSE)) {

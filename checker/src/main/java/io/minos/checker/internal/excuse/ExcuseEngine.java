@@ -109,8 +109,20 @@ public final class ExcuseEngine {
         long nanos = events.header().remote() ? Long.MAX_VALUE : loggedNanos;
         return new ExcusePeriods(events.faults().stream().filter(fault -> fault.targets().contains(node)
                         && fault.has(DAMAGES_FILES, RUNS_COMMAND) && !fault.has(LEAVES_DAMAGE))
-                .map(fault -> period(fault, FOR_EVER, Subject.VOTES, "that fault may have damaged its files")).toList())
+                .map(fault -> new Period(fault.record(), fault.injectedNanos(),
+                        nanos == Long.MAX_VALUE ? FOR_EVER : recoveredNanos(node, fault), Subject.VOTES,
+                        "that fault may have damaged its files")).toList())
                 .last(plus(nanos, CLOCK_ERROR_NANOS), nanos).map(period -> period.grant(node, what, nanos));
+    }
+
+    /** Returns by when a process that started after the heal had served, and so had read what the fault left. */
+    private long recoveredNanos(String node, RecordedFault fault) {
+        long exited = events.exits(node).stream().mapToLong(NodeExit::nanos)
+                .filter(nanos -> nanos > fault.healedNanos()).min().orElse(FOR_EVER);
+        boolean isSkewed = events.faultsOf(node).stream().anyMatch(other -> other.has(FaultTrait.SKEWS_CLOCK));
+        return isSkewed ? FOR_EVER : history.operations().stream()
+                .filter(one -> one.ok() && node.equals(one.answeredBy()) && one.invokedNanos() > exited)
+                .mapToLong(one -> one.completedNanos() + CLOCK_ERROR_NANOS).findFirst().orElse(FOR_EVER);
     }
 
     /**

@@ -3,7 +3,9 @@ package io.minos.checker.internal.facts;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
 import io.minos.checker.internal.events.EventIndex;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +51,11 @@ public final class Calm {
         long since = sinceNanos(nanos);
         if (ttlSeconds == 0 || since == Long.MAX_VALUE) return -1;
         return Math.max(0, nanos - Math.max(renewedNanos, since)) - Math.min(ttlSeconds, Long.MAX_VALUE / SECOND) * SECOND;
+    }
+
+    /** Returns whether an operation began at least so long after the last disturbance, and ended before the next. */
+    public boolean surrounds(Operation operation, Duration before) {
+        return sinceNanos(operation.completedNanos()) <= operation.invokedNanos() - before.toNanos();
     }
 
     /** @return nanoseconds since the start, at most {@code nanos}; {@link Long#MAX_VALUE}: it is not calm then */

@@ -30,7 +30,7 @@ public final class Leases {
         public final List<Operation> revokes = new ArrayList<>();
         /** The answered changes that hung a key on it, by key, the first of each. */
         public final Map<String, Operation> keys = new TreeMap<>();
-        /** Requests that were refused because there is no such lease: puts and, without revisions, all others. */
+        /** Requests that were refused because there is no such lease. */
         public final List<Operation> refused = new ArrayList<>();
 
         /** When the last request on it ended, in a store in which that may have renewed it; otherwise 0. */
@@ -115,7 +115,7 @@ public final class Leases {
         for (Operation operation : history.operations(LeaseAction.class)) asked(operation, (LeaseAction) operation.action());
         if (history.run().path(RENEWED_BY_USE).asBoolean()) history.operations(LeaseAction.class).forEach(this::used);
         for (Operation operation : history.operations(LeaseAction.Revoke.class, LockAction.Try.class)) {
-            if (hasRevisions || !operation.failed() || !NO_LEASE.equals(operation.error())) continue;
+            if (!operation.failed() || !NO_LEASE.equals(operation.error())) continue;
             long id = operation.action() instanceof LeaseAction revoke ? revoke.lease() : Changes.lease(operation);
             lease(id).refused.add(operation);
         }

@@ -31,7 +31,7 @@ import java.time.Duration;
  *   <li>renewed-after-revoke, renewed-after-gone: a keep-alive was told that the lease lives on, after it had ended.
  *   <li>granted-twice: an id was granted while the lease of that id lived.
  *   <li>never-granted, wrong-ttl: a request succeeded with a lease that does not exist, or a time to live is not the granted one.
- *   <li>wrong-keys, wrong-list: see {@link LeaseQueries}.
+ *   <li>impossible-ttl, wrong-keys, wrong-list: see {@link LeaseQueries}.
  * </ul>
  */
 public final class LeaseCheck implements Check {

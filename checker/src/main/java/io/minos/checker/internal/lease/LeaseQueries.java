@@ -6,12 +6,14 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.facts.Calm;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.Leases;
 import io.minos.checker.internal.facts.Leases.Cover;
 import io.minos.checker.internal.facts.Leases.Lease;
-import io.minos.checker.internal.facts.NodeLives;
+import io.minos.checker.internal.facts.MemberProgress;
 import io.minos.checker.internal.facts.Told;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,15 +29,19 @@ import java.util.stream.Stream;
 
 /**
  * Checks the responses to {@code LeaseTimeToLive} and {@code LeaseLeases}. Neither goes through the log. The first is
- * answered by any member that believes it leads, and a new leader extends every lease, so it is held to the clock only while one
- * leader has led since the grant. The second is answered from the member's own state, so it is held to what that member
- * has acknowledged.
+ * answered by any member that believes it leads, and a new leader extends every lease, so it is held to the
+ * clock once the leader is known, and until then to the longest extension. The second is answered from the member's own
+ * state, so it is held to what that member has applied.
  */
 final class LeaseQueries {
     private static final double SECOND = 1e9;
 
     /** A store may start a lease's time at its next tick. etcd itself looks for expired leases only this often. */
     private static final double TICK_SECONDS = 0.5;
+    /** A new leader spreads the expiries of its leases so that this many fall into a second (lessor.go, Promote). */
+    private static final int EXPIRIES_PER_SECOND = 750;
+    /** A hundred years, which is a third of the time that etcd reports for a lease without an expiry. */
+    private static final double SKEW_SECONDS_MAX = 100 * 365 * 86_400.0;
 
     private final History history;
     private final Leases leases;
@@ -59,10 +65,17 @@ final class LeaseQueries {
         for (Operation operation : history.operations(LeaseAction.TimeToLive.class)) {
             LeaseAction.TimeToLive query = (LeaseAction.TimeToLive) operation.action();
             Lease lease = leases.byId(query.lease());
-            if (operation.ok() && lease != null && isPlausible(operation, query, lease) && isOnly(lease, operation)
-                    && hasOneLeader(lease.grants.get(0), operation)) {
+            if (!operation.ok() || lease == null || !isPlausible(operation, query, lease)
+                    || !isOnly(lease, operation)) {
+                continue;
+            }
+            Optional<Operation> underLeader = Stream.concat(lease.grants.stream().limit(1),
+                    MemberProgress.of(history).lastBefore(operation).filter(call -> !mayBeSkewed(lease, operation)
+                            && Changes.madeRevision(call) && term(call) == term(operation)).stream())
+                    .filter(since -> hasOneLeader(since, operation)).findFirst();
+            if (underLeader.isPresent()) {
                 timed++;
-                current(operation, query, lease);
+                current(operation, query, lease, !underLeader.get().equals(lease.grants.get(0)));
             }
         }
         return timed;
@@ -74,6 +87,8 @@ final class LeaseQueries {
         Set<String> attached = putsBefore(lease, operation).map(put -> put.action().firstKey()).collect(Collectors.toSet());
         if (query.granted() == 0 ? query.ttl() != -1 : isOnly(lease, operation) && query.granted() != lease.ttlSeconds()) {
             wrong("wrong-ttl", operation, "has another time to live than was granted");
+        } else if (query.granted() != 0 && !isPossibleUnderAnyLeader(operation, query, lease)) {
+            wrong("impossible-ttl", operation, "has a remaining time that no change of leader explains");
         } else if (!keys.isEmpty() && (!query.withKeys() || query.granted() == 0)) {
             wrong("wrong-keys", operation, "lists keys, although it should list none");
         } else if (Set.copyOf(keys).size() < keys.size() || !attached.containsAll(keys)) {
@@ -84,7 +99,27 @@ final class LeaseQueries {
         return false;
     }
 
-    private void current(Operation operation, LeaseAction.TimeToLive query, Lease lease) {
+    /**
+     * A new leader adds an election timeout, and no lease is granted for less than that (server.go, minTTL). A store
+     * that times leases by its wall clock also shows the jumps of that clock.
+     */
+    private boolean isPossibleUnderAnyLeader(Operation operation, LeaseAction.TimeToLive query, Lease lease) {
+        double slack = 1 + (mayBeSkewed(lease, operation) ? SKEW_SECONDS_MAX : 0);
+        double age = isOnly(lease, operation)
+                ? (operation.completedNanos() - lease.grants.get(0).invokedNanos()) / SECOND : SKEW_SECONDS_MAX;
+        return query.ttl() <= 2.0 * query.granted() + (double) leases.all().size() / EXPIRIES_PER_SECOND + slack
+                && query.ttl() >= query.granted() - age / (1 - drift) - slack;
+    }
+
+    private boolean mayBeSkewed(Lease lease, Operation query) {
+        long grantedNanos = lease.grants.isEmpty() ? 0 : lease.grants.get(0).invokedNanos();
+        return EventIndex.of(history).faults().stream()
+                .anyMatch(fault -> fault.mayHave(FaultTrait.SKEWS_CLOCK, FaultTrait.RUNS_COMMAND)
+                        && fault.injectedNanos() < query.completedNanos() && grantedNanos < fault.healedNanos());
+    }
+
+    /** @param extended whether the leader may have taken over after the grant */
+    private void current(Operation operation, LeaseAction.TimeToLive query, Lease lease, boolean extended) {
         Optional<Operation> revoked = lease.revokes.stream()
                 .filter(revoke -> revoke.ok() && revoke.completed() < operation.index()).findFirst();
         double least = Stream.concat(lease.grants.stream().limit(1), lease.keepAlives.stream().filter(Leases::renewed))
@@ -98,7 +133,8 @@ final class LeaseQueries {
             }
         } else if (revoked.isPresent()) {
             wrong("unrevoked", operation, "finds the lease after its revocation was acknowledged", revoked.get());
-        } else if (query.ttl() > Math.max(0, most(lease, operation)) || covered && query.ttl() < (long) least) {
+        } else if (!extended && query.ttl() > Math.max(0, most(lease, operation))
+                || covered && query.ttl() < (long) least) {
             wrong("wrong-ttl", operation, "has a remaining time that the grant and the renewals do not explain", lease.grants.get(0));
         } else if (covered && query.withKeys()) {
             missingPut(operation, query, lease).ifPresent(put ->
@@ -127,20 +163,19 @@ final class LeaseQueries {
 
     private void list(Operation list) {
         Set<String> listed = Set.copyOf(Objects.requireNonNull(((Administration.Leases) list.action()).ids()));
-        NodeLives lives = NodeLives.of(history);
-        Predicate<Operation> applied = other -> other.ok() && other.completed() < list.index() && !other.redirected()
-                && !list.redirected() && Objects.equals(other.node(), list.node()) && lives.of(other).equals(lives.of(list));
+        Predicate<Operation> applied = other -> MemberProgress.of(history).hasApplied(other, list);
         for (Lease lease : leases.all()) {
             if (!isOnly(lease, list)) {
                 continue;
             }
             if (listed.contains(Long.toHexString(lease.id))) {
                 lease.revokes.stream().filter(applied).findFirst().ifPresent(revoke ->
-                        wrong("wrong-list", list, "has lease " + lease.id + ", which the same member has revoked", revoke));
+                        wrong("wrong-list", list,
+                                "has lease " + lease.id + ", whose revocation the member has applied", revoke));
             } else if (list.completed() < lease.mayBeRevokedFrom() && applied.test(lease.grants.get(0))
                     && list.completedNanos() < lease.cover(drift).map(Cover::untilNanos).orElse(0L)) {
-                wrong("gone", list, "lacks lease " + lease.id + ", which the same member has granted and an answered "
-                        + "grant or renewal covers", lease.grants.get(0));
+                wrong("gone", list, "lacks lease " + lease.id + ", whose grant the member has applied and which "
+                        + "an answered grant or renewal covers", lease.grants.get(0));
             }
         }
     }
@@ -150,13 +185,13 @@ final class LeaseQueries {
         return lease.ttlSeconds() > 0 && lease.grants.get(0).completed() < operation.index() && lease.until() > operation.completed();
     }
 
-    /** Returns whether no fault was active, and the term was the same before the grant, in the query and after it. */
-    private boolean hasOneLeader(Operation grant, Operation query) {
+    /** Returns whether no fault was active, and the term was the same before a call, in the query and after it. */
+    private boolean hasOneLeader(Operation since, Operation query) {
         Told told = Told.of(history);
-        int before = Sorted.firstNotBelow(grant.index(), told.byCompletion(), Operation::completed) - 1;
+        int before = Sorted.firstNotBelow(since.index(), told.byCompletion(), Operation::completed) - 1;
         int after = Sorted.firstNotBelow(query.completed(), told.answers(), Operation::index);
         return before >= 0 && term(query) > 0 && term(told.byCompletion().get(before)) == term(query)
-                && Calm.of(history).sinceNanos(query.completedNanos()) <= grant.invokedNanos()
+                && Calm.of(history).sinceNanos(query.completedNanos()) <= since.invokedNanos()
                 && told.answers().subList(after, told.answers().size()).stream().filter(Changes::madeRevision).findFirst()
                         .filter(write -> term(write) == term(query)).isPresent();
     }

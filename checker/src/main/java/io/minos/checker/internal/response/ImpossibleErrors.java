@@ -19,7 +19,8 @@ import java.util.Set;
 
 /**
  * Finds errors that etcd gives only to other kinds of request, such as "key not found" in response to {@code Status}.
- * Errors that depend on the cluster's state, its limits or the client's login can hit any request, and are not judged.
+ * Errors that depend on the cluster's state, its limits or the client's login can hit any request, and
+ * {@link RefusalCauses} looks for their causes.
  */
 final class ImpossibleErrors {
     private static final String NO_LEASE = "lease-not-found";

@@ -11,6 +11,7 @@ import io.minos.checker.history.RequestFields;
 import io.minos.checker.history.Sorted;
 import io.minos.checker.history.Values;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.etcd.admin.ClusterViews;
 import io.minos.checker.internal.etcd.admin.ListedAttributes;
 import io.minos.checker.internal.etcd.admin.MaintenanceResponses;
 import io.minos.checker.linear.Budget;
@@ -49,6 +50,8 @@ public final class Responses implements Check {
         repeatRequests(history, ruling);
         ImpossibleErrors.check(history, ruling);
         RevisionErrors.check(history, ruling);
+        new RefusalCauses(history, ruling).check();
+        if (ClusterViews.areComparable(history)) new ClusterViews(history, ruling).check();
         new ResponseHeaders(history, ruling).check();
         new ListedElements(history, ruling).check();
         new ListedAttributes(history, ruling).check();

@@ -5,12 +5,15 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
 import io.minos.checker.internal.facts.ForeignWrites;
+import io.minos.checker.internal.facts.MemberProgress;
 import io.minos.checker.internal.facts.RunOrigin;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Says which revisions the store may have compacted by a given event of the history. */
 public final class CompactionRequests {
@@ -21,12 +24,14 @@ public final class CompactionRequests {
     /** By the index of the response. */
     private final NavigableMap<Long, Long> greatestAcknowledged = new TreeMap<>();
     private final boolean unrecorded;
+    private final History history;
 
     public static CompactionRequests of(History history) {
         return history.derived(CompactionRequests.class, CompactionRequests::new);
     }
 
     private CompactionRequests(History history) {
+        this.history = history;
         unrecorded = ForeignWrites.isShared(history.run()) || history.run().path(Compactions.COMPACTS_ITSELF).asBoolean();
         requests = history.operations(Action.Compact.class).stream().filter(operation -> !operation.failed()).toList();
         greatestSoFar = new long[requests.size() + 1];
@@ -53,6 +58,19 @@ public final class CompactionRequests {
     /** Returns whether the store or its other users compact it without a request in the history. */
     public boolean areUnrecorded() {
         return unrecorded;
+    }
+
+    /**
+     * Returns whether a compaction without a request can have removed the previous values of a revision at a node by
+     * the event. It cannot if that node still had as old a value for a later watch.
+     */
+    public boolean mayHaveDroppedPrevious(long revision, @Nullable String node, long index) {
+        return unrecorded && history.watches().stream()
+                .filter(later -> later.request().index() > index && Objects.equals(later.request().node(), node)
+                        && !MemberProgress.of(history).mayRestart(index, later.request()))
+                .noneMatch(later -> later.responses().stream().filter(response -> response.watchId() != null)
+                        .flatMap(response -> response.events().stream())
+                        .takeWhile(event -> event.revision() <= revision).anyMatch(event -> event.prev() != null));
     }
 
     /** Returns whether a compaction that was requested before the event removes the state at this revision. */

@@ -215,8 +215,11 @@ final class StreamJudge {
             // etcd forgets prev_kv when it reads the cancel request, and still sends the events that it has queued.
             if (stream.wasCanceledByClientBefore(response)) return;
             // etcd reads the previous value when it sends the event, so only a compaction before that can have removed it.
-            if (wasThere && (compactions.areUnrecorded() || compactions.removed(event.revision() - 1, response.index()))) prevsExcused++;
-            else if (wasThere) prevAnomaly("came without its previous value", response, event, before);
+            if (!wasThere) return;
+            boolean mayBeCompacted = compactions.removed(event.revision() - 1, response.index())
+                    || compactions.mayHaveDroppedPrevious(event.revision(), stream.request().node(), response.index());
+            if (mayBeCompacted) prevsExcused++;
+            else prevAnomaly("came without its previous value", response, event, before);
             return;
         }
         if (!prev.key().equals(key) || prev.mod() >= event.revision()) prevAnomaly("came with the previous value " + prev, response, event, before);

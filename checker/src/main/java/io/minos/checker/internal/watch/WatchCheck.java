@@ -36,7 +36,6 @@ public final class WatchCheck implements Check {
     public static final String NO_ORDER =
             "the store has no revisions and does not guarantee sequential reads, so the order of events is open";
 
-
     private final @Nullable Duration liveBound;
 
     public WatchCheck() {
@@ -70,6 +69,7 @@ public final class WatchCheck implements Check {
         if (!Told.hasRevisions(history)) return new UnversionedWatches(name(), history, liveBoundNanos).judge();
         Ruling ruling = new Ruling(name(), "A watcher receives every change of its keys from its start revision, once, atomically, in order, with the previous value, and in time.", history);
         WatchProtocol.check(history, ruling);
+        new StreamRequests(history, liveBoundNanos, ruling).check();
         Map<String, KeySpaceEvents> spaces = new TreeMap<>();
         if (history.watches().stream().anyMatch(stream -> stream.watch().binary())) {
             KeySpaces.of(history, budget).all().forEach(space -> spaces.put(space.prefix(), new KeySpaceEvents(history, space)));

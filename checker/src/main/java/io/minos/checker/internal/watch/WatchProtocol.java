@@ -1,12 +1,17 @@
 package io.minos.checker.internal.watch;
 
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.check.WatchLimits;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.history.WatchStream.Response;
+import io.minos.checker.internal.facts.Calm;
+import io.minos.checker.internal.facts.ForeignWrites;
+import io.minos.checker.internal.facts.RunOrigin;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Impossible;
 import java.util.ArrayList;
@@ -31,6 +36,7 @@ final class WatchProtocol {
     /** A watch that was created, with its id and the line of the response that canceled it first. */
     private record Created(WatchStream watch, long id, long createdAt, long canceledAt) {}
 
+    private final History history;
     private final Ruling ruling;
     /** A part of a history may lack watches and responses. */
     private final boolean whole;
@@ -38,6 +44,7 @@ final class WatchProtocol {
     private final Map<String, List<Created>> byStreamAndId = new HashMap<>();
 
     private WatchProtocol(History history, Ruling ruling) {
+        this.history = history;
         this.ruling = ruling;
         this.whole = history.isWhole();
         this.mayCancelWithoutReason = WatchLimits.of(history).cancelsWithoutReason();
@@ -77,6 +84,7 @@ final class WatchProtocol {
             anomaly("watch-id", watch, response, "refuses the watch, and gives it the id " + response.watchId());
         }
         boolean wrong = reason.isEmpty()
+                || Stream.of(EMPTY_RANGE, COMPACTED, DUPLICATE_ID).noneMatch(reason::contains) && !mayGiveUp(response)
                 || reason.contains(EMPTY_RANGE) && !request.keys().isEmpty()
                 || reason.contains(COMPACTED) && request.startRevision() == 0
                 || reason.contains(DUPLICATE_ID) && whole && !mayBeDuplicate(watch);
@@ -84,6 +92,15 @@ final class WatchProtocol {
             anomaly("wrong-refusal", watch, response, "refuses the watch "
                     + (reason.isEmpty() ? "without a reason" : "for a reason that does not apply: " + reason));
         }
+    }
+
+    /** A reason is free text, but something must be behind it: users, a slow reader or a recent disturbance. */
+    private boolean mayGiveUp(Response response) {
+        return mayCancelWithoutReason || !whole || RunOrigin.of(history) != RunOrigin.RUN
+                || ForeignWrites.isShared(history.run()) || !history.operations(AuthCall.class).isEmpty()
+                || history.watches().stream().anyMatch(stream -> stream.watch().readPauseMillis() > 0)
+                || Calm.of(history).sinceNanos(response.timeNanos())
+                        > response.timeNanos() - Guarantees.of(history).settle().toNanos();
     }
 
     /** A watch that is canceled for compaction keeps its id until the client cancels it too. */
@@ -135,7 +152,8 @@ final class WatchProtocol {
         }
         boolean acknowledges = response.canceled() && watch.wasCanceledByClientBefore(response);
         boolean freesId = acknowledges && response.compactRevision() == 0;
-        boolean hasCause = acknowledges || response.compactRevision() != 0 || !response.cancelReason().isEmpty();
+        boolean hasCause = acknowledges || response.compactRevision() != 0
+                || !response.cancelReason().isEmpty() && mayGiveUp(response);
         if (cancellation != null && !(freesId && cancellation.compactRevision() != 0)) {
             anomaly("after-cancel", watch, response, "follows response #" + cancellation.index()
                     + ", which canceled the watch");
@@ -143,7 +161,7 @@ final class WatchProtocol {
             anomaly("unrequested", watch, response,
                     "is a progress notification, and the watch did not set progress_notify");
         } else if (response.canceled() && !hasCause && !mayCancelWithoutReason) {
-            anomaly("unrequested", watch, response, "cancels the watch without a request, a compaction or a reason");
+            anomaly("unrequested", watch, response, "cancels the watch without a request, a compaction or a cause");
         }
     }
 

@@ -6,9 +6,11 @@ import io.minos.checker.check.Check;
 import io.minos.checker.check.Script;
 import io.minos.checker.history.Action.Administration;
 import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LeaseAction.TimeToLive;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class LeaseQueriesTest {
@@ -31,7 +33,7 @@ class LeaseQueriesTest {
     void the_remaining_time_follows_from_the_last_renewal() {
         assertThat(queried(granted(), 6, 10, "l/a")).isEmpty();
         assertThat(queried(granted(), 8, 10, "l/a")).containsExactly("wrong-ttl");
-        assertThat(queried(granted(), 5, 10, "l/a")).containsExactly("wrong-ttl");
+        assertThat(queried(granted(), 5, 10, "l/a")).containsExactly("impossible-ttl");
         assertThat(queried(granted().ok(new LeaseAction.KeepAlive(7, 10L), 3), 6, 10, "l/a")).containsExactly("wrong-ttl");
         assertThat(queried(granted().ended(Event.Type.INFO, new LeaseAction.KeepAlive(7), "timeout"), 9, 10, "l/a")).isEmpty();
     }
@@ -61,5 +63,35 @@ class LeaseQueriesTest {
         assertThat(listed(granted(), 2)).isEmpty();
         assertThat(listed(granted(), 1)).containsExactly("gone");
         assertThat(listed(granted().ok(new LeaseAction.Revoke(7), 4), 1, "7")).containsExactly("wrong-list");
+    }
+
+    @Test
+    void no_leader_more_than_doubles_a_lease_or_shortens_it() {
+        assertThat(queried(granted().newTerm(), 9_223_372_036L, 10)).containsExactly("impossible-ttl");
+        assertThat(queried(granted().newTerm(), 22, 10)).containsExactly("impossible-ttl");
+        assertThat(queried(granted().newTerm(), 2, 10)).containsExactly("impossible-ttl");
+        assertThat(queried(granted().fault("clock-jump"), 600, 10)).isEmpty();
+        assertThat(queried(granted().fault("clock-jump"), 9_223_372_036L, 10)).containsExactly("impossible-ttl");
+    }
+
+    @Test
+    void a_new_leader_has_the_lease_and_its_keys_once_it_has_committed_writes() {
+        Supplier<Script> settled = () -> granted().newTerm().writeAt(2, 4).writeAt(2, 5);
+        assertThat(queried(settled.get(), 11, 10, "l/a")).isEmpty();
+        assertThat(queried(settled.get(), 11, 10)).containsExactly("wrong-keys");
+        assertThat(queried(settled.get(), -1, 0)).containsExactly("gone");
+    }
+
+    @Test
+    void a_list_shows_what_precedes_a_write_of_its_member() {
+        assertThat(listed(granted().writeAt(2, 4), 2)).containsExactly("gone");
+        assertThat(listed(granted().writeAt(2, 4).note(Event.RUNNER, F.NODE_STATE, "node", "n2"), 2)).isEmpty();
+    }
+
+    @Test
+    void a_revocation_finds_a_lease_that_is_covered() {
+        var revoke = new LeaseAction.Revoke(7);
+        assertThat(granted().failed(2, revoke, "lease-not-found").anomalies(LEASE)).containsExactly("gone");
+        assertThat(granted().pass(8).failed(2, revoke, "lease-not-found").anomalies(LEASE)).isEmpty();
     }
 }

@@ -72,7 +72,7 @@ public final class WatchGroups {
 
     /** Returns whether {@link Group#tick} has anything to do. */
     public boolean needTicks() {
-        return workload.perStream() > 1 || workload.slow() > 0;
+        return workload.perStream() > 1 || workload.slow() > 0 || workload.askProgress();
     }
 
     /** Returns the greatest revision of any response's header. */
@@ -121,7 +121,7 @@ public final class WatchGroups {
         /** Does nothing on a stream that cannot take further requests. */
         public void requestProgress() {
             if (shared != null) {
-                shared.requestProgress();
+                recorded.requestProgress(shared);
             }
         }
 
@@ -141,11 +141,16 @@ public final class WatchGroups {
             List<Watch> over = drawn.stream().filter(watch -> watch.over).toList();
             over.forEach(watch -> watch.handle.close());
             drawn.removeAll(over);
+            // A request after a creation races with the new watch, and one before it must be answered.
+            boolean asks = workload.askProgress() && random.nextInt(4) > 0;
+            if (asks && ticks % 2 != 0) {
+                requestProgress();
+            }
             if (drawn.size() < drawnMax) {
                 List<Long> takenIds = shared == null ? List.of() : shared.takenIds();
                 drawn.add(new Watch(draw.next(takenIds, asksProgress, random), null));
             }
-            if (workload.askProgress() && random.nextBoolean()) {
+            if (asks && ticks % 2 == 0) {
                 requestProgress();
             }
         }

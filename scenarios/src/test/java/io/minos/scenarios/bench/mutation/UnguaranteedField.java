@@ -3,7 +3,7 @@ package io.minos.scenarios.bench.mutation;
 import java.util.List;
 
 /**
- * A part of a response that no store guarantees, so that no check judges it and no mutation changes it. The manual shows this
+ * A part of a response that no store guarantees, so that checks only hold it to a wider bound. The manual shows this
  * table, and a test compares the two.
  *
  * @param field as {@link FieldSite#field()} names it

@@ -44,6 +44,7 @@ public final class Members implements Check {
         List<Operation> changes = changes(history);
         long lists = new ByNode(changes, ListedAttributes.unstarted(history), ruling).judge(history);
         reused(changes, ruling);
+        if (ClusterViews.areComparable(history)) new PossibleMembers(history, ruling).check();
         long steps = 0;
         for (RaftLogs.Dump log : RaftLogs.of(history).dumps()) steps += oneAtATime(log, ruling);
         ruling.fact("changesAsked", changes.size());
