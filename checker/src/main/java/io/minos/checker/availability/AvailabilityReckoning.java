@@ -1,10 +1,14 @@
 package io.minos.checker.availability;
 
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.history.Sorted;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.facts.Changes;
+import io.minos.checker.internal.facts.ServiceErrors;
 import io.minos.checker.verdict.Judgement.Availability;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Judgement.Recovery;
@@ -43,6 +47,8 @@ public final class AvailabilityReckoning {
     private final List<Operation> successes;
     private final Succession succession;
     private final long loadEndNanos;
+    /** When a phase began that follows a pause of the clients between two rounds. */
+    private final List<Long> idleEndsNanos = new ArrayList<>();
 
     private AvailabilityReckoning(History history) {
         this.faults = EventIndex.of(history).records();
@@ -54,6 +60,11 @@ public final class AvailabilityReckoning {
         this.asked = RunHeader.hasOnlyTestCommands(history) ? List.of() : history.operations().stream()
                 .filter(operation -> operation.ofLoad() && operation.index() >= begun && operation.index() < ended).toList();
         this.successes = asked.stream().filter(Operation::ok).sorted(Comparator.comparingLong(Operation::completedNanos)).toList();
+        boolean idle = false;
+        for (Event phase : history.notes(F.PHASE)) {
+            if (idle) idleEndsNanos.add(phase.timeNanos());
+            idle = phase.value() != null && phase.value().path("name").asText().equals("idle");
+        }
         this.succession = new Succession(history, successes);
         this.loadEndNanos = end(operation -> true).orElse(0);
     }
@@ -82,6 +93,9 @@ public final class AvailabilityReckoning {
         if (asked.isEmpty()) return spans;
         long last = asked.get(0).invokedNanos();
         for (Operation success : successes) {
+            for (long idleEnd : idleEndsNanos) {
+                if (last < idleEnd && idleEnd <= success.completedNanos()) last = idleEnd;
+            }
             if (success.completedNanos() - last >= nanosMin) spans.add(new Absence(last, success.completedNanos(), true));
             last = success.completedNanos();
         }
@@ -158,7 +172,7 @@ public final class AvailabilityReckoning {
         return Optional.of(new Absence(injected, felt.toNanos(), felt.ended()));
     }
 
-    /** From the heal until every node that ever answered has answered again. */
+    /** From the heal until every node that ever answered has answered again, and each kind of request that it failed. */
     private Optional<Absence> everywhere(FaultRecord fault) {
         if (fault.healedNanos() == null) return Optional.empty();
         long healed = fault.healedNanos();
@@ -172,9 +186,27 @@ public final class AvailabilityReckoning {
             boolean answered = first.getValue() != NEVER && first.getValue() <= next;
             OptionalLong tried = end(operation -> first.getKey().equals(operation.node()) && operation.invokedNanos() > healed);
             to = Math.max(to, answered ? first.getValue() : Math.min(next, tried.orElse(healed)));
+            if (answered) to = Math.max(to, lastKindBackNanos(first.getKey(), healed, next));
             ended &= answered;
         }
         return to == healed ? Optional.empty() : Optional.of(new Absence(healed, to, ended));
+    }
+
+    /** Returns until when the node kept failing reads or writes that it serves again at some time after the heal. */
+    private long lastKindBackNanos(String node, long healed, long next) {
+        long back = healed;
+        for (boolean reads : List.of(true, false)) {
+            long failed = healed;
+            for (Operation one : asked.subList(Sorted.firstNotBelow(healed, asked, Operation::invokedNanos), asked.size())) {
+                if (!node.equals(one.node()) || one.action().readOnly() != reads || one.action().serializable()) continue;
+                if (one.ok()) {
+                    back = Math.max(back, failed > healed && one.completedNanos() <= next ? one.completedNanos() : failed);
+                    break;
+                }
+                if (ServiceErrors.isOutage(one) && one.completedNanos() <= next) failed = one.completedNanos();
+            }
+        }
+        return back;
     }
 
     /** Whether another fault held the node at the heal, and for so long that it is that one's heal that ended it. */

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 
 /** Holds the requests of the workloads, without those that Minos sends for its own purposes, grouped by workload. */
 record LoadRequests(List<Operation> all, Map<String, List<Operation>> byWorkload) {
-    private static final Set<String> OWN_PHASES = Set.of("setup", "recovery", "final", "done");
+    private static final Set<String> OWN_PHASES = Set.of("setup", "majority", "idle", "recovery", "final", "done");
 
     static LoadRequests of(History history) {
         List<Event> phases = history.notes(F.PHASE);

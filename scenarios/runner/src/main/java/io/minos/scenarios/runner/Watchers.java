@@ -47,6 +47,7 @@ final class Watchers implements AutoCloseable {
     private final List<Watcher> watchers = new ArrayList<>();
     private final WatchGroups groups;
     private volatile boolean ending;
+    private volatile boolean suspended;
     private boolean settled;
 
     /**
@@ -93,6 +94,14 @@ final class Watchers implements AutoCloseable {
         }
     }
 
+    /** Ends every stream for now, or lets each continue where it ended. */
+    void suspend(boolean wanted) {
+        suspended = wanted;
+        if (wanted) {
+            onTheThread(() -> watchers.forEach(Watcher::end), Duration.ZERO);
+        }
+    }
+
     private void settle() {
         settled = true;
         watchers.forEach(Watcher::tick);
@@ -135,6 +144,10 @@ final class Watchers implements AutoCloseable {
 
         void open() {
             if (ending) {
+                return;
+            }
+            if (suspended) {
+                onTheThread(this::open, REST);
                 return;
             }
             WatchSpec request;
