@@ -32,14 +32,15 @@ public final class HistoryWriter implements Recorder, Closeable {
     /** One for all events, since making one costs as much as writing an event. It has a buffer of its own. */
     private final JsonGenerator json;
     private final Thread flusher;
-    private final long startNanos = System.nanoTime();
+    private final long startNanos;
     private long nextIndex;
     private boolean dirty;
     private boolean closed;
     private @Nullable IOException failure;
     private Consumer<Event> listener = event -> {};
 
-    private HistoryWriter(Path file, BufferedWriter out) throws IOException {
+    private HistoryWriter(Path file, BufferedWriter out, long timeNanos) throws IOException {
+        this.startNanos = System.nanoTime() - timeNanos;
         this.file = file;
         this.out = out;
         this.json = JSON.createGenerator(out).setRootValueSeparator(null);
@@ -53,7 +54,7 @@ public final class HistoryWriter implements Recorder, Closeable {
      * @param run seed, scenario, target, nodes, versions; copied
      */
     public static HistoryWriter create(Path file, ObjectNode run) throws IOException {
-        HistoryWriter writer = new HistoryWriter(file, Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW));
+        HistoryWriter writer = new HistoryWriter(file, Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW), 0);
         writer.record(Event.RUNNER, null, Event.Type.INFO, F.RUN, versioned(run), null, null);
         writer.flusher.start();
         return writer;
@@ -71,6 +72,19 @@ public final class HistoryWriter implements Recorder, Closeable {
                 out.write('\n');
             }
         }
+    }
+
+    /**
+     * Creates the file with the first events of another history, and records further events after them.
+     *
+     * @param timeNanos the time from which the clock goes on, not before the last event
+     */
+    public static HistoryWriter continuing(Path file, List<Event> events, long timeNanos) throws IOException {
+        write(file, events);
+        var writer = new HistoryWriter(file, Files.newBufferedWriter(file, StandardOpenOption.APPEND), timeNanos);
+        writer.nextIndex = events.size();
+        writer.flusher.start();
+        return writer;
     }
 
     private static Event versioned(Event event, ObjectNode run) {
@@ -120,6 +134,11 @@ public final class HistoryWriter implements Recorder, Closeable {
         }
         listener.accept(event);
         return event;
+    }
+
+    /** Returns the {@link System#nanoTime} at which the clock of the events showed zero. */
+    public long originNanos() {
+        return startNanos;
     }
 
     /** Nanoseconds on the clock of the events. */

@@ -121,15 +121,19 @@ final class CrashDraw {
         }
     }
 
-    /** Lists what the disk lacks, newest first. Writes to a file that is gone are left out. */
+    /** Lists what the disk lacks, newest first. Writes to a lost file and temporary files are left out. */
     private List<String> dropped(Map<String, Inode> files) {
         List<String> lines = new ArrayList<>(failedWrites(files));
         Map<Inode, Set<Long>> writtenLater = new HashMap<>();
         files.values().forEach(file -> writtenLater.put(file, new HashSet<>()));
+        Set<Inode> existing = new HashSet<>(files.values());
+        existing.addAll(cache.files().values());
         for (int i = changes.size() - 1; i >= 0; i--) {
             UnsyncedChange change = changes.get(i);
             String age = ", " + Math.max(0, (nanos - change.nanos) / 1_000_000) + " ms old";
-            if (change instanceof DataChange data && !writtenLater.containsKey(data.file)) {
+            boolean isGone = change instanceof DataChange data ? !writtenLater.containsKey(data.file)
+                    : !existing.contains(((EntryChange) change).file) && !((EntryChange) change).replaces;
+            if (isGone) {
                 continue;
             }
             if (change instanceof DataChange write && !write.resizes) {

@@ -41,7 +41,7 @@ public final class CrashedDisk {
     /** Returns the loss as a fault's evidence. A list that is too long to quote goes to a file in the directory. */
     public String describe(String fault, String node, Path commands) throws IOException {
         if (dropped.isEmpty()) {
-            return node + " lost nothing" + (state == CrashState.NOTHING ? ", because it had synced everything" : "");
+            return node + " lost nothing" + (state == CrashState.NOTHING ? ", because it had synced its files" : "");
         }
         String text = node + " kept " + state.kept() + ". It lost "
                 + dropped.stream().limit(QUOTED_MAX).collect(Collectors.joining("; "));

@@ -13,6 +13,8 @@ final class EntryChange extends UnsyncedChange {
 
     final Inode file;
     final boolean creates;
+    /** Whether it takes the name of another file. */
+    final boolean replaces;
     /** What each name refers to after the change. */
     final Map<Name, Optional<Inode>> entries;
     /** Whether a sync of the file has saved the change on ext4, XFS and Btrfs, although POSIX does not require it. */
@@ -23,6 +25,8 @@ final class EntryChange extends UnsyncedChange {
         this.file = file;
         this.entries = entries;
         creates = event.kind() == DiskEvent.Kind.CREATE;
+        replaces = entries.entrySet().stream().anyMatch(entry -> entry.getValue().isPresent()
+                && entry.getKey().directory().cachedEntries.containsKey(entry.getKey().name()));
     }
 
     /** Returns the names and the file. Two changes that share any of them reach the disk in their order. */

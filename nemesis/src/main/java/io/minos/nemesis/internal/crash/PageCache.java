@@ -256,6 +256,8 @@ final class PageCache {
                     unseen.add(path);
                 }
                 List.copyOf(file.unsynced).forEach(this::commit);
+                withPrerequisites(change -> change.file.equals(file) || change.file.isDirectory())
+                        .forEach(this::commit);
                 file.failed.clear();
                 file.cached = found.content().copy();
                 file.durable = found.content().copy();

@@ -382,6 +382,21 @@ public class ManagedCluster implements SystemUnderTest {
         }
     }
 
+    /** Starts all nodes of a stopped cluster at once, and does not wait for them. */
+    public void launchAll() throws IOException {
+        placement.refusePeers(false);
+        for (Member member : roster.founders()) {
+            processes.launch(member);
+        }
+    }
+
+    /** Kills every node, with whatever its process has left behind. */
+    public void killAll() throws IOException {
+        for (Member member : roster.all()) {
+            member.process().end();
+        }
+    }
+
     /** Starts each node that is not running. */
     public void restartDeadNodes() throws IOException {
         IOException failure = null;

@@ -190,6 +190,14 @@ class NodeProcess {
         return process;
     }
 
+    /** Kills whatever is left of the node, which may have ended already. */
+    synchronized void end() throws IOException {
+        endWanted = true;
+        if (process != null) {
+            process.end();
+        }
+    }
+
     /** Without telling, and for good; for a JVM that is going down. */
     synchronized void abandon() {
         endWanted = true;

@@ -2,6 +2,7 @@ package io.minos.scenarios.runner;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Action;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
@@ -14,6 +15,7 @@ import io.minos.checker.registry.CheckContext;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultJournal;
 import io.minos.nemesis.fault.FaultKind;
@@ -21,9 +23,12 @@ import io.minos.reports.ForeignHistory;
 import io.minos.reports.Reports;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cluster.ClusterLifecycle;
+import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.installation.Version;
+import io.minos.scenarios.internal.workload.FinalOperations;
+import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.maelstrom.run.MaelstromJudge;
@@ -118,6 +123,32 @@ public final class Run {
             }
             return runner.judge(options.timePerCheck(), options.keepData());
         }
+    }
+
+    /**
+     * Waits until a cluster that has been restarted serves, and reads its state without any load.
+     *
+     * @param earlier the operations that may have taken effect before the restart
+     * @param settle how long the nodes may catch up before they are read
+     * @return whether every node recovered
+     */
+    public static boolean recoverAndRead(Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids,
+            List<Action> earlier, Duration settle) throws InterruptedException {
+        var finals = new FinalPhase(scenario.timeout(), system, recorder, ids, scenario.writtenPrefixes());
+        Phase.RECOVERY.record(recorder);
+        boolean recovered = finals.awaitRecovery();
+        Phase.FINAL.record(recorder);
+        Thread.sleep(settle.toMillis());
+        finals.readFinalState(recovered);
+        for (WorkloadDefinition workload : scenario.definitions()) {
+            if (workload instanceof CustomWorkload custom) {
+                var operations = new FinalOperations(custom);
+                earlier.forEach(operations::observe);
+                finals.perform(operations);
+            }
+        }
+        Phase.DONE.record(recorder);
+        return recovered;
     }
 
     /** Replaces the clock of the schedule. The load must go by the same clock. */

@@ -42,7 +42,7 @@ public final class ClassPath implements AutoCloseable {
      * Returns what {@code --classpath} must say so that another JVM finds what this thread does; null: nothing. A Java
      * program that runs a scenario with classes of its own passes on its whole class path.
      */
-    static @Nullable String option(Supplier<Scenario> scenario) {
+    public static @Nullable String option(Supplier<Scenario> scenario) {
         ClassLoader context = Thread.currentThread().getContextClassLoader();
         if (context instanceof ContextLoader loader) {
             return loader.places.isEmpty() ? null : loader.places;

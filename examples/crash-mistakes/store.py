@@ -1,0 +1,149 @@
+"""A store of one node with five ways to keep its data. Each makes one classic mistake, and has a correct twin."""
+
+import json
+import mmap
+import os
+import socket
+import sys
+import time
+import zlib
+from abc import ABC, abstractmethod
+from contextlib import suppress
+from pathlib import Path
+
+PAGE = 4096
+Table = dict[str, int]
+
+
+def encode(table: Table, size: int = 0) -> bytes:
+    body = json.dumps(table).encode().ljust(size - 8)
+    return body + b"%08x" % zlib.crc32(body)
+
+
+def decode(block: bytes) -> Table:
+    """Returns nothing for a block that was never written, or only in part."""
+    return dict(json.loads(block[:-8])) if block[-8:] == b"%08x" % zlib.crc32(block[:-8]) else {}
+
+
+def sync(path: Path) -> None:
+    descriptor = os.open(path, os.O_RDONLY)
+    os.fsync(descriptor)
+    os.close(descriptor)
+
+
+class Storage(ABC):
+    def __init__(self, directory: Path, correct: bool) -> None:
+        self.path = directory / "table"
+        self.correct = correct
+        self.path.touch()
+        # After a kill the file may have unsynced changes, which no client may see before they are durable.
+        sync(self.path)
+        sync(directory)
+        self.table = self.load(self.path.read_bytes())
+
+    def load(self, content: bytes) -> Table:
+        return decode(content)
+
+    @abstractmethod
+    def save(self, key: str) -> None:
+        """Returns when the key's new value in `table` is durable."""
+
+
+class NoDirectorySync(Storage):
+    def save(self, key: str) -> None:
+        new = self.path.with_suffix(".tmp")
+        new.write_bytes(encode(self.table))
+        sync(new)
+        new.rename(self.path)
+        if self.correct:
+            sync(self.path.parent)
+
+
+class RenameBeforeSync(Storage):
+    def save(self, key: str) -> None:
+        new = self.path.with_suffix(".tmp")
+        new.write_bytes(encode(self.table))
+        if self.correct:
+            sync(new)
+        new.rename(self.path)
+        sync(self.path)
+        sync(self.path.parent)
+
+
+class Log(Storage):
+    """Appends one page for each write."""
+
+    def load(self, content: bytes) -> Table:
+        pages = [decode(content[start:start + PAGE]) for start in range(0, len(content), PAGE)]
+        self.end = len(pages) * PAGE
+        return {key: value for page in pages for key, value in page.items()}
+
+    def append(self, key: str, flags: int = 0) -> None:
+        descriptor = os.open(self.path, os.O_WRONLY | flags)
+        with mmap.mmap(-1, PAGE) as aligned:
+            aligned.write(encode({key: self.table[key]}, PAGE))
+            if os.pwrite(descriptor, aligned, self.end) < PAGE:
+                raise OSError("No space left on device")
+        os.close(descriptor)
+        self.end += PAGE
+
+
+class RetriedSync(Log):
+    def save(self, key: str) -> None:
+        self.append(key)
+        while True:
+            try:
+                return sync(self.path)
+            except OSError:
+                time.sleep(0.02)
+                if self.correct:
+                    self.append(key)
+
+
+class DirectWithoutSync(Log):
+    def save(self, key: str) -> None:
+        self.append(key, os.O_DIRECT)
+        if self.correct:
+            sync(self.path)
+
+
+class AtomicWrite(Storage):
+    """Overwrites the table in place. The correct twin alternates between two copies."""
+
+    SIZE = 8 * PAGE
+
+    def load(self, content: bytes) -> Table:
+        return max(decode(content[:self.SIZE]), decode(content[self.SIZE:]), key=lambda copy: copy.get("version", 0))
+
+    def save(self, key: str) -> None:
+        self.table["version"] = self.table.get("version", 0) + 1
+        with self.path.open("r+b") as file:
+            file.seek(self.table["version"] % 2 * self.SIZE if self.correct else 0)
+            file.write(encode(self.table, self.SIZE))
+        sync(self.path)
+
+
+MISTAKES: dict[str, type[Storage]] = {
+    "no-directory-sync": NoDirectorySync,
+    "rename-before-sync": RenameBeforeSync,
+    "retried-sync": RetriedSync,
+    "direct-without-sync": DirectWithoutSync,
+    "atomic-write": AtomicWrite,
+}
+
+
+def serve(host: str, port: str, directory: str, mistake: str, correct: str) -> None:
+    """A request is a line with an element to add, or with "read". An I/O error ends the process."""
+    storage = MISTAKES[mistake](Path(directory), correct == "true")
+    server = socket.create_server((host, int(port)))
+    while True:
+        with server.accept()[0] as client, suppress(ConnectionError):
+            request = client.makefile().readline().strip()
+            if request.isdigit():
+                storage.table[request] = 1
+                storage.save(request)
+            elements = [int(key) for key in storage.table if request == "read" and key.isdigit()]
+            client.sendall(json.dumps(elements).encode() + b"\n")
+
+
+serve(*sys.argv[1:])

@@ -1,0 +1,162 @@
+package io.minos.nemesis.internal.crash;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.minos.nemesis.disk.NodeDisks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Records real processes, and looks at the real files after their crashes. */
+@Timeout(120)
+@Tag("programs")
+final class RecordedDiskTest {
+    private static final String PRELUDE = """
+            import ctypes, mmap, os, random, shutil, sys, threading
+            os.chdir(sys.argv[1])
+            def file(name, flags=0): return os.open(name, os.O_RDWR | os.O_CREAT | flags, 0o640)
+            """;
+
+    @TempDir
+    Path directory;
+    private NodeDisks disks;
+    private RecordedDisk disk;
+
+    @BeforeEach
+    void open() throws IOException {
+        assumeTrue(DiskRecorder.missing().isEmpty(), () -> "recording " + DiskRecorder.missing().orElseThrow());
+        disks = NodeDisks.open(directory.resolve("a disk"), List.of("n1"), 32 << 20);
+        disk = new RecordedDisk(disks, "n1", 4 << 20);
+    }
+
+    @AfterEach
+    void close() {
+        if (disks != null) {
+            disk.close();
+            disks.close();
+        }
+    }
+
+    private void live(String script) throws Exception {
+        disk.beforeStart();
+        Process node = new ProcessBuilder(disks.wrap(disk.command(
+                List.of("python3", "-c", PRELUDE + script, disks.dataDir("n1").toString()))))
+                .redirectErrorStream(true).redirectOutput(directory.resolve("log").toFile()).start();
+        try {
+            disk.started(node.pid());
+            assertThat(node.waitFor()).as(Files.readString(directory.resolve("log"))).isZero();
+        } finally {
+            node.destroyForcibly();
+        }
+    }
+
+    private CrashedDisk cut(CrashState state) throws IOException {
+        return disk.cutPower(state, false, List.of(), new SplittableRandom(1));
+    }
+
+    private String read(String file) throws IOException {
+        return Files.readString(disk.directory().resolve(file)).replace("\0", "");
+    }
+
+    @Test
+    void only_a_real_sync_saves_data() throws Exception {
+        live("""
+                for name in "written synced dsync ranged mapped renamed removed truncated".split():
+                    os.write(file(name), b"old")
+                os.ftruncate(file("mapped"), 2 * mmap.PAGESIZE)
+                ctypes.CDLL(None).syncfs(file("synced"))
+                os.write(file("written"), b"new")
+                os.writev(file("synced"), [b"n", b"ew"]); os.fdatasync(file("synced"))
+                os.write(file("dsync", os.O_DSYNC | os.O_APPEND), b"new")
+                os.write(file("ranged"), b"new"); ctypes.CDLL(None).sync_file_range(file("ranged"), 0, 0, 7)
+                pages = mmap.mmap(file("mapped"), 0)
+                pages[:3] = b"new"; pages[-3:] = b"end"; pages.flush(mmap.PAGESIZE, mmap.PAGESIZE)
+                shutil.copyfile("synced", "copy"); os.fsync(file("copy"))
+                os.write(file("tmp"), b"new"); os.rename("tmp", "renamed")
+                os.remove("removed"); file("truncated", os.O_TRUNC)
+                """);
+        live("assert open('written').read() == 'new'");
+
+        assertThat(cut(CrashState.NOTHING).dropped()).anyMatch(line -> line.startsWith("the rename of tmp to renamed"));
+
+        for (String file : List.of("written", "ranged", "renamed", "removed", "truncated")) {
+            assertThat(read(file)).as(file).isEqualTo("old");
+        }
+        assertThat(List.of(read("synced"), read("copy"), read("dsync"), read("mapped")))
+                .containsExactly("new", "new", "oldnew", "oldend");
+        assertThat(Files.getAttribute(disk.directory().resolve("removed"), "unix:mode"))
+                .isEqualTo(Files.getAttribute(disk.directory().resolve("synced"), "unix:mode"));
+    }
+
+    @Test
+    void the_events_of_random_calls_explain_the_real_files() throws Exception {
+        disk.beginJournal();
+        live("""
+                def work(home):
+                    draw = random.Random(home)
+                    os.mkdir(home)
+                    def name(): return "/".join([home] + draw.choices("abc", k=draw.randint(1, 2)))
+                    def size(): return draw.randint(1, 9000)
+                    calls = [lambda: os.pwrite(file(name()), draw.randbytes(size()), size()),
+                             lambda: os.write(file("shared", os.O_APPEND), draw.randbytes(99)),
+                             lambda: os.posix_fallocate(file(name()), 0, size()), lambda: os.truncate(name(), size()),
+                             lambda: os.rename(name(), name()), lambda: os.link(name(), name()),
+                             lambda: os.mkdir(name()), lambda: os.rmdir(name()), lambda: os.remove(name()),
+                             lambda: os.fsync(os.open(name(), os.O_RDONLY))]
+                    for _ in range(400):
+                        try: draw.choice(calls)()
+                        except OSError: pass
+                os.symlink("shared", "link")
+                for home in "xyz": threading.Thread(target=work, args=[home]).start()
+                """);
+        long endNanos = System.nanoTime();
+        DiskJournal journal = disk.endJournal();
+
+        assertThat(journal.calls()).hasSizeGreaterThan(300);
+        assertThat(journal.unseen()).isEmpty();
+        DiskImage real = DiskImage.read(disk.directory());
+        assertSame(journal.crash(endNanos, CrashState.EVERYTHING, true, new SplittableRandom(1)).image(), real);
+        for (int call = 0; call < 300; call += 15) {
+            DiskImage state = journal.crash(journal.calls().get(call).nanos(), CrashState.SUBSET, true,
+                    new SplittableRandom(call)).image();
+            state.writeOver(real, disk.directory());
+            real = DiskImage.read(disk.directory());
+            assertSame(state, real);
+        }
+    }
+
+    private static void assertSame(DiskImage expected, DiskImage found) {
+        assertThat(found.files().keySet()).isEqualTo(expected.files().keySet());
+        expected.files().forEach((path, file) ->
+                assertThat(file.content().isSameAs(found.files().get(path).content())).as(path).isTrue());
+    }
+
+    @Test
+    void a_change_that_was_not_seen_is_kept_and_named() throws Exception {
+        live("os.write(file('seen'), b'node'); os.write(file('edited'), b'node')");
+        Files.writeString(disk.directory().resolve("edited"), "operator");
+
+        cut(CrashState.NOTHING);
+
+        assertThat(disk.unseen()).containsExactly("edited");
+        assertThat(read("edited")).isEqualTo("operator");
+    }
+
+    @Test
+    void a_node_that_outgrows_the_limit_runs_on_and_cannot_lose_power() throws Exception {
+        live("os.write(file('large'), b'x' * (9 << 20)); os.write(file('small'), b'x')");
+
+        assertThatThrownBy(() -> cut(CrashState.NOTHING)).hasMessageContaining("more than 4 MiB");
+        assertThat(read("small")).isEqualTo("x");
+    }
+}

@@ -1,0 +1,99 @@
+package io.minos.scenarios.cli.internal.run;
+
+import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.cli.internal.SetOption;
+import io.minos.scenarios.cli.internal.StoreCommand;
+import io.minos.scenarios.internal.console.RunLine;
+import io.minos.scenarios.internal.parameters.ConfiguredFile;
+import io.minos.scenarios.internal.run.ClassPath;
+import io.minos.scenarios.internal.run.PlannedSweep;
+import io.minos.scenarios.internal.run.RunRequest;
+import io.minos.scenarios.internal.run.RunSeries;
+import io.minos.scenarios.internal.sweep.RecoverySweep;
+import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.Passwords;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "sweep",
+        description = {
+            "Tests a store's recovery on many crash states.",
+            "It records one short run, restarts the cluster on states that a crash around each rename, sync and "
+                    + "truncation could have left, and checks what the nodes recover."
+        },
+        footer = {
+            "  minos sweep --target etcd",
+            "  minos sweep mystore.yaml --time-limit 1m --fail-fast",
+            "",
+            "Exit codes: 0 no violation found, 1 violation found, 2 too few conclusive states,",
+            "  254 usage error, 255 harness error."
+        })
+public final class SweepCommand extends StoreCommand {
+    private static final int STATES_MAX = 10_000;
+
+    @Parameters(arity = "0..1", paramLabel = "FILE",
+            description = "Scenario file that describes the store. The sweep takes its cluster, guarantees and "
+                    + "workloads.")
+    private @Nullable String file;
+
+    @Option(names = "--target", paramLabel = "TARGET",
+            description = "Store to test (default: from FILE, otherwise reference). " + TARGETS_HELP)
+    private @Nullable String target;
+
+    @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes (default: from FILE, otherwise 3).")
+    private @Nullable Integer nodes;
+
+    @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = "10m",
+            description = "Begin no state after this much time, not counting the recorded run "
+                    + "(default: ${DEFAULT-VALUE}).")
+    private String timeLimit;
+
+    @Option(names = "--states", paramLabel = "N", description = "Stop after this many states.")
+    private @Nullable Integer states;
+
+    @Option(names = "--fail-fast", description = "Stop at the first violation.")
+    private boolean failFast;
+
+    @Option(names = "--posix",
+            description = "Let a crash lose the name of a synced file until its directory is synced, as POSIX allows.")
+    private boolean posix;
+
+    @Option(names = "--seed", paramLabel = "SEED", description = "Seed of the load and the states (default: random).")
+    private @Nullable Long seed;
+
+    @Option(names = "--out", paramLabel = "DIR", description = "New or empty directory (default: runs/<time>-sweep).")
+    private @Nullable Path out;
+
+    @Mixin
+    private SetOption set = new SetOption();
+
+    @Override
+    protected int perform() {
+        if (states != null && (states < 1 || states > STATES_MAX)) {
+            throw new ScenarioException("--states must be from 1 to " + STATES_MAX + ", not " + states);
+        }
+        var limits = new RecoverySweep.Limits(Overrides.duration(timeLimit), states == null ? STATES_MAX : states,
+                failFast, posix);
+        Optional<String> store = Optional.ofNullable(target);
+        store.ifPresent(ENVIRONMENT::requireTarget);
+        String source = file != null ? file : store.flatMap(ConfiguredFile::ofTarget).map(ConfiguredFile::file)
+                .filter(Catalogue::isFile).orElse("smoke");
+        Scenario subject = Catalogue.find(source, new Overrides(store, Optional.ofNullable(nodes), Optional.empty(),
+                Optional.empty(), Optional.empty()).setting(set.values()));
+        PlannedSweep sweep = PlannedSweep.of(ENVIRONMENT, subject);
+        long chosen = seed != null ? seed : RunRequest.freshSeed();
+        RunLine again = ENVIRONMENT.line("sweep", file).with("--target", target).with("--nodes", nodes)
+                .with("--classpath", ClassPath.option(() -> subject)).with("--seed", chosen)
+                .with("--time-limit", timeLimit).with("--states", states).flag("--fail-fast", failFast)
+                .flag("--posix", posix);
+        set.values().forEach((name, value) -> again.with("--set", Passwords.masked(name + "=" + value)));
+        return sweep.perform(RunSeries.directory("sweep", out), chosen, again.toString(), limits, terminal());
+    }
+}

@@ -1,0 +1,118 @@
+package io.minos.scenarios.internal.sweep;
+
+import io.minos.nemesis.internal.crash.CrashState;
+import io.minos.nemesis.internal.crash.CrashedDisk;
+import io.minos.nemesis.internal.crash.DiskJournal;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Chooses the crashes of a sweep. A point is the moment before or after a kind of call on a kind of file, so a rename
+ * that happened once gets as many visits as the sync of every commit.
+ */
+final class CrashPoints {
+    /** Hexadecimal and decimal numbers, which stores put into the names of their files. */
+    private static final Pattern NUMBER = Pattern.compile("(?i)(?<![a-z])[0-9a-f]*\\d[0-9a-f]*|\\d+");
+    private static final int ALL_NODES_ONE_IN = 3;
+
+    /** The moment just before the call with this index. */
+    private record Occurrence(DiskJournal journal, int index, String moment) {}
+
+    private record Point(String name, int rank, List<Occurrence> occurrences, List<CrashState> states) {}
+
+    private final List<DiskJournal> journals;
+    private final boolean posix;
+    private final Random random;
+    private final int count;
+    private final Deque<Point> queue;
+    private final Set<List<Object>> tried = new HashSet<>();
+
+    /** @param states those that the store guarantees to recover from; every point gets the first one first */
+    CrashPoints(List<DiskJournal> journals, long fromNanos, long toNanos, List<CrashState> states, boolean posix,
+            long seed) {
+        this.journals = journals;
+        this.posix = posix;
+        random = new Random(new SplittableRandom(seed).nextLong());
+        Map<String, Point> points = new TreeMap<>();
+        for (DiskJournal journal : journals) {
+            List<DiskJournal.Call> calls = journal.calls();
+            for (int i = 1; i < calls.size(); i++) {
+                if (calls.get(i).nanos() > fromNanos && calls.get(i).nanos() < toNanos) {
+                    add(points, "before", calls.get(i), journal, i, states);
+                    add(points, "after", calls.get(i - 1), journal, i, states);
+                }
+            }
+        }
+        List<Point> order = new ArrayList<>(points.values());
+        Collections.shuffle(order, random);
+        order.sort(Comparator.comparingInt(Point::rank));
+        order.forEach(point -> Collections.shuffle(point.states().subList(1, states.size()), random));
+        queue = new ArrayDeque<>(order);
+        count = order.size();
+    }
+
+    private static void add(Map<String, Point> points, String side, DiskJournal.Call call, DiskJournal journal,
+            int index, List<CrashState> states) {
+        points.computeIfAbsent(side + " the " + withoutNumbers(call.text()),
+                        name -> new Point(name, call.rank(), new ArrayList<>(), new ArrayList<>(states)))
+                .occurrences().add(new Occurrence(journal, index, side + " " + journal.node() + "'s " + call.text()));
+    }
+
+    static String withoutNumbers(String call) {
+        return NUMBER.matcher(call).replaceAll("*");
+    }
+
+    int count() {
+        return count;
+    }
+
+    /** Returns a crash that has not been tried, or nothing if no point has yielded a new one. */
+    Optional<ClusterCrash> next() {
+        while (!queue.isEmpty()) {
+            Point point = queue.remove();
+            for (int attempt = 0; attempt < 2 * point.states().size(); attempt++) {
+                Optional<ClusterCrash> crash = draw(point);
+                if (crash.isPresent()) {
+                    queue.add(point);
+                    return crash;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<ClusterCrash> draw(Point point) {
+        Occurrence at = point.occurrences().get(random.nextInt(point.occurrences().size()));
+        CrashState state = point.states().get(0);
+        Collections.rotate(point.states(), -1);
+        long nanos = at.journal().calls().get(at.index()).nanos();
+        CrashedDisk own = at.journal().crash(nanos, state, posix, random);
+        if (!tried.add(List.of(at.journal().node(), at.index(), own.dropped().hashCode(),
+                state == CrashState.ZEROS && !own.dropped().isEmpty()))) {
+            return Optional.empty();
+        }
+        // The other nodes hide the loss of one, unless they lose power too.
+        boolean all = random.nextInt(ALL_NODES_ONE_IN) == 0;
+        List<String> powerless = state == CrashState.EVERYTHING ? List.of()
+                : journals.stream().filter(one -> all || one.equals(at.journal())).map(DiskJournal::node).toList();
+        Map<String, CrashedDisk> disks = new LinkedHashMap<>();
+        for (DiskJournal journal : journals) {
+            disks.put(journal.node(), journal.equals(at.journal()) ? own
+                    : journal.crash(nanos, all ? state : CrashState.EVERYTHING, posix, random));
+        }
+        return Optional.of(new ClusterCrash(point.name(), at.moment(), nanos, powerless, disks));
+    }
+}

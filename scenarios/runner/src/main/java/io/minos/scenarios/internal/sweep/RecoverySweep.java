@@ -1,0 +1,188 @@
+package io.minos.scenarios.internal.sweep;
+
+import io.minos.checker.history.History;
+import io.minos.checker.history.HistoryReader;
+import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.crash.CrashState;
+import io.minos.nemesis.internal.crash.DiskJournal;
+import io.minos.nemesis.internal.crash.RecordedDisk;
+import io.minos.nemesis.internal.crash.RecordedDisks;
+import io.minos.reports.Headline;
+import io.minos.reports.Reports;
+import io.minos.scenarios.cluster.ManagedCluster;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.internal.console.Conclusion;
+import io.minos.scenarios.internal.console.ProgressLine;
+import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.runner.Faults;
+import io.minos.scenarios.runner.Options;
+import io.minos.scenarios.runner.Run;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Records one run of a cluster, and then restarts the same cluster on crash states from that run. */
+public final class RecoverySweep {
+    /** The directory of the recorded run, in the sweep's. */
+    public static final String RECORDING = "recording";
+    private static final String STATES = "states";
+    private static final String SAVED_LOGS = "recording-logs";
+
+    /**
+     * @param time no state is begun after it; the recording does not count
+     * @param posix whether only the sync of a directory saves its entries
+     */
+    public record Limits(Duration time, int states, boolean failFast, boolean posix) {}
+
+    private final Plan plan;
+    private final Options options;
+    private final Limits limits;
+    private final Path directory;
+    private final PrintWriter terminal;
+    private long originNanos;
+
+    /** @param options of the recorded run, whose directory is {@link #RECORDING} in the sweep's */
+    public RecoverySweep(Plan plan, Options options, Limits limits, PrintWriter terminal) {
+        this.plan = plan;
+        this.options = options;
+        this.limits = limits;
+        this.terminal = terminal;
+        directory = options.directory().resolveSibling("");
+    }
+
+    /** @param cluster has recorded disks and is not started yet */
+    public Verdict perform(ManagedCluster cluster) throws IOException, InterruptedException {
+        List<RecordedDisk> disks = cluster.capabilities().get(RecordedDisks.class).all();
+        disks.forEach(RecordedDisk::beginJournal);
+        Judgement recorded = record(cluster);
+        cluster.stopRecording();
+        cluster.killAll();
+        if (recorded.verdict() == Verdict.INVALID) {
+            Conclusion.print(terminal, recorded, options.directory());
+            print("No crash state was tried, because the recorded run has a violation of its own.");
+            return Verdict.INVALID;
+        }
+        List<DiskJournal> journals = new ArrayList<>();
+        for (RecordedDisk disk : disks) {
+            journals.add(disk.endJournal());
+        }
+        History history = HistoryReader.read(Reports.history(options.directory()));
+        Path nodes = options.directory().resolve(RunLogs.NODES);
+        var trial = new RecoveryTrial(cluster, options, history, originNanos, nodes);
+        trial.copyLogs(directory.resolve(SAVED_LOGS));
+        trial.deleteLogs();
+        try {
+            return sweep(trial, journals, history, recorded);
+        } finally {
+            trial.deleteLogs();
+            for (String node : RunLogs.in(directory.resolve(SAVED_LOGS)).keySet()) {
+                Files.move(directory.resolve(SAVED_LOGS).resolve(RunLogs.NODES).resolve(node + RunLogs.SUFFIX),
+                        nodes.resolve(node + RunLogs.SUFFIX), StandardCopyOption.REPLACE_EXISTING);
+            }
+            FileTrees.delete(directory.resolve(SAVED_LOGS));
+        }
+    }
+
+    private Judgement record(ManagedCluster cluster) throws IOException, InterruptedException {
+        var progress = ProgressLine.withNotices(terminal);
+        try (var printer = ProgressLine.printer(progress::line, terminal)) {
+            return new Run(plan, options, cluster, (recorder, random) -> {
+                originNanos = ((HistoryWriter) recorder).originNanos();
+                return Faults.of(cluster.nemesis(recorder, random));
+            }, progress).perform();
+        }
+    }
+
+    private long nanosOf(Phase phase, History history) {
+        return originNanos + history.events().get((int) history.phaseIndex(phase.text()).orElseThrow()).timeNanos();
+    }
+
+    private boolean cutsPower() {
+        return plan.scenario().promises().covers(FaultKind.POWER_CUT.text());
+    }
+
+    private Verdict sweep(RecoveryTrial trial, List<DiskJournal> journals, History history, Judgement recorded)
+            throws IOException, InterruptedException {
+        long fromNanos = nanosOf(Phase.LOAD, history) + SweepScenario.WARM_UP.toNanos();
+        long toNanos = nanosOf(Phase.HEAL, history);
+        var points = new CrashPoints(journals, fromNanos, toNanos,
+                cutsPower() ? List.of(CrashState.values()) : List.of(CrashState.EVERYTHING), limits.posix(),
+                options.seed());
+        List<String> doubts = new ArrayList<>();
+        if (points.count() == 0) {
+            doubts.add("Minos saw no node change a file in its data directory during the load.");
+        } else if (recorded.verdict() != Verdict.VALID) {
+            doubts.add("The recorded run is " + Headline.of(recorded).line());
+        }
+        var result = new SweepResult(options.command(), points.count(), notes(journals, toNanos), doubts);
+        print("The recorded run has " + Quantity.of(points.count(), "crash point") + ".");
+        long endNanos = System.nanoTime() + limits.time().toNanos();
+        while (result.size() < limits.states() && System.nanoTime() - endNanos < 0
+                && !(limits.failFast() && result.verdict() == Verdict.INVALID)) {
+            Optional<ClusterCrash> crash = points.next();
+            if (crash.isEmpty()) {
+                break;
+            }
+            tryState(trial, crash.get(), inexact(journals), result);
+        }
+        result.write(directory, true);
+        result.lines(directory).forEach(this::print);
+        return result.verdict();
+    }
+
+    private void tryState(RecoveryTrial trial, ClusterCrash crash, Optional<String> inexact, SweepResult result)
+            throws IOException, InterruptedException {
+        String name = STATES + "/" + (result.size() + 1);
+        Judgement judgement = trial.perform(crash, directory.resolve(name));
+        if (judgement.failed()) {
+            throw new IOException(String.join(" ", judgement.harnessFailures()));
+        }
+        SweepResult.State state = result.add(crash, judgement, inexact, name);
+        if (state.directory().isEmpty()) {
+            FileTrees.delete(directory.resolve(name));
+        } else {
+            RecoveryTrial.keep(crash, judgement, directory.resolve(name));
+        }
+        print(state.line());
+        result.write(directory, false);
+    }
+
+    /** Returns why a state may lack changes that no crash within the guarantees would lose. */
+    private Optional<String> inexact(List<DiskJournal> journals) {
+        return journals.stream()
+                .flatMap(one -> Stream.concat(one.unseen().stream(), one.mapped().stream().filter(any -> !cutsPower())))
+                .findFirst().map(file -> "Minos could not see when " + file
+                        + " changed, so a state that fails is UNKNOWN and not INVALID.");
+    }
+
+    private List<String> notes(List<DiskJournal> journals, long nanos) {
+        List<String> notes = new ArrayList<>(inexact(journals).stream().toList());
+        List<String> saved = journals.stream().flatMap(one -> one.savedWithoutDirectorySync(nanos).stream())
+                .map(CrashPoints::withoutNumbers).distinct().limit(3).toList();
+        if (!cutsPower()) {
+            notes.add("The store's guarantees do not cover power cuts, so every state keeps all that was written.");
+        } else if (!limits.posix() && !saved.isEmpty()) {
+            notes.add("No sync of the directory followed the " + String.join(", the ", saved) + ". On ext4, XFS and"
+                    + " Btrfs the sync of a file saves its name too; --posix tests without that.");
+        }
+        return notes;
+    }
+
+    private void print(String line) {
+        ProgressLine.clear();
+        terminal.println(line.replaceAll("\\p{Cntrl}", "?"));
+    }
+}

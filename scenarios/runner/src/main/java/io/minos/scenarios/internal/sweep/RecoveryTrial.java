@@ -1,0 +1,123 @@
+package io.minos.scenarios.internal.sweep;
+
+import io.minos.checker.history.History;
+import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.internal.assertion.AssertionCheck;
+import io.minos.checker.internal.evidence.EnoughEvidence;
+import io.minos.checker.internal.evidence.FaultsEffective;
+import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.judge.Judge;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.internal.crash.RecordedDisks;
+import io.minos.reports.Reports;
+import io.minos.scenarios.cluster.ManagedCluster;
+import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.internal.assertion.AssertionCollector;
+import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.runner.Options;
+import io.minos.scenarios.runner.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Starts the cluster of the recorded run on one crash state at a time, and judges what it recovers. */
+final class RecoveryTrial {
+    private final ManagedCluster cluster;
+    private final Options options;
+    private final History recorded;
+    private final long originNanos;
+    private final Path nodes;
+
+    /**
+     * @param originNanos when the recorded history began, by {@link System#nanoTime}
+     * @param nodes where the nodes write their logs
+     */
+    RecoveryTrial(ManagedCluster cluster, Options options, History recorded, long originNanos, Path nodes) {
+        this.cluster = cluster;
+        this.options = options;
+        this.recorded = recorded;
+        this.originNanos = originNanos;
+        this.nodes = nodes;
+    }
+
+    /**
+     * Returns the checks that keep a state from passing. The load ends at the crash and does not resume, so a
+     * lack of evidence or of reached assertions does not count; the recorded run has to have those.
+     */
+    static List<CheckResult> objections(Judgement judgement) {
+        List<String> ofLoad = List.of(new EnoughEvidence().name(), new FaultsEffective().name(),
+                new AssertionCheck().name());
+        return judgement.checks().stream()
+                .filter(check -> check.verdict() == Verdict.INVALID
+                        || (check.verdict() == Verdict.UNKNOWN && !ofLoad.contains(check.check()))).toList();
+    }
+
+    /** Leaves the history and the logs in the directory. Only a state that does not pass at once may settle. */
+    Judgement perform(ClusterCrash crash, Path directory) throws IOException, InterruptedException {
+        Judgement prompt = perform(crash, directory, Duration.ZERO);
+        Duration settle = options.scenario().promises().waitBeforeFinalReads();
+        boolean isDown = objections(prompt).stream().anyMatch(check -> check.check().equals(RecoveryCheck.NAME));
+        return settle.isZero() || isDown || objections(prompt).isEmpty() ? prompt : perform(crash, directory, settle);
+    }
+
+    private Judgement perform(ClusterCrash crash, Path directory, Duration settle)
+            throws IOException, InterruptedException {
+        FileTrees.delete(directory);
+        Files.createDirectories(directory);
+        for (String node : crash.disks().keySet()) {
+            crash.disk(node).write(cluster.capabilities().get(RecordedDisks.class).of(node).directory());
+        }
+        var before = new CutHistory(recorded, crash.nanos() - originNanos);
+        try (HistoryWriter writer = before.write(directory, crash);
+                var assertions = AssertionCollector.open(options.directory())) {
+            ProcessIds ids = before.unusedIds();
+            assertions.recordIn(writer);
+            cluster.continueIn(writer, ids);
+            try {
+                cluster.launchAll();
+                Run.recoverAndRead(options.scenario(), cluster, writer, ids, before.actions(), settle);
+            } finally {
+                assertions.stopRecording();
+                cluster.stopRecording();
+                copyLogs(directory); // A node may complain when it sees the others die.
+                cluster.killAll();
+            }
+        }
+        deleteLogs();
+        return Run.judge(directory, Reports.history(directory), RunLogs.in(directory),
+                new Judge(Runnable::run, options.timePerCheck()).withWorkloads(options.scenario().definitions()));
+    }
+
+    void copyLogs(Path directory) throws IOException {
+        Path copies = Files.createDirectories(directory.resolve(RunLogs.NODES));
+        for (Path file : files()) {
+            Files.copy(file, copies.resolve(file.getFileName()));
+        }
+    }
+
+    void deleteLogs() throws IOException {
+        for (String node : cluster.logs().keySet()) {
+            Files.delete(nodes.resolve(node + RunLogs.SUFFIX));
+        }
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> all = Files.list(nodes)) {
+            return all.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    /** Adds the reports, and the files on which the nodes were started. */
+    static void keep(ClusterCrash crash, Judgement judgement, Path directory) throws IOException {
+        Run.report(directory, judgement, RunLogs.in(directory));
+        for (String node : crash.disks().keySet()) {
+            crash.disk(node).write(directory.resolve(RunLogs.NODES).resolve(node + ".crashed"));
+        }
+    }
+}
