@@ -34,9 +34,9 @@ final class ObservedFaults {
             if (planned.trigger().repetition().isEmpty()) {
                 unused.remove(planned);
             }
-            Duration at = planned.trigger() instanceof Trigger.After after
-                    && after.delay().minus(injection.at()).abs().compareTo(SLACK) < 0
-                    ? after.delay() : rounded(injection.at());
+            Duration at = keepsItsTime(planned)
+                    && planned.trigger().first().minus(injection.at()).abs().compareTo(SLACK) < 0
+                    ? planned.trigger().first() : rounded(injection.at());
             for (int earlier = 0; earlier < faults.size(); earlier++) {
                 if (injections.get(earlier).end().compareTo(injection.at()) <= 0
                         && end(faults.get(earlier)).compareTo(at) >= 0) {
@@ -47,6 +47,12 @@ final class ObservedFaults {
             faults.add(at(ScenarioReductions.changed(planned, Map.of("target", target)), at));
         }
         return faults;
+    }
+
+    /** The faults' clock stands still while a fault waits for recovery, so it keeps its distance to later ones. */
+    private static boolean keepsItsTime(FaultSpec fault) {
+        return fault.trigger() instanceof Trigger.After
+                || (fault.trigger().awaitsRecovery() && fault.trigger().repetition().isEmpty());
     }
 
     /** The history does not say which line of the scenario an injection came from, so this takes the likeliest. */
@@ -90,7 +96,7 @@ final class ObservedFaults {
 
     /** Returns the fault once, at this time. One that waited for a trigger still does, from a little earlier on. */
     private static FaultSpec at(FaultSpec fault, Duration at) {
-        Duration earlier = max(at.minus(SLACK), fault.trigger().first());
+        Duration earlier = keepsItsTime(fault) ? at : max(at.minus(SLACK), fault.trigger().first());
         Trigger trigger = fault.trigger().moment()
                 .<Trigger>map(moment -> new Trigger.When(moment, new Trigger.After(earlier)))
                 .orElse(new Trigger.After(at));
@@ -125,7 +131,7 @@ final class ObservedFaults {
 
     private static Duration end(FaultSpec fault) {
         return fault.trigger().first().plus(fault.duration())
-                .plus(fault.trigger().moment().isPresent() ? SLACK : Duration.ZERO);
+                .plus(fault.trigger().moment().isPresent() && !keepsItsTime(fault) ? SLACK : Duration.ZERO);
     }
 
     private static Duration rounded(Duration time) {

@@ -44,7 +44,8 @@ public record ScenarioSize(long faults, long loadMillis, int nodes, int workload
             weight += 2 + 0.4 * PlainWorkloads.extras(workload).size() + 0.9 * PlainWorkloads.stepsToSmallest(workload);
         }
         return weight + Stream.of(!scenario.compactEvery().isZero(), scenario.rate() > ShrinkCandidates.USUAL_RATE,
-                !cluster.connections().equals(Connections.DEFAULT)).filter(extra -> extra).count();
+                !cluster.connections().equals(Connections.DEFAULT), scenario.leaks(), scenario.majorityFirst())
+                .filter(extra -> extra).count();
     }
 
     private static double seconds(Duration duration) {

@@ -145,6 +145,8 @@ final class ShrinkCandidates {
                     optionalFlags.stream().filter(group -> !kept.contains(group)).flatMap(Set::stream).toList()));
         }
         add("no compaction", 0.6, ScenarioReductions.noCompaction(scenario));
+        add("no search for leaks", 0.6, ScenarioReductions.with(scenario, "leaks", Stream.of(false)));
+        add("one heal for all nodes", 0.6, ScenarioReductions.with(scenario, "majorityFirst", Stream.of(false)));
         add("plain connections", 0.8, ScenarioReductions.withCluster(scenario, "connections", Connections.DEFAULT));
         add("plainer workloads", 0.5, ScenarioReductions.otherWorkloads(scenario, PlainWorkloads::variants));
         add("smaller workloads", 0.4, ScenarioReductions.otherWorkloads(scenario, workload ->
