@@ -37,6 +37,9 @@ public record DrawRule(Role role, double weight, List<Aim> aims, Function<Choice
     public interface Choices {
         String oneOf(String... values);
 
+        /** Draws a number, each order of magnitude as likely as the others, and appends the unit. */
+        String scaled(long min, long max, String unit);
+
         /** Draws a time between two percentages of the election timeout. */
         String ofElection(int percentMin, int percentMax);
     }
@@ -48,6 +51,11 @@ public record DrawRule(Role role, double weight, List<Aim> aims, Function<Choice
     /** Returns this rule with one parameter, which has one of these values. */
     public DrawRule with(String parameter, String... values) {
         return with(choices -> Map.of(parameter, choices.oneOf(values)));
+    }
+
+    /** Returns this rule with one parameter, which is drawn from all magnitudes between two numbers. */
+    public DrawRule scaled(String parameter, long min, long max, String unit) {
+        return with(choices -> Map.of(parameter, choices.scaled(min, max, unit)));
     }
 
     public DrawRule fromNodes(int nodes) {

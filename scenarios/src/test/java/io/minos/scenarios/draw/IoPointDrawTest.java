@@ -33,7 +33,8 @@ final class IoPointDrawTest {
     }
 
     private static List<Map<String, String>> drawn(String subject) {
-        return scenarios(subject, LEARNED, 800).stream().flatMap(scenario -> ioFaults(scenario).stream()).toList();
+        return sweeps(scenarios(subject, LEARNED, 400)).stream()
+                .flatMap(scenario -> ioFaults(scenario).stream()).toList();
     }
 
     private static List<Map<String, String>> ioFaults(Scenario scenario) {
@@ -41,22 +42,17 @@ final class IoPointDrawTest {
     }
 
     private static List<Scenario> sweeps(List<Scenario> scenarios) {
-        return scenarios.stream().filter(scenario -> ioFaults(scenario).size() == 12).toList();
+        return scenarios.stream().filter(scenario -> scenario.description().startsWith("profile io-points")).toList();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "cluster: {target: etcd}", "cluster: {nodes: 1}"})
-    void the_two_sweeps_of_each_block_continue_where_the_last_ones_ended(String subject) {
-        var learned = new IoPoints(IntStream.range(0, 72).mapToObj(file -> new Point(IoActivity.LOAD, "write", "f" + file, 9)).toList());
-        List<Scenario> all = scenarios(subject, learned, 24);
+    void each_run_of_the_profile_continues_where_the_last_one_ended(String subject) {
+        var learned = new IoPoints(IntStream.range(0, 80).mapToObj(file -> new Point(IoActivity.LOAD, "write", "f" + file, 9)).toList());
+        List<Scenario> all = scenarios(subject, learned, 39);
 
-        for (int first = 0; first < all.size(); first += 8) {
-            assertThat(sweeps(all.subList(first, first + 8))).hasSize(2).allSatisfy(sweep -> {
-                assertThat(sweep.cluster().nodes()).isLessThanOrEqualTo(3);
-                assertThat(sweep.faults()).allMatch(fault -> fault.trigger().first().compareTo(sweep.duration()) < 0);
-            });
-        }
-        assertThat(sweeps(all)).flatMap(IoPointDrawTest::ioFaults).map(fault -> fault.get("file")).hasSize(72).doesNotHaveDuplicates();
+        assertThat(sweeps(all)).flatMap(IoPointDrawTest::ioFaults).map(fault -> fault.get("file"))
+                .hasSizeBetween(60, 80).doesNotHaveDuplicates();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.known.KnownBugs;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -31,13 +32,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("long")
 class ScenarioDrawTest {
-    private static final int SEEDS = 1_504;
+    private static final int SEEDS = 1_040;
     /** Drawing all seeds takes seconds, and many tests look at the same subject. */
     private static final Map<String, List<Scenario>> DRAWN = new HashMap<>();
 
@@ -101,7 +104,9 @@ class ScenarioDrawTest {
     void the_seeds_reach_exactly_the_features_that_are_called_possible() {
         ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of());
         Set<Feature> reached = new TreeSet<>();
-        drawn(draw).forEach(scenario -> reached.addAll(Feature.of(scenario)));
+        drawn("cluster: {target: etcd}").forEach(scenario -> reached.addAll(Feature.of(scenario)));
+        LongStream.rangeClosed(1, 13)
+                .forEach(seed -> reached.add(new Feature(Feature.PROFILE, draw.draw(seed).profile().orElseThrow())));
         assertThat(reached).containsExactlyElementsOf(draw.possible());
         assertThat(reached).contains(new Feature("nodes", "1"), new Feature("nodes", "5"),
                 new Feature("setting", "ETCD_VERIFY=all"));
@@ -186,119 +191,100 @@ class ScenarioDrawTest {
         }
     }
 
-    @Test
-    void a_fifth_of_the_runs_bring_back_a_leader_while_no_client_reaches_its_successor() {
-        assertThat(drawn("")).filteredOn(scenario -> scenario.faults().stream()
-                .filter(cut -> cut.kind() == FaultKind.PARTITION && cut.target() instanceof Target.Leader)
-                .anyMatch(cut -> scenario.faults().stream().filter(other -> other.kind() == FaultKind.CLIENT_PARTITION
-                        && other.trigger().first().compareTo(cut.trigger().first()) < 0
-                        && end(other).compareTo(end(cut)) > 0).count() == scenario.cluster().nodes() - 1))
-                .hasSizeGreaterThan(SEEDS / 6);
+    private static List<Scenario> with(Move move, List<Scenario> runs) {
+        return runs.stream().filter(run -> run.description().contains(move.text())).toList();
     }
 
     @Test
-    void a_third_of_a_slow_stores_runs_change_leaders_often_and_restart_no_node_before_the_end() {
-        Predicate<Scenario> churns = scenario -> scenario.duration().toSeconds() > 30;
+    void the_reference_node_and_etcd_get_the_same_profiles_in_the_proportions_of_their_weights() {
+        List<List<String>> profiles = Stream.of("", "cluster: {target: etcd}")
+                .map(rest -> ScenarioDraw.of(subject(rest), List.of()))
+                .map(draw -> LongStream.rangeClosed(1, 13).mapToObj(draw::draw)
+                        .map(run -> run.profile().orElseThrow()).toList()).toList();
 
-        assertThat(drawn("")).filteredOn(churns)
-                .hasSizeBetween(SEEDS / 4, SEEDS / 2).allSatisfy(scenario -> {
-                    List<FaultSpec> faults = scenario.faults();
-                    assertThat(scenario.workloads()).map(workload -> workload.kind()).contains("register", "readers", "lease", "watch");
-                    assertThat(faults).filteredOn(fault -> fault.target() instanceof Target.Leader).hasSizeGreaterThan(3);
-                    assertThat(faults).filteredOn(ScenarioDrawTest::crashes).hasSizeBetween(2, 3)
-                            .allMatch(crash -> crash.trigger().first().toSeconds() >= 15);
-                });
-        assertThat(drawn("cluster: {target: etcd}")).noneMatch(churns);
-    }
-
-    private static boolean crashes(FaultSpec fault) {
-        return fault.kind() == FaultKind.KILL || fault.kind() == FaultKind.POWER_CUT;
+        assertThat(profiles.get(0)).isEqualTo(profiles.get(1)).containsExactlyInAnyOrder("recovery", "recovery",
+                "recovery", "io-points", "io-points", "elections", "elections", "swarm", "swarm", "operations",
+                "operations", "leaks", "leaks");
     }
 
     @Test
-    void the_three_churn_runs_of_a_block_crash_nodes_in_three_different_steps_of_the_protocol() {
-        List<Scenario> all = drawn("");
-        for (int first = 0; first < SEEDS; first += 8) {
-            assertThat(all.subList(first, first + 8)).filteredOn(one -> one.duration().toSeconds() > 30)
-                    .map(one -> one.faults().stream().flatMap(fault -> fault.trigger().event().stream()).map(Moment::name).toList())
-                    .containsExactlyInAnyOrder(List.of("during leadership-transfer"), List.of("logLine"), List.of());
+    void nearly_every_hunt_of_26_runs_has_each_move() {
+        List<Scenario> all = drawn("cluster: {target: etcd}");
+        for (Move move : EnumSet.complementOf(EnumSet.of(Move.OWN_FAULT))) {
+            assertThat(IntStream.range(0, 100).filter(hunt ->
+                    with(move, all.subList(10 * hunt, 10 * hunt + 26)).isEmpty())).as(move.text()).hasSizeLessThan(8);
         }
     }
 
     @Test
-    void a_single_node_first_crashes_while_its_disk_is_slow() {
-        assertThat(drawn("")).filteredOn(one -> one.cluster().nodes() == 1 && !one.faults().isEmpty())
-                .hasSizeGreaterThan(SEEDS / 10).map(Scenario::faults).allSatisfy(faults -> {
-                    assertThat(faults.get(0).kind()).isEqualTo(FaultKind.SLOW_DISK);
-                    assertThat(faults.get(1)).matches(ScenarioDrawTest::crashes);
-                    assertThat(faults.get(1).trigger().first()).isLessThan(end(faults.get(0)));
-                });
+    void each_move_after_the_first_waits_until_the_cluster_has_recovered() {
+        assertThat(with(Move.IO_POINT, drawn(""))).isNotEmpty().allSatisfy(run ->
+                assertThat(run.faults().subList(1, 11)).allMatch(fault -> fault.trigger().awaitsRecovery()));
     }
 
     @Test
-    void a_single_node_among_larger_clusters_has_writes_under_way_when_it_first_crashes() {
-        assertThat(drawn("")).filteredOn(one -> one.cluster().nodes() == 1).isNotEmpty().allMatch(one -> one.rate() >= 50);
+    void the_survivor_of_an_io_error_is_left_with_only_the_nodes_that_fell_behind() {
+        Subject store = Subject.of(subject(""), List.of());
+        var setup = new Setup(store, 5, List.of(), false, FaultRecipes.RECIPES, new IoPointDraw(store, IoPoints.NONE));
+        for (int visit = 0; visit < 16; visit++) {
+            List<FaultTimetable.Entry> steps = Move.SURVIVOR_CARRIES_QUORUM.draw(visit, setup).entries();
+            List<FaultTimetable.Entry> minorities = steps.stream()
+                    .filter(step -> step.fault().target().named().count() == 2).toList();
+            FaultTimetable.Entry stale = minorities.get(0);
+
+            assertThat(steps.stream().map(step -> step.fault().target()).distinct().flatMap(Target::named))
+                    .containsExactlyInAnyOrderElementsOf(setup.names());
+            assertThat(minorities.get(1)).isEqualTo(steps.get(steps.size() - 1))
+                    .returns(stale.at() + stale.fault().duration().toMillis(), FaultTimetable.Entry::at);
+        }
     }
 
     @Test
-    void a_light_sweep_waits_only_for_the_first_call_of_its_load() {
+    void a_run_with_an_exclusive_fault_has_no_trigger_that_could_fire_in_it_by_chance() {
+        assertThat(drawn("")).filteredOn(run -> run.faultKinds().contains(FaultKind.DISK_FULL))
+                .flatMap(Scenario::faults).flatMap(fault -> fault.trigger().moment().stream().toList())
+                .map(Moment::name).containsOnly("recovered", "during membership-change", "after membership-change");
+    }
+
+    @Test
+    void a_run_that_looks_for_leaks_is_short_and_ends_no_process() {
+        assertThat(drawn("")).filteredOn(Scenario::leaks).isNotEmpty().allSatisfy(run -> {
+            assertThat(run.duration()).isLessThan(Duration.ofSeconds(15));
+            assertThat(run.faultKinds()).noneMatch(kind -> kind.definition().has(FaultTrait.ENDS_PROCESS));
+        });
+    }
+
+    @Test
+    void a_slow_machine_gets_the_same_faults_at_a_lower_rate_and_with_longer_timeouts() {
+        ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of());
+        for (long seed = 1; seed <= 26; seed++) {
+            Scenario idle = draw.draw(seed).scenario();
+            Scenario busy = draw.draw(seed, 4).scenario();
+
+            assertThat(busy.faults()).isEqualTo(idle.faults());
+            assertThat(busy.rate()).isLessThanOrEqualTo(Math.max(60, idle.rate() / 4 + 1));
+            assertThat(busy.timeout().toMillis())
+                    .isGreaterThanOrEqualTo(busy.cluster().connections().tls() ? 8_000 : 1_200);
+        }
+    }
+
+    @Test
+    void a_light_run_waits_only_for_the_first_call_of_its_load() {
         assertThat(drawn("")).filteredOn(scenario -> scenario.rate() < 50).flatMap(Scenario::faults).map(FaultSpec::parameters)
                 .filteredOn(parameters -> "load".equals(parameters.get("during")))
                 .isNotEmpty().allMatch(parameters -> parameters.get("count").equals("1"));
     }
 
     @Test
-    void a_final_restart_of_all_nodes_waits_until_they_have_recovered() {
-        List<FaultSpec> restarts = drawn("cluster: {target: etcd}").stream()
-                .map(Scenario::faults).filter(faults -> !faults.isEmpty()).map(faults -> faults.get(faults.size() - 1))
-                .filter(last -> last.kind() == FaultKind.KILL && last.target() instanceof Target.All
-                        && last.duration().toMillis() == 100).toList();
-
-        // The others are ordinary crashes that happen to be as short and to come last.
-        assertThat(restarts).filteredOn(last -> last.trigger().awaitsRecovery())
-                .hasSizeGreaterThan(Math.max(SEEDS / 8, restarts.size() * 9 / 10));
-    }
-
-    @Test
-    void each_block_of_eight_seeds_has_a_series_that_tests_the_damage_which_the_store_detects() {
-        List<Scenario> all = drawn("cluster: {target: etcd}");
-        for (int first = 0; first < SEEDS; first += 8) {
-            assertThat(all.subList(first, first + 8)).map(Scenario::faults)
-                    .filteredOn(faults -> faults.stream().filter(FaultSpec::needsDetection).count() == 2)
-                    .singleElement().satisfies(faults -> {
-                        assertThat(faults).hasSize(5).last().extracting(FaultSpec::target).isEqualTo(new Target.All());
-                        assertThat(faults.subList(0, 4)).map(FaultSpec::target).hasOnlyElementsOfType(Target.Named.class);
-                    });
-        }
-    }
-
-    @Test
     void lasting_damage_hits_a_log_that_no_snapshot_covers_on_a_node_that_the_series_does_not_replace() {
         assertThat(drawn(""))
                 .filteredOn(scenario -> scenario.faults().stream().filter(FaultSpec::needsDetection).count() == 2)
-                .hasSize(SEEDS / 8).allSatisfy(scenario -> {
+                .hasSizeGreaterThan(SEEDS / 20).allSatisfy(scenario -> {
                     List<Target> targets = scenario.faults().stream().map(FaultSpec::target).toList();
                     assertThat(scenario.faults().get(0).kind()).isEqualTo(FaultKind.BIT_FLIP);
                     assertThat(scenario.cluster().flags()).containsEntry("snapshot-count", "1000");
                     assertThat(targets).containsOnlyOnce(targets.get(0), targets.get(1));
                 });
-    }
-
-    @Test
-    void the_three_churn_runs_of_a_block_divide_the_settings_among_themselves() {
-        List<Scenario> all = drawn("");
-        for (int first = 0; first < SEEDS; first += 8) {
-            List<Scenario> churn = all.subList(first, first + 8).stream().filter(one -> one.duration().toSeconds() > 30).toList();
-
-            assertThat(churn).hasSize(3).map(scenario -> scenario.cluster().flags())
-                    .anyMatch(flags -> flags.get("pre-vote").equals("true"))
-                    .anyMatch(flags -> flags.get("pre-vote").equals("false"))
-                    .anyMatch(flags -> Integer.parseInt(flags.get("snapshot-count")) <= 5
-                            && flags.get("experimental-snapshot-catchup-entries").equals("1"));
-            assertThat(churn).map(scenario -> scenario.cluster().flags().get("election-timeout"))
-                    .containsExactlyInAnyOrder("300", "300", "500");
-            assertThat(churn).map(scenario -> scenario.compactEvery().toMillis()).anyMatch(millis -> millis > 0 && millis < 1_000);
-        }
     }
 
     @Test
@@ -340,10 +326,10 @@ class ScenarioDrawTest {
     }
 
     @Test
-    void other_versions_are_mixed_into_about_half_of_the_runs_and_never_into_all_nodes_of_a_cluster() {
+    void other_versions_are_mixed_into_about_a_third_of_the_runs_and_never_into_all_nodes_of_a_cluster() {
         List<Scenario> mixed = drawn(ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of("etcd:/usr/bin/etcd")))
                 .stream().filter(scenario -> scenario.faultKinds().contains(FaultKind.UPGRADE)).toList();
-        assertThat(mixed).hasSizeBetween(SEEDS * 2 / 5, SEEDS * 3 / 5);
+        assertThat(mixed).hasSizeBetween(SEEDS / 4, SEEDS / 2);
         assertThat(mixed).filteredOn(scenario -> scenario.cluster().nodes() > 1)
                 .allSatisfy(scenario -> assertThat(Upgrades.finalTargets(scenario)).hasSize(2));
     }
@@ -360,7 +346,7 @@ class ScenarioDrawTest {
     void a_single_node_is_not_judged_by_its_replicas() {
         ScenarioDraw draw = ScenarioDraw.of(subject("promises: {replicas: {reads: eventual}}"), List.of());
 
-        assertThat(LongStream.rangeClosed(1, 16).mapToObj(seed -> draw.draw(seed).scenario()))
+        assertThat(LongStream.rangeClosed(1, 52).mapToObj(seed -> draw.draw(seed).scenario()))
                 .extracting(run -> run.cluster().nodes() + " " + run.promises().replicas().isPresent())
                 .contains("1 false", "3 true").doesNotContain("1 true");
     }

@@ -31,7 +31,8 @@ public final class FalseClock implements Fault {
     public static final FaultDefinition JUMP = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), BY.in(it.spec().parameters()), 0), BY)
             .needs(Capability.CLOCKS).needing(ProcessClocks::missing)
             .traits(FaultTrait.SKEWS_CLOCK)
-            .drawn(Role.CONDITION.of(0.7, LEADER, LEADER, RANDOM).with("by", "-600s", "-5s", "5s", "600s"))
+            .drawn(Role.CONDITION.of(0.7, LEADER, LEADER, RANDOM).with(dice ->
+                    Map.of("by", dice.oneOf("", "-") + dice.scaled(3, 3_000, "s"))))
             .says("The targets' wall clocks jump, and are then corrected.");
     public static final FaultDefinition DRIFT = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), Duration.ZERO, GAINING.in(it.spec().parameters())), GAINING)
             .needs(Capability.CLOCKS).needing(ProcessClocks::missing)

@@ -46,7 +46,7 @@ public final class BadSyncs implements Fault {
             .needs(Capability.DISKS)
             .traits(FaultTrait.STALLS).by(Mechanism.TRACER)
             .drawn(Role.CONDITION.of(4, FOLLOWERS, FOLLOWERS, LEADER, FOLLOWER, ALL)
-                    .with("factor", "10", "30", "50", "80"))
+                    .scaled("factor", 10, 200, ""))
             .says("Syncs of the targets' disks take many times as long.");
     public static final FaultDefinition FAILING = FaultDefinition.breaking(Part.DISK, it -> new BadSyncs(it, 0))
             .needing(IoTracer::missing)

@@ -75,7 +75,7 @@ public final class LostFiles implements Fault {
     public static final FaultDefinition TORN_END = kind((it, files) -> files.cutEnd(BYTES.in(it.spec().parameters())), BYTES, FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "od", "awk", "dd"))
             .needs(Capability.PROCESSES, Capability.FILES)
-            .drawn(Role.EXCLUSIVE.of(1, LEADER, FOLLOWER).with("bytes", "7", "64", "600").ifNodeCanBeLost())
+            .drawn(Role.EXCLUSIVE.of(1, LEADER, FOLLOWER).scaled("bytes", 1, 4_096, "").ifNodeCanBeLost())
             .says("The targets stop, their logs lose the last bytes, and new members replace them.");
     public static final FaultDefinition ROLL_BACK = kind((it, files) -> files.rollBack(), BY, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "tar", "gzip", "cksum"))

@@ -29,7 +29,7 @@ public final class Housekeeping implements Fault {
     private static final Parameter<Integer> KEEP = Parameters.whole("keep", "200", 0, KEPT_MAX);
     public static final FaultDefinition COMPACT = of(it -> (operators, node) -> operators.compact(node, KEEP.in(it.spec().parameters())), KEEP)
             .needs(Capability.OPERATORS).performs(OperatorAction.COMPACT)
-            .drawn(Role.OPERATION.of(2, RANDOM).with("keep", "1", "20", "200"))
+            .drawn(Role.OPERATION.of(2, RANDOM).scaled("keep", 1, 500, ""))
             .says("The store compacts all but its latest revisions.");
     public static final FaultDefinition DEFRAGMENT = of(it -> Operators::defragment)
             .needs(Capability.OPERATORS).performs(OperatorAction.DEFRAGMENT)

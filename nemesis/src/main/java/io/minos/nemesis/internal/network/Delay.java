@@ -50,7 +50,7 @@ public final class Delay implements Fault {
             .needs(Capability.PROXIES)
             .traits(FaultTrait.CUTS_LINKS)
             .drawn(Role.CONDITION.of(1, FOLLOWER, FOLLOWER, LEADER)
-                    .with("rate", "64KiB", "256KiB").withoutLargeValues())
+                    .scaled("rate", 64, 512, "KiB").withoutLargeValues())
             .says("The bandwidth between the targets and the other nodes is limited.");
     private static final long RATE_MIN = 1 << 10;
     private static final long RATE_MAX = 16 << 20;

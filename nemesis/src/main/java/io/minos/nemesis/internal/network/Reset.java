@@ -32,7 +32,7 @@ public final class Reset implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Reset::new, INTERVAL, NamedWays.LINKS)
             .needs(Capability.PROXIES)
             .traits(FaultTrait.CUTS_LINKS)
-            .drawn(Role.CONDITION.of(1, LEADER, RANDOM, ALL).with("interval", "200ms", "1s"))
+            .drawn(Role.CONDITION.of(1, LEADER, RANDOM, ALL).scaled("interval", 100, 2_000, "ms"))
             .says("Connections between the targets and other nodes are reset, again and again.");
 
     /** Nodes that lead or follow say something in that time. */

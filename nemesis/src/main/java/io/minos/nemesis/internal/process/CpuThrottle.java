@@ -38,7 +38,7 @@ public final class CpuThrottle implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new CpuThrottle(it, true), PERCENT)
             .needs(Capability.PROCESSES)
             .traits(FaultTrait.STALLS)
-            .drawn(Role.CONDITION.of(2, LEADER, FOLLOWER, FOLLOWER).with("percent", "2", "5", "10"))
+            .drawn(Role.CONDITION.of(2, LEADER, FOLLOWER, FOLLOWER).scaled("percent", 2, 20, ""))
             .says("The targets get only a small share of one processor.");
 
     private static final String WHAT = "cpu-time";

@@ -1,233 +1,96 @@
 package io.minos.scenarios.draw;
 
-import static io.minos.scenarios.draw.FaultTimetable.after;
-
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Trigger;
-import io.minos.nemesis.internal.Aim;
-import io.minos.nemesis.internal.DrawRule.Role;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Draws the faults of one run. As in swarm testing, the run first gets a few kinds of fault, each with a weight and a
- * favourite aim, so that it meets the same combination several times. Its load is then divided into episodes, each
- * with a group of faults that overlap or one of the {@link FaultSequences}, and a quiet period after it.
+ * The faults of one run: the next moves of its profile, one after the other, and an ending.
+ *
+ * @param load how long the load lasts; the runner adds the time that injecting and healing take
  */
-final class FaultDraw {
-    private static final double WITHOUT_FAULTS = 0.04;
+record FaultDraw(List<Move> moves, List<FaultSpec> faults, Duration load, boolean hasExclusive) {
     private static final long FIRST_MILLIS = 1_000;
-    /** No episode begins later than this before the end of the load. */
-    private static final long LAST_MILLIS = 2_000;
-    /** Longer than the leases that are drawn most often, and than the log that a leader keeps for a follower. */
-    private static final long LONG_OUTAGE_MILLIS = 3_500;
+    private static final long LAST_MILLIS = 1_000;
+    private static final long LOAD_MIN_MILLIS = 8_000;
+    /** The load of a run that looks for leaks is repeated several times. */
+    private static final long ROUND_MIN_MILLIS = 4_000;
+    /** A node that stays degraded after a heal stands out from the others only in a quiet period this long. */
+    private static final long QUIET_MILLIS = 6_500;
+    /** Moves last several election timeouts, so a store with a longer one gets fewer of them in a run. */
+    private static final double ELECTION_MAX_MILLIS = 2_000;
 
-    /** The chance that a run has episodes in which a node crashes in an operator's request. */
-    private static final double WITH_CRASH_WINDOWS = 0.25;
-    private static final double WITH_EXCLUSIVE = 0.35;
-    private static final double WITH_OWN_EXCLUSIVE = 0.6;
-    /** The chance that all nodes restart after the last episode, so that what it left on their disks is read. */
-    private static final double WITH_FINAL_RESTART = 0.35;
-    private static final long RESTART_MILLIS = 2_000;
+    /** @param run counts the earlier runs of the profile */
+    static FaultDraw of(RunProfile profile, long run, Setup setup) {
+        Dice dice = Dice.of(run, profile.text() + " moves");
+        boolean rests = dice.chance(0.5);
+        Move ending = dice.oneOf(Move.FINAL_RESTART, Move.MAJORITY_HEALS);
+        var deck = new Deck<>(profile.moves(setup), true);
+        int count = deck.cards().isEmpty() ? 0
+                : (int) Math.ceil(profile.movesPerRun * Math.min(1, ELECTION_MAX_MILLIS / setup.electionMillis()));
+        List<Deck.Card<Move>> cards = new ArrayList<>(
+                IntStream.range(0, count).mapToObj(index -> deck.at(run * count + index)).toList());
+        // A node with damaged files may refuse to serve, so it must not be needed for a majority.
+        boolean damages = cards.stream().anyMatch(card -> card.choice() == Move.DAMAGE_SERIES);
+        Stream.of(damages ? Move.FINAL_RESTART : ending, Move.FINAL_RESTART)
+                .filter(move -> profile != RunProfile.LEAKS && move.applies(setup)).findFirst()
+                .ifPresent(move -> cards.add(new Deck.Card<>(move, dice.random().nextLong())));
 
-    /** A kind of fault that this run has. */
-    private record InPlay(FaultRecipe recipe, double weight, Aim favourite) {}
-
-    private final Dice dice;
-    private final Setup setup;
-    private final long loadMillis;
-    private final List<InPlay> outages;
-    private final List<InPlay> conditions;
-    private final List<InPlay> operations;
-    private final List<InPlay> exclusive;
-    private final List<MomentRecipe> moments;
-    private final List<FaultRecipe> allowed;
-    private final List<FaultRecipe> crashes;
-    /** The moments in operators' requests at which this run crashes nodes. */
-    private final List<MomentRecipe> windows;
-    /** The chance that an outage is joined by another. */
-    private final double overlap;
-    /** The chance that an episode is one of {@link #sequences}. */
-    private final double sequenceShare;
-    private final boolean endsWithRestart;
-    private final FaultTimetable faults;
-    private final FaultSequences sequences;
-
-    private FaultDraw(Dice dice, Setup setup, List<FaultRecipe> allowed, Duration load) {
-        this.dice = dice;
-        this.setup = setup;
-        this.loadMillis = load.toMillis();
-        // What shapes the run is drawn first, where neighbouring seeds share the choices out.
-        double share = dice.oneOf(0.0, 0.5, 0.8, 1.0);
-        sequenceShare = setup.hasRoles() && setup.nodes() >= 3 ? share : 0;
-        boolean withWindows = dice.chance(WITH_CRASH_WINDOWS);
-        List<FaultRecipe> own = allowed.stream()
-                .filter(recipe -> recipe.own().isPresent() && recipe.isExclusive()).toList();
-        boolean withOwn = !own.isEmpty() && dice.chance(WITH_OWN_EXCLUSIVE);
-        boolean withExclusive = dice.chance(WITH_EXCLUSIVE) || withOwn;
-        endsWithRestart = dice.chance(WITH_FINAL_RESTART);
-        overlap = dice.oneOf(0.0, 0.3, 0.6, 0.9);
-        outages = inPlay(allowed, Role.OUTAGE, dice.oneOf(1, 2, 2, 2, 3, 3, 4, 4));
-        // Over a slow link, the probes that prove another fault of the network take many seconds.
-        boolean cutsLinks = outages.stream().anyMatch(outage -> outage.recipe().kind().isBetweenNodes());
-        conditions = inPlay(allowed.stream().filter(recipe -> !cutsLinks || recipe.kind() != FaultKind.SLOW_LINK).toList(),
-                Role.CONDITION, dice.oneOf(0, 0, 1, 1, 1, 2));
-        operations = inPlay(allowed, Role.OPERATION, dice.oneOf(0, 0, 0, 1, 1, 2));
-        exclusive = inPlay(withOwn ? own : allowed, Role.EXCLUSIVE, withExclusive ? 1 : 0);
-        // A fault that waits for an event keeps its own time, so it could overlap with an exclusive one.
-        moments = MomentRecipe.RECIPES.stream().filter(moment -> moment.causes().isEmpty() && dice.chance(0.4)
-                && (exclusive.isEmpty() || !(moment.example() instanceof Moment.OnEvent)) && canCome(moment)).toList();
-        this.allowed = allowed;
-        crashes = allowed.stream().filter(recipe -> recipe.kind().definition().has(FaultTrait.CRASHES)).toList();
-        windows = !exclusive.isEmpty() || crashes.isEmpty() || !withWindows ? List.of()
-                : MomentRecipe.RECIPES.stream().filter(moment -> cause(moment).isPresent() && canCome(moment)).toList();
-        faults = new FaultTimetable(dice, setup, allowed);
-        sequences = new FaultSequences(dice, setup, faults, exclusive.isEmpty());
-    }
-
-    /** @param allowed the recipes whose faults the cluster can have and the store's promises cover */
-    static List<FaultSpec> of(Dice dice, Setup setup, List<FaultRecipe> allowed, Duration load) {
-        return dice.chance(WITHOUT_FAULTS) ? List.of() : new FaultDraw(dice, setup, allowed, load).episodes();
-    }
-
-    private boolean canCome(MomentRecipe moment) {
-        return moment.applies().test(setup) && setup.offer().reveals(moment.example());
-    }
-
-    /** Returns the operation whose request the moment waits for. */
-    private Optional<FaultRecipe> cause(MomentRecipe moment) {
-        return allowed.stream().filter(recipe -> recipe.role() == Role.OPERATION
-                && moment.causes().contains(recipe.kind())).findFirst();
-    }
-
-    private List<InPlay> inPlay(List<FaultRecipe> allowed, Role role, int count) {
-        List<FaultRecipe> left = new ArrayList<>(allowed.stream()
-                .filter(recipe -> recipe.role() == role && recipe.applies().test(setup)).toList());
-        List<InPlay> chosen = new ArrayList<>();
-        while (chosen.size() < count && !left.isEmpty()) {
-            FaultRecipe recipe = dice.weighted(left, FaultRecipe::weight);
-            left.remove(recipe);
-            chosen.add(new InPlay(recipe, dice.between(1, 3), dice.pick(recipe.aims())));
-        }
-        return chosen;
-    }
-
-    private List<FaultSpec> episodes() {
-        long exclusiveFrom = exclusive.isEmpty() ? Long.MAX_VALUE : dice.oneOf(0, 2_000);
-        long at = sequences.open(FIRST_MILLIS);
-        long last = loadMillis - LAST_MILLIS - (endsWithRestart ? RESTART_MILLIS : 0);
-        while (at + faults.overheadMillis() < last) {
-            if (at >= exclusiveFrom) {
-                exclusiveFrom = Long.MAX_VALUE;
-                at += faults.elections(100, 200); // The cluster has a leader again by then.
-                crashInMemberChange(exclusive.get(0).recipe().kind(), at);
-                at = add(exclusive.get(0), at, exclusive.get(0).recipe().own().map(fault -> fault.duration().toMillis())
-                        .filter(millis -> millis > 0).orElseGet(() -> dice.scaled(1_500, 3_000)));
-            } else if (!windows.isEmpty() && dice.chance(0.6)) {
-                at = crashWindow(at);
-            } else if (exclusiveFrom == Long.MAX_VALUE && dice.chance(sequenceShare)) {
-                at = sequences.add(at);
-            } else {
-                // A fault that waits for a moment may come late, and must not meet the exclusive one.
-                at = episode(at, exclusiveFrom == Long.MAX_VALUE);
+        List<FaultTimetable> timetables = cards.stream().map(card -> card.choice().draw(card.visit(), setup)).toList();
+        boolean exclusive = timetables.stream().flatMap(move -> move.entries().stream())
+                .anyMatch(FaultTimetable.Entry::exclusive);
+        int restsBefore = rests ? dice.between(1, Math.max(1, count)) : 0;
+        List<FaultSpec> faults = new ArrayList<>();
+        long at = FIRST_MILLIS;
+        for (int index = 0; index < timetables.size(); index++) {
+            if (index > 0) {
+                at += index == restsBefore ? QUIET_MILLIS : dice.scaled(100, 1_500);
             }
-            if (dice.chance(0.2)) {
-                at += dice.scaled(1_500, 3_000);
-                faults.awaitRecovery(at);
-            } else {
-                at += faults.elections(30, 200);
+            faults.addAll(placed(timetables.get(index), at, index > 0, exclusive, setup));
+            at += timetables.get(index).end();
+        }
+        faults.sort(Comparator.comparing(fault -> fault.trigger().first()));
+        long load = Math.max(at + LAST_MILLIS, profile == RunProfile.LEAKS ? ROUND_MIN_MILLIS : LOAD_MIN_MILLIS);
+        return new FaultDraw(cards.stream().map(Deck.Card::choice).toList(), faults, Duration.ofMillis(load),
+                exclusive);
+    }
+
+    /**
+     * An election or a restart cures most hangs, so a move that follows another waits until every node serves.
+     *
+     * @param exclusive whether the run has a fault with which no other may overlap
+     */
+    private static List<FaultSpec> placed(FaultTimetable move, long start, boolean follows, boolean exclusive,
+            Setup setup) {
+        List<FaultSpec> faults = new ArrayList<>();
+        boolean waits = follows && setup.offer().reveals(new Moment.Recovered());
+        for (FaultTimetable.Entry entry : move.entries()) {
+            Optional<Moment> moment = entry.moment().filter(one -> !exclusive || cannotStray(one));
+            if (waits && moment.isEmpty()) {
+                moment = Optional.of(new Moment.Recovered());
+                waits = false;
             }
+            // An event is awaited from the start of the move, since its cause comes before the fault's own time.
+            boolean onEvent = moment.filter(Moment.OnEvent.class::isInstance).isPresent();
+            Trigger due = new Trigger.After(Duration.ofMillis(onEvent ? start : start + entry.at()));
+            FaultSpec fault = entry.fault();
+            faults.add(new FaultSpec(fault.kind(), fault.target(), fault.parameters(),
+                    moment.<Trigger>map(one -> new Trigger.When(one, due)).orElse(due), fault.duration(), true));
         }
-        if (endsWithRestart) {
-            faults.awaitRecovery(at);
-            faults.add(Aim.ALL, at, 100, FaultKind.KILL, FaultKind.KILL, FaultKind.POWER_CUT);
-        }
-        return faults.before(loadMillis);
+        return faults;
     }
 
-    /** Adds an operator's request and a crash of the node that gets it, and returns when that ends. */
-    private long crashWindow(long start) {
-        MomentRecipe moment = dice.weighted(windows, MomentRecipe::weight);
-        FaultRecipe cause = cause(moment).orElseThrow();
-        faults.add(cause, Aim.RANDOM, after(start + 100), 50);
-        return crash(moment, start) + 100;
-    }
-
-    /** One crash does not go beyond a store's guarantees while its members change, unless it has lost its primary. */
-    private void crashInMemberChange(FaultKind kind, long start) {
-        List<MomentRecipe> fitting = MomentRecipe.RECIPES.stream()
-                .filter(moment -> moment.causes().contains(kind) && canCome(moment)).toList();
-        if (!fitting.isEmpty() && !crashes.isEmpty() && kind != FaultKind.FAILOVER && dice.chance(0.4)) {
-            crash(dice.weighted(fitting, MomentRecipe::weight), start - 100);
-        }
-    }
-
-    private long crash(MomentRecipe moment, long from) {
-        long length = faults.elections(10, 150);
-        faults.add(dice.weighted(crashes, FaultRecipe::weight), moment.aim(),
-                new Trigger.When(moment.draw().apply(dice), after(from)), length);
-        return from + length + setup.startMillis(); // The faults' clock runs on while that node starts.
-    }
-
-    /** Adds the faults of one episode, and returns when it ends. */
-    private long episode(long start, boolean mayWait) {
-        List<InPlay> background = conditions.stream().filter(condition -> dice.chance(0.75)).toList();
-        long at = background.isEmpty() ? start : start + dice.scaled(300, 800);
-        if (!operations.isEmpty() && dice.chance(0.7)) {
-            at = add(choose(operations), at, 100) + dice.oneOf(0, 0, 100, 500);
-        }
-        long end = outages.isEmpty() ? at + faults.elections(100, 400) : outages(at, mayWait);
-        long conditionsEnd = end + dice.oneOf(0L, faults.elections(50, 200));
-        background.forEach(condition -> add(condition, start, conditionsEnd - start));
-        return background.isEmpty() ? end : conditionsEnd;
-    }
-
-    /** Adds an outage and those that begin with it, during it, as it ends, or at a moment that it causes. */
-    private long outages(long start, boolean mayWait) {
-        InPlay first = choose(outages);
-        long end = add(first, start, length());
-        long at = start;
-        List<InPlay> together = new ArrayList<>(List.of(first));
-        while (together.size() < 3 && dice.chance(overlap)) {
-            InPlay next = choose(outages);
-            at = together.contains(next) ? end + faults.elections(0, 150)
-                    : dice.oneOf(at, at, (at + end) / 2, Math.max(at, end - 100), end);
-            end = Math.max(end, add(next, at, length()));
-            together.add(next);
-        }
-        if (mayWait && !moments.isEmpty() && dice.chance(0.6)) {
-            MomentRecipe moment = dice.weighted(moments, MomentRecipe::weight);
-            long from = dice.oneOf(start + 100, end);
-            long length = length();
-            faults.add(choose(outages).recipe(), moment.aim(),
-                    new Trigger.When(moment.draw().apply(dice), after(from)), length);
-            end = Math.max(end, from + setup.electionMillis() + length);
-        }
-        return end;
-    }
-
-    /** Most outages last until the others have elected a leader; some end before that, and some much later. */
-    private long length() {
-        long usual = faults.elections(180, 350);
-        return dice.oneOf(faults.elections(10, 100), usual, usual, usual,
-                Math.max(LONG_OUTAGE_MILLIS, faults.elections(300, 400)));
-    }
-
-    private InPlay choose(List<InPlay> kinds) {
-        return dice.weighted(kinds, InPlay::weight);
-    }
-
-    /** Adds a fault, and returns when it ends. */
-    private long add(InPlay kind, long at, long length) {
-        Aim aim = dice.chance(0.6) ? kind.favourite() : dice.pick(kind.recipe().aims());
-        Trigger trigger = kind.recipe().ownMoment().filter(moment -> exclusive.isEmpty())
-                .<Trigger>map(moment -> new Trigger.When(moment, after(at))).orElse(after(at));
-        faults.add(kind.recipe(), aim, trigger, length);
-        return at + length;
+    /** A fault that waits for any other moment could come in the middle of a fault that it is not meant for. */
+    private static boolean cannotStray(Moment moment) {
+        return moment instanceof Moment.Recovered
+                || (moment instanceof Moment.During during && during.work() == Moment.Work.MEMBERSHIP_CHANGE)
+                || (moment instanceof Moment.After after && after.work() == Moment.Work.MEMBERSHIP_CHANGE);
     }
 }

@@ -21,12 +21,13 @@ import java.util.stream.Stream;
  * @param parameters draws those of the scenario file
  * @param applies whether the store's guarantees hold under it in a run with this setup
  * @param own the fault of the subject's file that it repeats, with that fault's target
+ * @param lasting whether it damages files and leaves them so
  */
 record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Parameters parameters,
-        Predicate<Setup> applies, Optional<FaultSpec> own) {
+        Predicate<Setup> applies, Optional<FaultSpec> own, boolean lasting) {
     FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Parameters parameters,
             Predicate<Setup> applies) {
-        this(kind, role, weight, aims, parameters, applies, Optional.empty());
+        this(kind, role, weight, aims, parameters, applies, Optional.empty(), false);
     }
 
     interface Parameters {
@@ -37,6 +38,11 @@ record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Par
         @Override
         public String oneOf(String... values) {
             return dice.oneOf(values);
+        }
+
+        @Override
+        public String scaled(long min, long max, String unit) {
+            return dice.scaled(min, max) + unit;
         }
 
         @Override
@@ -51,15 +57,11 @@ record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Par
                 setup -> setup.nodes() >= rule.nodesMin() && (rule.withLargeValues() || !setup.hasLargeValues()));
     }
 
-    /** Returns about how long it takes to inject and to heal. */
-    long overheadMillis() {
-        return role == Role.EXCLUSIVE ? 2_500 : restarts() ? 1_000 : kind.isBetweenNodes() ? 600 : 300;
-    }
-
     /** Returns whether it is an outage after which a node has to start again. */
     boolean restarts() {
         return !isExclusive()
-                && kind.definition().has(FaultTrait.ENDS_PROCESS, FaultTrait.FAILS_DISK, FaultTrait.CONDITIONAL);
+                && kind.definition().has(FaultTrait.ENDS_PROCESS, FaultTrait.FAILS_DISK, FaultTrait.CONDITIONAL,
+                        FaultTrait.SETS_FAILPOINT);
     }
 
     /** Returns this recipe with one parameter, which has one of these values. */
@@ -76,6 +78,10 @@ record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Par
     /** Returns the trigger that the file gives it. An exclusive fault has none, since it must not come late. */
     Optional<Moment> ownMoment() {
         return own.filter(fault -> !isExclusive()).flatMap(fault -> fault.trigger().moment());
+    }
+
+    boolean isOwn() {
+        return own.isPresent();
     }
 
     boolean isExclusive() {

@@ -8,6 +8,7 @@ import io.minos.nemesis.internal.Aim;
 import io.minos.nemesis.internal.DrawRule;
 import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.scenarios.plan.DetectedDamage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,15 +17,7 @@ import java.util.stream.Stream;
 
 /** The faults that a hunt draws, and the reasons why it does not draw the others, as their definitions state them. */
 final class FaultRecipes {
-    /** Published seeds depend on this order. A new kind needs no entry, and comes after these. */
-    private static final List<String> ORDER = List.of("""
-            kill partition pause power-cut partition-one-way clog flapping stall-thread failpoint disk-error latency
-            slow-disk client-partition cpu-throttle slow-link reset loss duplicate reorder clock-jump clock-drift
-            transfer-leader defragment compact snapshot member-replace member-remove member-add-learner wipe bit-flip
-            torn-end roll-back rolling-restart disk-full read-only-disk restore""".split("\\s+"));
-
-    static final List<FaultRecipe> RECIPES = Stream.concat(ORDER.stream().map(FaultKind::parse),
-                    Stream.of(FaultKind.values())).distinct()
+    static final List<FaultRecipe> RECIPES = Stream.of(FaultKind.values())
             .flatMap(kind -> kind.definition().drawRule().map(rule -> FaultRecipe.of(kind, rule)).stream()).toList();
 
     /** Why a kind has no recipe. */
@@ -33,6 +26,16 @@ final class FaultRecipes {
             .collect(Collectors.toUnmodifiableMap(kind -> kind, kind -> kind.definition().whyNotDrawn()));
 
     private FaultRecipes() {}
+
+    /** Draws up to {@code count} different recipes by their weights. */
+    static List<FaultRecipe> some(Dice dice, int count, List<FaultRecipe> recipes) {
+        List<FaultRecipe> left = new ArrayList<>(recipes);
+        List<FaultRecipe> chosen = new ArrayList<>();
+        while (chosen.size() < count && !left.isEmpty()) {
+            chosen.add(left.remove(left.indexOf(dice.weighted(left, FaultRecipe::weight))));
+        }
+        return chosen;
+    }
 
     /**
      * Returns a recipe for each fault of the subject's file. Those of a role weigh as much together as all its other
@@ -44,7 +47,7 @@ final class FaultRecipes {
             double weight = RECIPES.stream().filter(recipe -> recipe.role() == role).mapToDouble(FaultRecipe::weight)
                     .sum() / faults.stream().filter(other -> role(other) == role).count();
             return new FaultRecipe(fault.kind(), role, weight, List.of(Aim.RANDOM), (dice, setup) -> fault.parameters(),
-                    setup -> fits(fault, setup), Optional.of(fault));
+                    setup -> fits(fault, setup), Optional.of(fault), false);
         }).toList();
     }
 
@@ -63,8 +66,8 @@ final class FaultRecipes {
     /** Returns a recipe for each damage that the store promises to detect. The damaged node stays a member. */
     static List<FaultRecipe> damage(Subject subject) {
         return subject.program().map(program -> DetectedDamage.of(subject.scenario(), program)).orElse(List.of())
-                .stream().map(damage -> FaultRecipe.of(FaultKind.parse(damage.kind()),
-                        Role.EXCLUSIVE.of(1, Aim.LEADER, Aim.FOLLOWER).ifNodeCanBeLost()
-                                .with(dice -> Map.of("files", damage.files(), "stays", "true")))).toList();
+                .stream().map(damage -> new FaultRecipe(FaultKind.parse(damage.kind()), Role.EXCLUSIVE, 1,
+                        List.of(Aim.RANDOM), (dice, setup) -> Map.of("files", damage.files(), "stays", "true"),
+                        setup -> setup.dataNodes().size() >= 3, Optional.empty(), true)).toList();
     }
 }

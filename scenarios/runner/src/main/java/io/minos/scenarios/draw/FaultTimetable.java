@@ -1,7 +1,10 @@
 package io.minos.scenarios.draw;
 
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.nemesis.cluster.Capability;
+import static io.minos.nemesis.fault.FaultKind.CLIENT_PARTITION;
+import static io.minos.nemesis.fault.FaultKind.KILL;
+import static io.minos.nemesis.fault.FaultKind.POWER_CUT;
+import static io.minos.nemesis.internal.Aim.ALL;
+
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
@@ -14,100 +17,112 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** The faults that have been drawn for a run so far. Times are milliseconds on the faults' clock. */
+/**
+ * The faults of one move. Times are milliseconds from its start on the faults' clock, which stands still while a fault
+ * is injected or healed. Each method that adds a fault returns when it ends. A fault that the run cannot have is left
+ * out, so a move is written once for all stores.
+ */
 final class FaultTimetable {
+    /** As a length, this keeps a fault in force until the load ends. */
+    static final long UNTIL_END = 0;
+
+    /** @param moment what it waits for where it may; otherwise it comes at its time */
+    record Entry(FaultSpec fault, long at, Optional<Moment> moment, boolean exclusive) {}
+
+    private final long visit;
     private final Dice dice;
     private final Setup setup;
-    private final List<FaultRecipe> allowed;
-    private final List<FaultSpec> faults = new ArrayList<>();
-    private final List<Long> recoveries = new ArrayList<>();
-    private long overheadMillis;
+    private final List<Entry> entries = new ArrayList<>();
+    private long end;
 
-    /** @param allowed the recipes whose faults the cluster can have and the store's promises cover */
-    FaultTimetable(Dice dice, Setup setup, List<FaultRecipe> allowed) {
+    FaultTimetable(long visit, Dice dice, Setup setup) {
+        this.visit = visit;
         this.dice = dice;
         this.setup = setup;
-        this.allowed = allowed.stream().filter(recipe -> recipe.applies().test(setup)).toList();
     }
 
-    static Trigger after(long millis) {
-        return new Trigger.After(Duration.ofMillis(millis));
+    /** Returns how often the move has come before. */
+    long visit() {
+        return visit;
     }
 
-    /** The faults' clock stands still while one is injected or healed, so the load has to leave this much room. */
-    long overheadMillis() {
-        return overheadMillis;
+    /** Returns when the last fault so far ends. */
+    long end() {
+        return end;
+    }
+
+    List<Entry> entries() {
+        return entries.stream().sorted(Comparator.comparingLong(Entry::at)).toList();
     }
 
     /** Draws a time between two percentages of the election timeout, in steps of 50 ms. */
     long elections(int percentMin, int percentMax) {
-        return Math.max(1, dice.between(percentMin, percentMax) * setup.electionMillis() / 5_000) * 50;
+        return Math.max(1, dice.scaled(percentMin, percentMax) * setup.electionMillis() / 5_000) * 50;
     }
 
-    /** Draws one of the kinds that this run can have. One that is listed twice is twice as likely. */
-    Optional<FaultRecipe> oneOf(FaultKind... kinds) {
-        List<FaultRecipe> possible = Stream.of(kinds)
-                .flatMap(kind -> allowed.stream().filter(recipe -> recipe.kind() == kind).limit(1)).toList();
-        return possible.isEmpty() ? Optional.empty() : Optional.of(dice.pick(possible));
+    /** Draws a time that is long enough for an election, and for the load to leave a node far behind. */
+    long absence() {
+        return Math.max(dice.scaled(1_000, 4_000), elections(180, 300));
     }
 
-    void add(FaultRecipe recipe, Aim aim, Trigger trigger, long length) {
-        add(recipe, recipe.own().map(fault -> List.of(fault.target()))
-                .orElseGet(() -> aim.targets(setup.nodes(), setup.hasRoles())), trigger, length);
+    List<Target> targets(Aim aim) {
+        return aim.targets(setup.nodes(), setup.hasRoles());
     }
 
-    /** Adds one fault for each target. */
-    void add(FaultRecipe recipe, List<Target> targets, Trigger trigger, long length) {
+    static List<Target> named(List<String> nodes) {
+        return nodes.isEmpty() ? List.of() : List.of(new Target.Named(nodes));
+    }
+
+    /** Draws a node by name, so that several faults can hit the same one. */
+    List<Target> victim() {
+        return named(List.of(dice.pick(setup.dataNodes())));
+    }
+
+    /** Adds one fault for each target, or one for the target that the subject's file gives it. */
+    long add(FaultRecipe recipe, List<Target> targets, long at, long length, Optional<Moment> moment) {
         Map<String, String> parameters = recipe.parameters().draw(dice, setup);
-        // Files are damaged only once the other nodes accept a write, which standbys never do.
-        boolean sparesPrimary = recipe.own().isEmpty() && recipe.kind().definition().has(FaultTrait.DAMAGES_FILES)
-                && setup.offer().lacks(Capability.STANDBYS).isEmpty();
-        for (Target target : sparesPrimary ? Aim.FOLLOWER.targets(setup.nodes(), setup.hasRoles()) : targets) {
-            var fault = new FaultSpec(recipe.kind(), target, parameters, trigger, Duration.ofMillis(length), true);
-            faults.add(fault.promotingParameter().filter(name -> !setup.offer().promotesLearners())
-                    .map(name -> fault.with(name, "false")).orElse(fault));
-            overheadMillis += recipe.overheadMillis();
+        for (Target target : recipe.own().map(fault -> List.of(fault.target())).orElse(targets)) {
+            var fault = new FaultSpec(recipe.kind(), target, parameters, new Trigger.After(Duration.ZERO),
+                    Duration.ofMillis(length), true);
+            entries.add(new Entry(fault.promotingParameter().filter(name -> !setup.offer().promotesLearners())
+                    .map(name -> fault.with(name, "false")).orElse(fault), at,
+                    moment.filter(setup.offer()::reveals), recipe.isExclusive()));
+            end = Math.max(end, at + length);
         }
-    }
-
-    /** Adds a fault of one of the kinds, unless this run can have none of them, and returns when it would end. */
-    long add(Aim aim, long at, long length, FaultKind... kinds) {
-        oneOf(kinds).ifPresent(recipe -> add(recipe, aim, after(at), length));
         return at + length;
     }
 
-    /** As {@link #add(Aim, long, long, FaultKind...)}, but waits for the moment if the store reveals it. */
-    void addWhen(Moment moment, Aim aim, long from, long length, FaultKind... kinds) {
-        Trigger trigger = setup.offer().reveals(moment) ? new Trigger.When(moment, after(from)) : after(from);
-        oneOf(kinds).ifPresent(recipe -> add(recipe, aim, trigger, length));
+    long add(FaultRecipe recipe, List<Target> targets, long at, long length) {
+        return add(recipe, targets, at, length, recipe.ownMoment());
     }
 
-    /**
-     * Lets the first fault from this time on wait until every node serves again. An election or a restart cures most
-     * hangs, so the check {@code recovery} would otherwise see only those that the last fault leaves.
-     */
-    void awaitRecovery(long at) {
-        if (setup.offer().reveals(new Moment.Recovered())) {
-            recoveries.add(at);
-        }
+    /** Adds a fault with one of its recipe's usual targets. */
+    long add(FaultRecipe recipe, long at, long length) {
+        return add(recipe, targets(dice.pick(recipe.aims())), at, length);
     }
 
-    /** Returns the faults that begin before the time, in their order. */
-    List<FaultSpec> before(long millis) {
-        List<FaultSpec> ordered = new ArrayList<>(faults.stream().filter(fault -> fault.trigger().first().toMillis() < millis)
-                .sorted(Comparator.comparing(fault -> fault.trigger().first())).toList());
-        for (long at : recoveries) {
-            ordered.stream().filter(fault -> fault.trigger().first().toMillis() >= at && fault.trigger().event().isEmpty())
-                    .findFirst().filter(fault -> fault.trigger() instanceof Trigger.After)
-                    .ifPresent(fault -> ordered.set(ordered.indexOf(fault), afterRecovery(fault)));
-        }
-        return List.copyOf(ordered);
+    /** Adds a fault of one of the kinds. One that is listed twice is twice as likely. */
+    long add(List<Target> targets, long at, long length, FaultKind... kinds) {
+        return setup.has(kinds) ? add(dice.pick(setup.recipesOf(kinds)), targets, at, length) : at + length;
     }
 
-    private static FaultSpec afterRecovery(FaultSpec fault) {
-        return new FaultSpec(fault.kind(), fault.target(), fault.parameters(),
-                new Trigger.When(new Moment.Recovered(), fault.trigger()), fault.duration(), fault.optional());
+    long add(Aim aim, long at, long length, FaultKind... kinds) {
+        return add(targets(aim), at, length, kinds);
+    }
+
+    long crash(List<Target> targets, long at) {
+        return crash(targets, at, Optional.empty());
+    }
+
+    /** Adds a short crash. A power cut can leave all that a kill leaves and more, so it is the more likely one. */
+    long crash(List<Target> targets, long at, Optional<Moment> moment) {
+        List<FaultRecipe> crashes = setup.recipesOf(POWER_CUT, POWER_CUT, POWER_CUT, KILL);
+        return crashes.isEmpty() ? at : add(dice.pick(crashes), targets, at, elections(5, 80), moment);
+    }
+
+    /** Keeps all clients away, so that no later write syncs or replaces what the nodes write meanwhile. */
+    void withoutLoad(long from, long until) {
+        add(ALL, from, until - from, CLIENT_PARTITION);
     }
 }

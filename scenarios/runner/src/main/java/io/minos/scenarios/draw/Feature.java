@@ -14,6 +14,7 @@ import java.util.TreeSet;
  * A hunt's coverage counts features.
  */
 public record Feature(String dimension, String value) implements Comparable<Feature> {
+    public static final String PROFILE = "profile";
     public static final String NODES = "nodes";
     public static final String WORKLOAD = "workload";
     public static final String FAULT = "fault";

@@ -8,24 +8,22 @@ import io.minos.nemesis.fault.IoActivity;
 import io.minos.nemesis.fault.IoPoints;
 import io.minos.nemesis.fault.IoPoints.Point;
 import io.minos.nemesis.fault.Target;
-import io.minos.nemesis.fault.Trigger;
 import io.minos.nemesis.internal.Aim;
 import io.minos.nemesis.internal.DrawRule.Role;
-import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Draws faults at a store's I/O points. A point that occurs once is as likely as one that occurs all the time. A crash
- * window is a small part of the points, so besides the single faults among others, some runs are a sweep. Each sweep
- * tries the next points of an {@link IoPointDeck}, one after the other.
- */
+/** Draws faults at a store's I/O points. A point that occurs once is as likely as one that occurs all the time. */
 final class IoPointDraw {
-    private static final int POINTS_PER_SWEEP = 12;
+    /** A rename commits a file, so a store must handle a crash before it, a crash after it, and its failure. */
+    private static final int RENAME_COPIES = 3;
     private static final String ANY_CALL = "any";
     /** A later call of the load is like an earlier one, and takes longer to reach. */
     private static final int COUNT_MAX = 30;
@@ -33,9 +31,6 @@ final class IoPointDraw {
     private static final int LEARNED_LOAD_PER_WAIT = 3;
     /** Where the load makes the same call, most of those that were counted during an activity were the load's. */
     private static final int CALLS_PER_CALL_OF_ACTIVITY = 3;
-    private static final long LENGTH_MILLIS = 200;
-    private static final long FIRST_MILLIS = 1_000;
-    private static final long LAST_MILLIS = 1_500;
     /** Crashes at random times reach many points too, but only a failed call runs the code that handles its error. */
     private static final Map<IoAction, Double> WEIGHTS = Map.of(IoAction.KILL, 8.0, IoAction.POWER_CUT, 6.0,
             IoAction.TORN_WRITE, 4.0, IoAction.DELAY, 1.5, IoAction.EIO, 3.5, IoAction.ENOSPC, 3.5);
@@ -43,11 +38,9 @@ final class IoPointDraw {
     private static final Set<String> NEED_NO_SPACE = Set.of("unlink", "ftruncate");
 
     private final Subject subject;
+    private final Map<Point, List<IoAction>> actionsByPoint = new ConcurrentHashMap<>();
     /** Those at which some action is allowed. */
     private final List<Point> points;
-
-    /** @param load how long the load has to last for each fault to have its turn */
-    record Sweep(List<FaultSpec> faults, Duration load) {}
 
     /** @param learned if there are none, any call on any file stands in for them */
     IoPointDraw(Subject subject, IoPoints learned) {
@@ -59,49 +52,61 @@ final class IoPointDraw {
 
     /** Returns the recipe for single faults among others. */
     FaultRecipe recipe() {
-        return new FaultRecipe(FaultKind.IO_POINT, Role.OUTAGE, 3, List.of(Aim.LEADER, Aim.FOLLOWER),
-                (dice, setup) -> parameters(dice, setup, anyPoint(dice), false), setup -> hasPoints());
+        return recipe((dice, setup) -> dealt(dice.random().nextInt(Integer.MAX_VALUE)).parameters().draw(dice, setup));
+    }
+
+    private FaultRecipe recipe(FaultRecipe.Parameters parameters) {
+        return new FaultRecipe(FaultKind.IO_POINT, Role.OUTAGE, 3, List.of(Aim.LEADER, Aim.FOLLOWER), parameters,
+                setup -> hasPoints());
     }
 
     boolean hasPoints() {
         return !points.isEmpty();
     }
 
-    /**
-     * @param number counts the sweeps of earlier seeds
-     * @param allowed the recipes whose faults the cluster can have and the store's guarantees cover
-     * @param light whether the load is much lighter than the one with which the points were learned
-     */
-    Sweep sweep(long number, Dice dice, Setup setup, List<FaultRecipe> allowed, boolean light) {
-        // Without its leader a cluster waits for an election, in which it reaches few points.
-        Aim aim = dice.oneOf(Aim.FOLLOWER, Aim.FOLLOWER, Aim.RANDOM, Aim.LEADER);
-        long pauseMillis = aim == Aim.FOLLOWER && setup.nodes() > 1 ? 200 : 200 + setup.electionMillis();
-        long stepMillis = LENGTH_MILLIS + pauseMillis;
-        var opening = new FaultTimetable(dice, setup, allowed);
-        long first = new FaultSequences(dice, setup, opening, false).open(FIRST_MILLIS);
-        List<FaultSpec> faults = new ArrayList<>(opening.before(first));
-        var deck = new IoPointDeck(points);
-        for (int i = 0; i < POINTS_PER_SWEEP; i++) {
-            IoPointDeck.Card card = deck.at(number * POINTS_PER_SWEEP + i);
-            // The visits of a point share out the actions among them, as neighbouring seeds do with other choices.
-            Point point = card.point();
-            Dice forVisit = Dice.of(card.visit() + 1, String.join(" ", point.activity().text(), point.call(), point.file()));
-            faults.add(new FaultSpec(FaultKind.IO_POINT, aim.targets(setup.nodes(), setup.hasRoles()).get(0), parameters(forVisit, setup, point, light),
-                    new Trigger.After(Duration.ofMillis(first + i * stepMillis)), Duration.ofMillis(LENGTH_MILLIS), true));
-        }
-        // Restarts make the faults late, and the load then goes on until the last one is over.
-        return new Sweep(faults, Duration.ofMillis(first + POINTS_PER_SWEEP * stepMillis + LAST_MILLIS));
+    /** The activities take turns, and each deals all its points before it repeats one with another action. */
+    FaultRecipe dealt(long position) {
+        Deck.Card<IoActivity> turn = new Deck<>(points.stream().map(Point::activity).distinct().toList(), false)
+                .at(position);
+        Deck.Card<Point> card = new Deck<>(during(turn.choice()), false).at(turn.visit());
+        Point point = card.choice();
+        String name = String.join(" ", point.activity().text(), point.call(), point.file());
+        return recipe((dice, setup) -> parameters(Dice.of(card.visit(), name), setup, point, actions(point)));
     }
 
-    private Point anyPoint(Dice dice) {
-        IoActivity activity = dice.pick(points.stream().map(Point::activity).distinct().toList());
-        return dice.pick(points.stream().filter(one -> one.activity() == activity).toList());
+    Optional<FaultRecipe> crashAtStart(Dice dice) {
+        return oneOf(dice, during(IoActivity.START), IoPointDraw::crashes);
     }
 
-    private Map<String, String> parameters(Dice dice, Setup setup, Point point, boolean light) {
+    Optional<FaultRecipe> failedCall(Dice dice) {
+        return oneOf(dice, during(IoActivity.LOAD), IoAction::failsCall);
+    }
+
+    Optional<FaultRecipe> crashAtFileChange(Dice dice) {
+        return oneOf(dice, Stream.of("rename", "rename,ftruncate", "rename,ftruncate,unlink")
+                .map(calls -> new Point(IoActivity.LOAD, calls, "*", 3 * LEARNED_LOAD_PER_WAIT)).toList(),
+                IoPointDraw::crashes);
+    }
+
+    private static boolean crashes(IoAction action) {
+        return action == IoAction.KILL || action.cutsPower();
+    }
+
+    private List<Point> during(IoActivity activity) {
+        return points.stream().filter(point -> point.activity() == activity).flatMap(point ->
+                Collections.nCopies(point.call().equals("rename") ? RENAME_COPIES : 1, point).stream()).toList();
+    }
+
+    private Optional<FaultRecipe> oneOf(Dice dice, List<Point> candidates, Predicate<IoAction> wanted) {
+        return Optional.of(candidates.stream().filter(point -> actions(point).stream().anyMatch(wanted)).toList())
+                .filter(possible -> !possible.isEmpty()).map(dice::pick).map(point -> recipe((forFault, setup) ->
+                        parameters(forFault, setup, point, actions(point).stream().filter(wanted).toList())));
+    }
+
+    private Map<String, String> parameters(Dice dice, Setup setup, Point point, List<IoAction> actions) {
         IoActivity activity = point.activity();
-        IoAction action = dice.weighted(actions(point), WEIGHTS::get);
-        int countMax = Math.max(1, Math.min(reachableCount(point, light), COUNT_MAX));
+        IoAction action = dice.weighted(actions, WEIGHTS::get);
+        int countMax = Math.max(1, Math.min(reachableCount(point, setup.light()), COUNT_MAX));
         Map<String, String> parameters = new TreeMap<>(Map.of("during", activity.text(), "call", point.call(),
                 "file", point.file(), "action", action.text(),
                 "count", Long.toString(dice.scaled(1, countMax))));
@@ -134,6 +139,10 @@ final class IoPointDraw {
     }
 
     private List<IoAction> actions(Point point) {
+        return actionsByPoint.computeIfAbsent(point, this::allowedActions);
+    }
+
+    private List<IoAction> allowedActions(Point point) {
         return Stream.of(IoAction.values()).filter(WEIGHTS::containsKey)
                 .filter(action -> action != IoAction.TORN_WRITE || point.call().equals(ANY_CALL)
                         || IoRule.TEARABLE.contains(point.call()))

@@ -30,7 +30,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The store that scenarios are drawn for, in the place where it runs.
@@ -71,9 +70,27 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
         } else if (nodeCounts.isEmpty()) {
             return hasBackends() ? List.of(1, 1, 2, 2, 2, 2, 2, 3) : List.of(1, 3, 3, 3, 3, 3, 3, 5);
         }
-        // These are sevenths of the range. The second slot changes the members, for which it needs a large cluster.
-        return Stream.of(0, 6, 1, 2, 3, 4, 5, 7)
-                .map(step -> nodeCounts.get(Math.min(nodeCounts.size() - 1, step * nodeCounts.size() / 7))).toList();
+        return nodeCounts;
+    }
+
+    /** Returns the store's time scale, by which faults are timed: how long its nodes wait for a silent leader. */
+    long electionMillis() {
+        return program.flatMap(store -> store.electionTimeout(scenario.cluster().flags()))
+                .orElse(Duration.ofSeconds(1)).toMillis();
+    }
+
+    long startMillis() {
+        return program.map(StoreProgram::startTime).orElse(Duration.ZERO).toMillis();
+    }
+
+    /** Returns whether the clients are Minos's own, which can repeat their load and probe single nodes. */
+    boolean generatesLoad() {
+        return program.isPresent() && !hasTestCommands();
+    }
+
+    boolean isAvailableWithMajority() {
+        return scenario.majorityFirst()
+                || (generatesLoad() && ProgramProfile.of(program.orElseThrow().profile()).isAvailableWithMajority());
     }
 
     List<Workload> ownWorkloads() {

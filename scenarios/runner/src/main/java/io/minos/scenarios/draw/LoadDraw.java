@@ -1,0 +1,44 @@
+package io.minos.scenarios.draw;
+
+import io.minos.checker.history.F;
+import io.minos.scenarios.scenario.Scenario;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/** The pace of a run's clients. */
+record LoadDraw(double rate, int clients, Duration timeout, Duration compactEvery) {
+    private static final long RATE_MIN = 60;
+    private static final long OPERATIONS_MIN = 800;
+    private static final long TIMEOUT_MIN_MILLIS = 600;
+    private static final long TIMEOUT_MAX_MILLIS = 8_000;
+    /** What a request may need on an idle machine. With TLS, each timeout also causes another handshake. */
+    private static final long REQUEST_MILLIS = 300;
+    private static final long REQUEST_WITH_TLS_MILLIS = 2_000;
+
+    /** @param slowdown how many times slower the machine is than an idle one with two processors */
+    static LoadDraw of(Dice dice, Setup setup, boolean tls, double slowdown) {
+        Scenario given = setup.subject().scenario();
+        if (given.cluster().isMaelstrom()) {
+            return new LoadDraw(given.rate(), given.concurrency(), given.timeout(), Duration.ZERO);
+        }
+        // A node that starts slowly takes several times as long while the load uses all processors.
+        double cost = slowdown * (1 + setup.subject().startMillis() / 1_000.0);
+        double rate = setup.light() ? dice.scaled(15, 45)
+                : Math.max(RATE_MIN, Math.round(dice.scaled(120, setup.hasLargeValues() ? 300 : 1_000) / cost));
+        int clients = (int) dice.scaled(10, 48) + WorkloadDraw.waitingClients(setup.workloads());
+        // Clients that wait for longer than an outage lasts all hang in its first moments, and see nothing of the rest.
+        long patience = dice.scaled(TIMEOUT_MIN_MILLIS, dice.chance(0.75) ? 1_200 : 4_000);
+        long needed = Math.round(cost * (tls ? REQUEST_WITH_TLS_MILLIS : REQUEST_MILLIS));
+        boolean compacts = dice.chance(0.7) && setup.offer().supports(F.COMPACT);
+        return new LoadDraw(rate, clients, Duration.ofMillis(Math.min(TIMEOUT_MAX_MILLIS, Math.max(patience, needed))),
+                Duration.ofMillis(compacts ? dice.scaled(200, 6_000) : 0));
+    }
+
+    /** Returns how long the load must last for its checks to have their evidence, given what its faults need. */
+    Duration duration(Duration forFaults, Setup setup) {
+        boolean needsMany = WorkloadDraw.forLightLoad(setup.workloads()).size() < setup.workloads().size();
+        long seconds = needsMany ? (long) Math.ceil(OPERATIONS_MIN / rate) : 0;
+        return Collections.max(List.of(forFaults, Duration.ofSeconds(seconds)));
+    }
+}
