@@ -38,6 +38,7 @@ public final class BugHunt {
     private @Nullable Integer runs;
     private @Nullable Long seed;
     private Duration shrink = Duration.ofMinutes(5);
+    private boolean keepHistories;
     private PrintWriter output = new PrintWriter(Writer.nullWriter());
 
     private BugHunt(Optional<String> file, List<String> targets) {
@@ -79,6 +80,12 @@ public final class BugHunt {
         return this;
     }
 
+    /** Keeps the history, timeline and logs of every run, as {@code --keep-histories} does. */
+    public BugHunt keepHistories() {
+        keepHistories = true;
+        return this;
+    }
+
     /** Says where the nodes run, as {@code --hosts} does: for example {@code namespaces}. */
     public BugHunt hosts(String where) {
         hosts = Optional.of(Hosts.parse("hosts", where));
@@ -106,7 +113,8 @@ public final class BugHunt {
      * @throws HarnessFailure if Minos itself failed
      */
     public Verdict run(Path directory) throws IOException, InterruptedException {
-        HuntLimits limits = DrawnRuns.limits(environment, seed, time, runs, shrink, false);
+        HuntLimits limits = DrawnRuns.limits(environment, seed, time, runs, shrink, false)
+                .withKeepHistories(keepHistories);
         return DrawnRuns.of(environment, file, targets, Overrides.none().on(hosts).setting(parameters), false, false)
                 .verdict(directory, seed == null ? OptionalLong.empty() : OptionalLong.of(seed), limits, output);
     }

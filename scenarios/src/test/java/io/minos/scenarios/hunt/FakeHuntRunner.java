@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Performs runs that take 20 s of a fake clock. Only the first fault of each takes effect. */
@@ -49,7 +50,7 @@ final class FakeHuntRunner implements HuntRunner {
     boolean shrinkingFails;
 
     private static DrawnScenario drawn(String text) {
-        return new DrawnScenario(text, ScenarioFile.parse("hunt.yaml", text));
+        return new DrawnScenario(text, ScenarioFile.parse("hunt.yaml", text), Optional.of("swarm"));
     }
 
     /** The run violates the check {@code watch} in these ways; {@link #KNOWN} looks like a known bug. */

@@ -48,7 +48,8 @@ class HuntTest extends HuntFixture {
         assertThat(runner.performed).containsExactly(41L, 42L, 43L, 44L, 45L, 46L);
         assertThat(json().path("runsPerHour").asInt()).isEqualTo(180);
         assertThat(run(41).resolve("scenario.yaml")).hasContent(FakeHuntRunner.DRAWN.text());
-        assertThat(printed()).contains("seed 41  VALID    20 s", "VALID: No violation was found in 6 checked runs.");
+        assertThat(printed()).contains("seed 41  VALID    20 s  swarm ",
+                "VALID: No violation was found in 6 checked runs.");
     }
 
     @Test
@@ -363,6 +364,14 @@ class HuntTest extends HuntFixture {
                     "report.html", "timeline.html", "hunt-run.json");
             assertThat(run(seed).resolve("timeline.html")).content().contains("deleted the history");
         }
+    }
+
+    @Test
+    void a_valid_run_keeps_its_history_and_logs_on_request_but_not_its_data() throws Exception {
+        hunt(runs(1).withKeepHistories(true));
+
+        assertThat(run(1).resolve("history.jsonl")).exists();
+        assertThat(run(1).resolve("nodes").toFile().list()).containsExactly("n1.log");
     }
 
     @Test

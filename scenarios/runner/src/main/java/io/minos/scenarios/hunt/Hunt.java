@@ -5,7 +5,6 @@ import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
 import io.minos.scenarios.scenario.Passwords;
-import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignState;
@@ -117,7 +116,8 @@ public final class Hunt implements AutoCloseable {
             Files.move(run, place, StandardCopyOption.REPLACE_EXISTING);
             Path scenario = place.resolve(HuntDirectory.SCENARIO);
             Files.copy(scenario, Files.createDirectories(run).resolve(HuntDirectory.SCENARIO));
-            HuntedRun adopted = directory.end(PREPARATION_SEED, Optional.of(ScenarioFile.read(scenario)), took);
+            var prepared = new DrawnScenario(Files.readString(scenario), ScenarioFile.read(scenario));
+            HuntedRun adopted = directory.end(PREPARATION_SEED, Optional.of(prepared), took, limits.keepHistories());
             HuntText.ofRun(adopted, before, directory.state(), directory.path()).forEach(console);
         } finally {
             lock.unlock();
@@ -129,7 +129,7 @@ public final class Hunt implements AutoCloseable {
         lock.lock();
         try {
             for (long seed : directory.unrecorded()) {
-                directory.end(seed, Optional.of(runner.draw(seed).scenario()), Duration.ZERO);
+                directory.end(seed, Optional.of(runner.draw(seed)), Duration.ZERO, limits.keepHistories());
             }
             console.accept(HuntText.opening(directory.state(), directory.path()));
             status = HuntText.status(directory.state(), limits);
@@ -203,11 +203,11 @@ public final class Hunt implements AutoCloseable {
     private Optional<HuntedRun> run(long seed) throws IOException, InterruptedException {
         Path place = directory.begin(seed);
         seedUnderWay = seed;
-        Optional<Scenario> scenario = Optional.empty();
+        Optional<DrawnScenario> scenario = Optional.empty();
         Throwable failure = null;
         try {
             DrawnScenario drawn = runner.draw(seed);
-            scenario = Optional.of(drawn.scenario());
+            scenario = Optional.of(drawn);
             directory.writeScenario(seed, drawn);
             await(new DeadlineThread<>("hunt-run", () -> {
                 runner.run(place.resolve(HuntDirectory.SCENARIO), seed);
@@ -225,7 +225,7 @@ public final class Hunt implements AutoCloseable {
         if (failure != null) {
             writeFailure(failure, place);
         }
-        return Optional.of(directory.end(seed, scenario, sinceMark()));
+        return Optional.of(directory.end(seed, scenario, sinceMark(), limits.keepHistories()));
     }
 
     /** What a run wrote about its own failure stays, unless it only reacted to the deadline. */

@@ -5,7 +5,6 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Reports;
 import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignRun;
@@ -163,7 +162,7 @@ final class HuntDirectory implements AutoCloseable {
     }
 
     /** @param scenario empty if none could be drawn */
-    HuntedRun end(long seed, Optional<Scenario> scenario, Duration took) throws IOException {
+    HuntedRun end(long seed, Optional<DrawnScenario> scenario, Duration took, boolean keepHistory) throws IOException {
         String name = CampaignRun.drawnName(seed);
         HuntJson.write(place(seed).resolve(RunFeatures.FILE), scenario
                 .map(drawn -> RunFeatures.of(took.toMillis(), drawn, judgement(seed)))
@@ -175,7 +174,7 @@ final class HuntDirectory implements AutoCloseable {
         List<HuntedRun> others = List.copyOf(runs.values());
         runs.put(name, run);
         write();
-        RunPruning.prune(place(seed), run, others);
+        RunPruning.prune(place(seed), run, others, keepHistory);
         return run;
     }
 

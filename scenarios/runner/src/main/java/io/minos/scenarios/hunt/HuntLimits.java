@@ -5,18 +5,27 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * When a hunt ends. Time and runs are totals, across resumptions.
+ * When a hunt ends, and what it keeps. Time and runs are totals, across resumptions.
  *
  * @param time no run begins after it
  * @param runs at most {@link Suite#RUNS_MAX}
  * @param shrink the most that one finding is shrunk for; zero turns shrinking off
  * @param failFast whether the first new finding ends the hunt
+ * @param keepHistories whether every run keeps its history, timeline and logs
  */
-public record HuntLimits(Optional<Duration> time, int runs, Duration shrink, boolean failFast) {
+public record HuntLimits(Optional<Duration> time, int runs, Duration shrink, boolean failFast, boolean keepHistories) {
     /** Shrinking takes at most one part in so many of the time limit. */
     private static final int PARTS_PER_SHRINKING = 3;
     /** Less than this may not repeat a run even once. */
     private static final Duration SHRINK_MIN = Duration.ofMinutes(1);
+
+    public HuntLimits(Optional<Duration> time, int runs, Duration shrink, boolean failFast) {
+        this(time, runs, shrink, failFast, false);
+    }
+
+    public HuntLimits withKeepHistories(boolean keep) {
+        return new HuntLimits(time, runs, shrink, failFast, keep);
+    }
 
     boolean isTimeUp(HuntState hunt) {
         return time.filter(limit -> hunt.spent().compareTo(limit) >= 0).isPresent();

@@ -66,8 +66,9 @@ final class HuntText {
         // Of a run with a verdict, only the faults that took effect are listed.
         List<Feature> features = run.features().met().isEmpty() ? run.features().drawn() : run.features().met();
         List<String> lines = new ArrayList<>();
-        lines.add(String.format(Locale.ROOT, "seed %d  %-7s %3d s  %-7s  %s  %s%s", run.seed(), run.ending(),
-                Math.round(run.features().millis() / 1e3), nodes(run),
+        lines.add(String.format(Locale.ROOT, "seed %d  %-7s %3d s  %-10s  %-7s  %s  %s%s", run.seed(), run.ending(),
+                Math.round(run.features().millis() / 1e3),
+                String.join("", RunFeatures.values(features, Feature.PROFILE)), nodes(run),
                 column(RunFeatures.values(features, Feature.WORKLOAD), ""),
                 column(RunFeatures.values(features, Feature.FAULT), withoutFaults(run)), remark(run, after)).strip());
         for (HuntFinding finding : newFindings(run, after)) {

@@ -5,13 +5,13 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
+import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.suite.CampaignDirectory;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -33,14 +33,20 @@ record RunFeatures(long millis, List<Feature> drawn, List<Feature> met) {
         met = List.copyOf(met);
     }
 
-    static RunFeatures of(long millis, Scenario scenario, Optional<Judgement> judgement) {
-        Set<Feature> drawn = Feature.of(scenario);
+    static RunFeatures of(long millis, DrawnScenario run, Optional<Judgement> judgement) {
+        Scenario scenario = run.scenario();
+        List<Feature> drawn = features(run, scenario.faults());
         List<Feature> met = judgement.filter(judged -> judged.verdict() != Verdict.UNKNOWN)
                 .map(judged -> scenario.faults().stream().filter(fault -> tookEffect(fault, judged)).toList())
-                .map(effective -> List.copyOf(Feature.of(scenario.withFaults(effective)))).orElse(List.of());
+                .map(effective -> features(run, effective)).orElse(List.of());
         AssertionCoverage assertions = AssertionCoverage.of(judgement.stream().toList());
         return new RunFeatures(millis, withAssertions(drawn, assertions.runs().keySet()),
                 met.isEmpty() ? met : withAssertions(met, assertions.met()));
+    }
+
+    private static List<Feature> features(DrawnScenario run, List<FaultSpec> faults) {
+        return Stream.concat(run.profile().map(name -> new Feature(Feature.PROFILE, name)).stream(),
+                Feature.of(run.scenario().withFaults(faults)).stream()).toList();
     }
 
     private static List<Feature> withAssertions(Collection<Feature> features, Collection<String> messages) {

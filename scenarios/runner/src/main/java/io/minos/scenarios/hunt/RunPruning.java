@@ -26,8 +26,8 @@ final class RunPruning {
     private RunPruning() {}
 
     /** @param others the hunt's other runs */
-    static void prune(Path directory, HuntedRun run, List<HuntedRun> others) throws IOException {
-        if (!isExample(run, others)) {
+    static void prune(Path directory, HuntedRun run, List<HuntedRun> others, boolean keepHistory) throws IOException {
+        if (!keepHistory && !isExample(run, others)) {
             FileTrees.delete(directory.resolve(NODES));
             FileTrees.delete(directory.resolve(TestCommandsWorkload.KIND));
             Files.deleteIfExists(directory.resolve(Reports.HISTORY));
@@ -49,7 +49,7 @@ final class RunPruning {
         Markup page = new Markup();
         PageHead.write(page, "No timeline");
         page.open("body").open("main").open("section").leaf("h2", "No timeline").open("p")
-                .text("The hunt deleted the history of this run to save space. The ")
+                .text("The hunt deleted the history of this run to save space; --keep-histories keeps it. The ")
                 .leaf("a", "report", "href", Reports.HTML).text(" has the command that repeats the run.");
         return page.close().close().close().close().close() + "\n";
     }

@@ -77,8 +77,8 @@ class ConfiguredStoreTest {
     }
 
     private static List<Scenario> drawn(DrawnRuns hunt) {
-        return LongStream.rangeClosed(1, 64).mapToObj(seed -> ScenarioFile.parse("drawn", hunt.draw(seed).text()))
-                .toList();
+        return LongStream.rangeClosed(1, 64)
+                .mapToObj(seed -> ScenarioFile.parse("drawn", hunt.drawForIdleMachine(seed).text())).toList();
     }
 
     private List<String> start(Scenario scenario, String node) throws IOException {

@@ -21,6 +21,7 @@ import io.minos.scenarios.hunt.HuntRunner;
 import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
 import io.minos.scenarios.hunt.HuntSubject;
 import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
+import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.internal.console.Console;
 import io.minos.scenarios.internal.console.ExitCodes;
 import io.minos.scenarios.internal.console.FailureLog;
@@ -81,6 +82,7 @@ public final class DrawnRuns implements HuntRunner {
     private final List<Integer> nodeCounts;
     private final List<String> otherVersions;
     private final boolean failFast;
+    private final MachineSpeed speed = new MachineSpeed(MachineSpeed::freeProcessors);
     private volatile ScenarioDraw draw;
 
     private DrawnRuns(RunEnvironment environment, Scenario subject, List<Integer> nodeCounts,
@@ -185,16 +187,30 @@ public final class DrawnRuns implements HuntRunner {
         return Executables.filesOf(words, programs.directory()).stream().filter(file -> !executable.contains(file)).toList();
     }
 
-    /** Aims the faults {@code io-point} at the store's points, which are learned once for a hunt's directory. */
-    private void learnIoPoints(Hunt hunt, Path directory, Consumer<String> console) throws IOException {
+    /** Aims the faults {@code io-point} at the store's points, which are learned once for each build. */
+    private void learnIoPoints(Hunt hunt, HuntSubject store, Path directory, Consumer<String> console)
+            throws IOException {
         if (!draw.possible().contains(Feature.of(FaultKind.IO_POINT))) {
             return; // the hunt lists it among what it cannot reach, with the reason
         }
-        if (!Files.exists(directory.resolve(IoPointLearning.FILE))) {
+        Path file = directory.resolve(IoPointLearning.FILE);
+        // Without the files of a build, a changed store could not be told from the one that was traced.
+        Optional<IoPointCache> cache = IoPointCache
+                .of(System.getenv(), Version.MINOS + store.sha256() + store.possible())
+                .filter(entry -> !environment.program(subject.cluster().target()).files().isEmpty());
+        Optional<IoPoints> kept = Files.exists(file) ? Optional.empty() : cache.flatMap(IoPointCache::read);
+        if (kept.isPresent()) {
+            console.accept("Using the I/O points that an earlier hunt learned from this build.");
+            kept.get().write(file);
+        } else if (!Files.exists(file)) {
             console.accept("Learning the store's I/O points, which takes about 15 s.");
             long startNanos = System.nanoTime();
             try {
-                IoPointLearning.cached(environment, subject, directory);
+                IoPoints learned = IoPointLearning.cached(environment, subject, directory);
+                // A violation may have cut the run short, and the next hunt must be able to find it too.
+                if (!isInvalid(directory.resolve(IoPointLearning.RUN).resolve(Reports.RESULT))) {
+                    cache.ifPresent(entry -> entry.write(learned));
+                }
             } catch (IOException | RuntimeException e) {
                 console.accept("No I/O points were learned, so io-point aims at any call: " + FailureLog.line(e));
             }
@@ -203,11 +219,15 @@ public final class DrawnRuns implements HuntRunner {
         useIoPoints(directory);
     }
 
+    private static boolean isInvalid(Path result) {
+        return Files.exists(result) && JudgementFile.read(result).verdict() == Verdict.INVALID;
+    }
+
     /** The run counts for the hunt only if it shows a violation. Otherwise a gate must not find it. */
     private static void clearLearningRun(Hunt hunt, Path directory, Duration took) throws IOException {
         Path run = directory.resolve(IoPointLearning.RUN);
         Path result = run.resolve(Reports.RESULT);
-        if (Files.exists(result) && JudgementFile.read(result).verdict() == Verdict.INVALID) {
+        if (isInvalid(result)) {
             hunt.adopt(run, took);
         } else if (Files.exists(directory.resolve(IoPointLearning.FILE))) {
             FileTrees.delete(run);
@@ -229,6 +249,11 @@ public final class DrawnRuns implements HuntRunner {
 
     @Override
     public DrawnScenario draw(long seed) {
+        return draw.draw(seed, speed.slowdown());
+    }
+
+    /** Draws without measuring the machine, so that the seed alone decides. */
+    public DrawnScenario drawForIdleMachine(long seed) {
         return draw.draw(seed);
     }
 
@@ -241,6 +266,8 @@ public final class DrawnRuns implements HuntRunner {
         try (var transcript = PlainText.on(Console.on(Files.newOutputStream(directory.resolve(TRANSCRIPT)), UTF_8))) {
             run.perform(directory, transcript);
         }
+        Optional.of(directory.resolve(Reports.RESULT)).filter(Files::exists)
+                .ifPresent(result -> speed.observe(JudgementFile.read(result).performance()));
     }
 
     @Override
@@ -261,11 +288,12 @@ public final class DrawnRuns implements HuntRunner {
     public int hunt(Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption,
             PrintWriter terminal) throws IOException, InterruptedException {
         Optional<HuntResult> result;
-        try (var hunt = Hunt.open(directory, described(), shard, seed, RunRequest::freshSeed, this, limits,
+        HuntSubject store = described();
+        try (var hunt = Hunt.open(directory, store, shard, seed, RunRequest::freshSeed, this, limits,
                         line -> print(line, terminal));
                 var interruption = new Interruption(terminal, () -> stopped(hunt) + resumption);
                 var status = ProgressLine.exclusive(hunt::status)) {
-            learnIoPoints(hunt, directory, line -> print(line, terminal));
+            learnIoPoints(hunt, store, directory, line -> print(line, terminal));
             result = hunt.perform();
         }
         return result.map(ended -> concluded(ended, terminal)).orElse(ExitCodes.HARNESS_FAILED);

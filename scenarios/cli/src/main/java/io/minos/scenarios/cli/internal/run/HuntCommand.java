@@ -85,6 +85,10 @@ public final class HuntCommand extends StoreCommand {
             description = "Stop each run at its first violation, and stop the hunt at the first new finding.")
     private boolean failFast;
 
+    @Option(names = "--keep-histories",
+            description = "Keep the history, timeline and logs of every run, also of VALID ones, for 'minos recheck'.")
+    private boolean keepHistories;
+
     @Option(names = "--hosts", paramLabel = "HOSTS",
             description = "Where to run the nodes, as for 'minos run' (default: from FILE, otherwise this machine).")
     private @Nullable String hosts;
@@ -101,7 +105,7 @@ public final class HuntCommand extends StoreCommand {
             throw new ScenarioException(DrawnRuns.NO_EXISTING_CLUSTER);
         }
         HuntLimits limits = DrawnRuns.limits(ENVIRONMENT, seed, Optional.ofNullable(timeLimit).map(Overrides::duration),
-                runs, Overrides.durationOrZero(shrink), failFast);
+                runs, Overrides.durationOrZero(shrink), failFast).withKeepHistories(keepHistories);
         Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
         var drawn = DrawnRuns.of(ENVIRONMENT, Optional.ofNullable(file), targets,
                 Overrides.none().setting(set.values())
@@ -110,7 +114,7 @@ public final class HuntCommand extends StoreCommand {
         if (dryRun) {
             Optional.ofNullable(out).ifPresent(given -> drawn.useIoPoints(CampaignRuns.directory(given, part)));
             long first = Hunt.seeds(seed != null ? seed : RunRequest.freshSeed(), part).findFirst().orElseThrow();
-            terminal().println(drawn.draw(first).text().stripTrailing());
+            terminal().println(drawn.drawForIdleMachine(first).text().stripTrailing());
             return 0;
         }
         Path given = out != null ? out : RunSeries.directory("hunt", null);
