@@ -23,6 +23,7 @@ import io.minos.nemesis.internal.members.Restore;
 import io.minos.nemesis.internal.network.BadPackets;
 import io.minos.nemesis.internal.network.Clog;
 import io.minos.nemesis.internal.network.Cut;
+import io.minos.nemesis.internal.network.DataLimit;
 import io.minos.nemesis.internal.network.Delay;
 import io.minos.nemesis.internal.network.Flapping;
 import io.minos.nemesis.internal.network.Reset;
@@ -136,7 +137,11 @@ public enum FaultKind {
     /** The targets get only {@code percent} of one processor. */
     CPU_THROTTLE(CpuThrottle.DEFINITION),
     /** The primary is killed and a standby is promoted; healing lets the old primary join as a new standby. */
-    FAILOVER(Failover.DEFINITION);
+    FAILOVER(Failover.DEFINITION),
+    /** Every {@code interval} the clients' connections are reset as soon as the targets send anything on them. */
+    CLIENT_RESET(Reset.OF_CLIENTS),
+    /** Each connection between the targets and other nodes is closed after {@code bytes}. */
+    DATA_LIMIT(DataLimit.DEFINITION);
 
     /** By kind; found out once, since many runs may ask. */
     private static final Map<FaultKind, Optional<String>> MISSING = new ConcurrentHashMap<>();

@@ -68,6 +68,15 @@ public final class Interference implements Disturbance {
         toxics.changeAll(lanes, lane -> toxics.reset(lane, toxic(lane), now));
     }
 
+    /**
+     * Closes each connection, old or new, once so many more bytes have passed it in one direction.
+     *
+     * @throws IOException as for {@link #blackhole}
+     */
+    public void limit(long bytes) throws IOException {
+        toxics.changeAll(lanes, lane -> toxics.limit(lane, toxic(lane), bytes));
+    }
+
     private String toxic(Lane lane) {
         return label + "_" + lane.direction().name().toLowerCase(Locale.ROOT);
     }

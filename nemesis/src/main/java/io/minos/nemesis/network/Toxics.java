@@ -128,6 +128,11 @@ final class Toxics implements AutoCloseable {
         });
     }
 
+    void limit(Lane lane, String toxic, long bytes) throws IOException {
+        Proxy proxy = lane.link().proxy();
+        call("limit " + proxy.getName(), () -> proxy.toxics().limitData(toxic, lane.direction(), bytes));
+    }
+
     /** Removes the toxic where it is there; asks, because a call that was given up may have worked all the same. */
     void removeIfThere(Lane lane, String toxic) throws IOException {
         Proxy proxy = lane.link().proxy();

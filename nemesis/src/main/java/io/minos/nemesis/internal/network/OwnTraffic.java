@@ -107,6 +107,6 @@ final class OwnTraffic {
     }
 
     private boolean isOfClients() {
-        return ways.stream().anyMatch(way -> way.from().equals(Way.CLIENTS));
+        return ways.stream().anyMatch(way -> way.from().equals(Way.CLIENTS) || way.to().equals(Way.CLIENTS));
     }
 }

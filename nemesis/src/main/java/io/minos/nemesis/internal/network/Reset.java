@@ -34,6 +34,12 @@ public final class Reset implements Fault {
             .traits(FaultTrait.CUTS_LINKS)
             .drawn(Role.CONDITION.of(1, LEADER, RANDOM, ALL).scaled("interval", 100, 2_000, "ms"))
             .says("Connections between the targets and other nodes are reset, again and again.");
+    /** Only the way back is hit, so that the node has begun the requests whose clients it loses. */
+    public static final FaultDefinition OF_CLIENTS = FaultDefinition.breaking(Part.CLIENTS, Reset::new, INTERVAL)
+            .on((spec, nodes, targets) -> Way.fromTo(targets, List.of(Way.CLIENTS)))
+            .needs(Capability.CLIENT_LINKS, Capability.PROXIES)
+            .drawn(Role.CONDITION.of(2, LEADER, RANDOM, ALL).with("interval", "300ms", "1s"))
+            .says("The clients' connections to the targets are reset in mid-request, again and again.");
 
     /** Nodes that lead or follow say something in that time. */
     private static final Duration LASTS = Duration.ofMillis(100);
