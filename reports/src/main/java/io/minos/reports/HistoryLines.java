@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Event;
+import io.minos.checker.internal.liveness.LivenessNotes;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Impossible;
@@ -26,6 +27,7 @@ final class HistoryLines {
 
     private final Set<Long> wanted = new HashSet<>();
     private final Map<Long, Event> found = new HashMap<>();
+    private final List<Event> stackDumps = new ArrayList<>();
 
     HistoryLines(List<Exhibit> exhibits) {
         exhibits.forEach(exhibit -> exhibit.anomaly().calls().forEach(call -> wanted.addAll(indices(exhibit.anomaly(), call))));
@@ -43,7 +45,14 @@ final class HistoryLines {
         return indices;
     }
 
+    List<Event> stackDumps() {
+        return stackDumps;
+    }
+
     void event(Event event) {
+        if (event.f().equals(LivenessNotes.STACK_DUMP) && event.process().equals(Event.RUNNER) && event.value() != null) {
+            stackDumps.add(event);
+        }
         if (wanted.contains(event.index())) {
             found.put(event.index(), event);
         }

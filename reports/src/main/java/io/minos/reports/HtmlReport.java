@@ -62,6 +62,9 @@ final class HtmlReport {
         if (judgement.verdict() == Verdict.INVALID) {
             sections.add(new Section("Violations", new ViolationsSection(page, report, noTimeline.isEmpty())::write));
         }
+        if (!report.lines().stackDumps().isEmpty()) {
+            sections.add(new Section("Stack dumps", new StackDumpsSection(page, report.lines().stackDumps())::write));
+        }
         sections.add(new Section("Run", new RunSection(page, report)::write));
         sections.add(new Section("Checks", new ChecksSection(page, judgement)::write));
         sections.add(new Section("Faults", new FaultsSection(page, judgement.faults(), report.facts().isForeign())::write));

@@ -42,6 +42,7 @@ import io.minos.checker.internal.evidence.FaultsEffective;
 import io.minos.checker.internal.linear.LinearizableRegister;
 import io.minos.checker.internal.linear.LinearizableTxn;
 import io.minos.checker.internal.liveness.AvailabilityCheck;
+import io.minos.checker.internal.liveness.LeakCheck;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.logs.InnerPromises;
 import io.minos.checker.internal.logs.NodeLogs;
@@ -120,6 +121,7 @@ public final class CheckRegistry {
             of(new InnerPromises(), SIMULATED),
             of(new HeldBackRequests(), IMPLIED).judging(ApiCall.RANGE).needing(STRICT),
             of(new RecoveryCheck(), IMPLIED),
+            of(new LeakCheck(), IMPLIED),
             of(new AvailabilityCheck(), SIMULATED),
             of(new FaultsEffective()),
             of(new EnoughEvidence(), SIMULATED, IMPLIED));

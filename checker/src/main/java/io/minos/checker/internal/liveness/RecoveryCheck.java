@@ -1,10 +1,12 @@
 package io.minos.checker.internal.liveness;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.CrashLoop;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
+import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.events.EventIndex;
@@ -17,6 +19,7 @@ import io.minos.checker.internal.facts.RunOrigin;
 import io.minos.checker.internal.facts.Told;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.AnomalyKind;
 import io.minos.checker.verdict.CheckResult;
 import java.time.Duration;
 import java.util.HashSet;
@@ -29,6 +32,7 @@ import java.util.Set;
 /**
  * Checks that the cluster comes back: once every fault is healed, every node accepts writes and answers reads again. Only an
  * outage that lasts until the final reads is a violation; limits on passing outages belong to {@link AvailabilityCheck}.
+ * The exceptions are {@link PartialOutages} and {@link MajorityProgress}, which have other proof.
  */
 public final class RecoveryCheck implements Check {
     public static final String NAME = "recovery";
@@ -36,6 +40,9 @@ public final class RecoveryCheck implements Check {
     public static final Duration BOUND = Duration.ofSeconds(60);
     /** A full store is right to refuse writes, and {@link Quota} judges when it must stop. */
     private static final String NO_SPACE = "no-space";
+
+    private static final AnomalyKind STUCK_MEMBER = new AnomalyKind("stuck-member", "Stuck member",
+            "a member never catches up", "A member that runs and reaches the others catches up with them.");
 
     /** The requests that failed after the last success, the first and the last of them. */
     private record Outage(Operation first, Operation last) {
@@ -96,7 +103,9 @@ public final class RecoveryCheck implements Check {
         }
         Set<String> looping = inCrashLoop(events, subjects, healed);
         boolean majorityLoops = looping.size() > events.header().nodes().size() / 2;
-        Set<String> down = new HashSet<>();
+        Set<String> down = stuckMembers(history, ruling);
+        subjects.keySet().removeAll(down);
+        String majorities = MajorityProgress.check(history, ruling);
         subjects.forEach((node, requests) -> outage(requests).ifPresent(outage -> {
             String what = (node.isEmpty() ? "The cluster accepted no write" : node + " answered no request") + " for "
                     + outage.nanos() / 1_000_000_000 + " s " + when;
@@ -121,8 +130,31 @@ public final class RecoveryCheck implements Check {
                 checkPartialOutage(Service.READS, node, requests, finalIndex, when, ruling);
             });
         }
+        if (!ruling.hasAnomalies() && RunOrigin.of(history) != RunOrigin.FOREIGN) {
+            new PartialOutages(history).check(events.header().nodes(), ruling);
+        }
         if (since.isEmpty()) ruling.doubt(unhealed.orElse("no request was sent " + when));
-        return ruling.result(healed == 0 ? "the cluster served until the end" : "the cluster served again " + when);
+        return ruling.result((healed == 0 ? "the cluster served until the end" : "the cluster served again " + when)
+                + majorities);
+    }
+
+    /** Reports and returns the members that did not catch up while another node accepted writes. */
+    private static Set<String> stuckMembers(History history, Ruling ruling) {
+        Set<String> stuck = new HashSet<>();
+        for (Event note : history.notes(LivenessNotes.STUCK_MEMBER)) {
+            JsonNode value = LivenessNotes.value(note);
+            String node = value.path("node").asText();
+            Duration waited = Duration.ofMillis(value.path("waitedMillis").asInt());
+            history.operations().stream().filter(one -> one.ok() && Service.WRITES.includes(one) && !node.equals(one.node())
+                    && one.index() < note.index() && one.invokedNanos() > note.timeNanos() - waited.toNanos())
+                    .reduce((earlier, later) -> later).ifPresent(write -> {
+                        stuck.add(node);
+                        ruling.anomaly(STUCK_MEMBER, node + " ran for " + waited.toSeconds() + " s with no other fault in force, and "
+                                + (value.has("lag") ? "was still " + value.path("lag").asLong() + " entries behind" : "still did not answer")
+                                + ", although " + write.node() + " accepted writes.", null, write);
+                    });
+        }
+        return stuck;
     }
 
     /**
@@ -161,7 +193,7 @@ public final class RecoveryCheck implements Check {
         return looping;
     }
 
-    private static boolean needsQuorum(Operation operation) {
+    static boolean needsQuorum(Operation operation) {
         Action action = operation.action();
         return (Told.isOfKeys(action) || (action instanceof CustomAction && operation.ofLoad())) && !action.serializable()
                 && !NO_SPACE.equals(operation.error());

@@ -35,7 +35,7 @@ public final class StoreProfile {
 
     private StoreProfile(ProfileNode top) {
         this.top = top.withOnly("store", "guarantees", "wal", "time", "settings", "logs", "circumstances", "knownBugs",
-                "terms", "scenario", "stopSignal", "peers");
+                "terms", "scenario", "stopSignal", "peers", "stacks", "resources");
         store = top.at("store").text();
         logs = LogFormat.read(GENERAL_LOGS, top.at("logs"));
         Map<String, CircumstanceRule> circumstances = CircumstanceRule.readAll(top.at("circumstances"));

@@ -49,7 +49,7 @@ public final class ExtraMember implements Fault {
         members.add(node, true);
         cluster.processes().join(node);
         if (promote) {
-            members.promote(node);
+            succession.promote(node);
         }
         seen.accept(MemberChange.difference(node, before, members.list()));
     }

@@ -13,6 +13,7 @@ import java.io.IOException;
  */
 public record Succession(Capabilities cluster) {
     public void leave(String node) throws IOException {
+        stuckMembers().requireNotStuck(node);
         if (cluster.find(Membership.class).isPresent()) {
             cluster.find(Membership.class).get().remove(node);
         }
@@ -41,7 +42,15 @@ public record Succession(Capabilities cluster) {
         Kill.acceptClients(cluster.get(Network.class), node);
         cluster.processes().join(node);
         if (learner && cluster.find(Membership.class).isPresent()) {
-            cluster.find(Membership.class).get().promote(node);
+            promote(node);
         }
+    }
+
+    void promote(String node) throws IOException {
+        stuckMembers().await(node, () -> cluster.get(Membership.class).promote(node));
+    }
+
+    private StuckMembers stuckMembers() {
+        return cluster.find(StuckMembers.class).orElseGet(StuckMembers::new);
     }
 }

@@ -14,6 +14,8 @@ final class ProgressWords {
         return switch (progress.phase()) {
             case "", "setup" -> "the nodes start";
             case "load" -> "under load, " + loaded(progress);
+            case "majority" -> "only a majority is healed";
+            case "idle" -> "between two rounds of the load";
             case "heal" -> "the faults are healed";
             case "recovery" -> "the cluster recovers";
             case "resumed" -> "under load again, after the heal";

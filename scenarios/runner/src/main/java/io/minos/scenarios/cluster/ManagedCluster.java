@@ -35,10 +35,12 @@ import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.fault.Restarts;
 import io.minos.nemesis.internal.members.DeclaredOperators;
+import io.minos.nemesis.internal.members.StuckMembers;
 import io.minos.nemesis.internal.trigger.MomentSources;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
 import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.internal.inspect.RunningNode;
 import io.minos.scenarios.internal.workload.WorkloadProbes;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.process.internal.ShutdownHook;
@@ -153,6 +155,7 @@ public class ManagedCluster implements SystemUnderTest {
         return Capabilities.of(nodes)
                 .with(DataFiles.class, nodes)
                 .with(Processes.class, processes)
+                .with(StuckMembers.class, processes.stuckMembers())
                 .with(Restarts.class, new PlannedRestarts(roster, store, processes::launch))
                 .with(LogFiles.class, node -> Optional.of(roster.member(node).process().log()));
     }
@@ -215,6 +218,13 @@ public class ManagedCluster implements SystemUnderTest {
     public void continueIn(Recorder recorder, ProcessIds ids) {
         journal = journal(recorder, ids);
         processes.continueIn(recorder);
+    }
+
+    /** Returns the nodes that run now, for a look at their stacks and resources. The type is internal and may change. */
+    public List<RunningNode> runningNodes() {
+        return roster.alive().flatMap(member -> member.process().pid().stream().mapToObj(pid ->
+                new RunningNode(member.place(), placement.machine(member.name()), pid, placement.data(member.name()),
+                        member.process().log(), placement::directAccess, member.process()::victim))).toList();
     }
 
     /** Returns what each node uses; nothing if they run on other hosts. */

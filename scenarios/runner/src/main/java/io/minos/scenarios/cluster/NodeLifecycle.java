@@ -8,6 +8,7 @@ import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.events.ExitFacts;
 import io.minos.checker.internal.events.NodeExit;
 import io.minos.nemesis.cluster.Processes;
+import io.minos.nemesis.internal.members.StuckMembers;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -43,6 +44,7 @@ final class NodeLifecycle implements Processes {
     private final StoreNodes store;
     private final Placement placement;
     private final Map<String, List<Long>> crashesNanos = new ConcurrentHashMap<>();
+    private final StuckMembers stuckMembers = new StuckMembers();
     private volatile @Nullable Recorder recorder;
     private volatile Consumer<String> delays = cause -> {};
     private volatile BooleanSupplier mayBeIsolated = () -> false;
@@ -131,6 +133,10 @@ final class NodeLifecycle implements Processes {
         roster.alive().forEach(member -> record(member.name(), "started", "in an earlier segment"));
     }
 
+    StuckMembers stuckMembers() {
+        return stuckMembers;
+    }
+
     void stopRecording() {
         recorder = null;
     }
@@ -217,7 +223,7 @@ final class NodeLifecycle implements Processes {
 
     @Override
     public void start(String node) throws IOException {
-        start(node, READY_WITHIN);
+        stuckMembers.await(node, () -> start(node, READY_WITHIN));
     }
 
     @Override

@@ -13,6 +13,10 @@ public enum Phase {
     LOAD,
     /** Only if the load has to go on after its duration, so that every fault has its turn. */
     OVERTIME,
+    /** Only with {@code heal: majority-first}: a majority is healed, and has to serve. */
+    MAJORITY,
+    /** Only with {@code leaks: true}: all is healed and the clients are closed. Another {@link #LOAD} may follow. */
+    IDLE,
     HEAL,
     /** Lasts until the nodes serve again. */
     RECOVERY,

@@ -112,7 +112,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         }
         Offer offer = offer(asked.name(), asked.cluster(), program, askHosts);
         int backends = program.backends(asked.cluster().nodes());
-        Scenario judged = withDocumentedPromises(asked, program);
+        Scenario judged = withDocumentedPromises(asked, program).withMajorityFirst(asked.majorityFirst()
+                && asked.cluster().nodes() >= 3 && backends == 0 && !ProgramProfile.of(program.profile()).needsAllNodes());
         Scenario fitted = BackendFaults.fitted(judged, backends);
         if (asked.cluster().nodes() + backends > 1) {
             return of(fitted, offer);
@@ -250,6 +251,10 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             Map<String, String> triggers = offer.knownBugs().map(bugs -> bugs.in(supported)).orElse(Map.of());
             workloads.putAll(triggers);
             left = KnownBugTriggers.without(left, triggers.keySet());
+        }
+        if (offer.lacks(Capability.PROCESSES).isPresent() || asked.cluster().isMaelstrom()
+                || TestCommandsWorkload.in(left.definitions()).isPresent()) {
+            left = left.withLeaks(false).withMajorityFirst(false);
         }
         boolean retargeted = offer.lacks(Capability.LEADER).isPresent()
                 && left.faults().stream().anyMatch(fault -> fault.target().needsLeader());
@@ -404,6 +409,13 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         if (TestCommandsWorkload.in(scenario.definitions()).isPresent()) {
             scenario.faultKinds().stream().filter(Plan::changesKeys).forEach(kind -> sentences.add("The fault "
                     + kind.text() + " may change keys, so test commands that model the whole store may fail wrongly."));
+        }
+        if (asked.majorityFirst() && !scenario.majorityFirst()) {
+            sentences.add("All faults are healed together: majority-first needs Minos's own clients, and three or more"
+                    + " servers that Minos starts and of which any majority serves.");
+        }
+        if (asked.leaks() && !scenario.leaks()) {
+            sentences.add("Leaks are not checked: that needs Minos's own clients, and servers that Minos starts.");
         }
         if (retargeted) {
             sentences.add("The store names no leader, so faults for the leader or a follower hit any node.");

@@ -35,6 +35,7 @@ final class ClientProcess implements AutoCloseable {
     private volatile List<RecordedStore> stores;
     private int turn;
     private boolean indeterminate;
+    private volatile boolean disconnected;
 
     /**
      * @param nodes one, or those it goes to in turn
@@ -59,6 +60,14 @@ final class ClientProcess implements AutoCloseable {
         return clients;
     }
 
+    /** Closes its connections while it has nothing to do. It continues as a new process. */
+    void hangUp() {
+        if (!disconnected) {
+            stores.forEach(RecordedStore::disconnect);
+        }
+        disconnected = true;
+    }
+
     /** Only while it has nothing to do. */
     void perform(Operation operation) {
         if (stores.stream().anyMatch(RecordedStore::mayBlock)) {
@@ -71,10 +80,11 @@ final class ClientProcess implements AutoCloseable {
     private void send(Operation operation) {
         long startNanos = System.nanoTime();
         try {
-            if (indeterminate || stores.stream().anyMatch(RecordedStore::lostSession)) {
-                stores.forEach(RecordedStore::disconnect);
+            if (disconnected || indeterminate || stores.stream().anyMatch(RecordedStore::lostSession)) {
+                hangUp();
                 process = ids.next();
                 stores = connected();
+                disconnected = false;
             }
             stores.get(turn++ % stores.size()).perform(process, operation)
                     .whenComplete((outcome, failure) -> ended(operation, startNanos, outcome, failure));
@@ -93,6 +103,6 @@ final class ClientProcess implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
-        stores.forEach(RecordedStore::disconnect);
+        hangUp();
     }
 }

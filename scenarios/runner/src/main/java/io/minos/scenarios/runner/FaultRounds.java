@@ -9,6 +9,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.scenarios.internal.liveness.MajorityHeal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Injects each fault when its trigger says, and heals it when its time is over. Faults keep the distances that the scenario gives them: the clock
@@ -200,6 +202,11 @@ final class FaultRounds {
     private Optional<String> waiting() {
         return awaitingRecovery.map(spec -> spec.kind().text() + " waits for recovery")
                 .or(() -> withoutTarget.map(spec -> spec.kind().text() + " waits for a target"));
+    }
+
+    /** Returns the faults in force, in the order of their injection. */
+    Stream<MajorityHeal.OpenFault> open() {
+        return inForce.stream().map(one -> new MajorityHeal.OpenFault(one.spec(), one.fault().targets(), one.fault()::heal));
     }
 
     boolean anyInForce() {

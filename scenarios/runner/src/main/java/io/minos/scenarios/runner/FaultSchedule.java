@@ -5,6 +5,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.MomentSensor;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.scenarios.internal.liveness.MajorityHeal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,7 @@ final class FaultSchedule {
     private final List<Thread> eventThreads = new ArrayList<>();
     private final Thread thread;
     private volatile boolean ended;
+    private volatile boolean callerHeals;
     private volatile @Nullable Throwable failure;
     private long observedNanos;
 
@@ -128,6 +130,24 @@ final class FaultSchedule {
 
     /** The load is over: heals everything, and returns, when that is done, the faults that were never injected. */
     List<FaultSpec> end() throws InterruptedException {
+        try {
+            awaitThreads();
+        } finally {
+            if (callerHeals) {
+                healAll();
+            }
+        }
+        return lanes.stream().flatMap(lane -> lane.rounds.neverInjected().stream()).toList();
+    }
+
+    /** Injects nothing more, and returns the faults in force, which stay so until {@link #end}. */
+    List<MajorityHeal.OpenFault> freeze() throws InterruptedException {
+        callerHeals = true;
+        awaitThreads();
+        return lanes.stream().flatMap(lane -> lane.rounds.open()).toList();
+    }
+
+    private void awaitThreads() throws InterruptedException {
         ended = true;
         thread.join(END_WITHIN.toMillis());
         if (thread.isAlive()) {
@@ -136,7 +156,6 @@ final class FaultSchedule {
         if (failure != null) {
             throw new IllegalStateException("the nemesis failed: " + failure.getMessage(), failure);
         }
-        return lanes.stream().flatMap(lane -> lane.rounds.neverInjected().stream()).toList();
     }
 
     private void work() {
@@ -149,6 +168,12 @@ final class FaultSchedule {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        if (!callerHeals) {
+            healAll();
+        }
+    }
+
+    private void healAll() {
         progress.faults("healing");
         timed.faults.healAll();
         progress.faults("");

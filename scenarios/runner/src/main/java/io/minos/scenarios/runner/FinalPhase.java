@@ -51,7 +51,7 @@ final class FinalPhase implements LoadDriver {
     private static final String NOBODYS_URL = "http://127.0.0.1:1";
     private static final String NOBODYS_OTHER_URL = "http://127.0.0.1:2";
     /** etcd takes no change of members before each of them has been connected for five seconds. */
-    private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(10);
+    private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(20);
     private static final long REST_MILLIS = 100;
     private static final long POLL_MILLIS = 5;
     /** On top of their time to live; longer than the check allows them. */
@@ -73,6 +73,7 @@ final class FinalPhase implements LoadDriver {
     /** How often each node had crashed when the recovery began. */
     private final Map<String, Integer> crashesBefore = new HashMap<>();
     private int written;
+    private boolean nodesDiffer;
 
     /**
      * @param timeout of an operation that goes by the way clients go
@@ -111,6 +112,23 @@ final class FinalPhase implements LoadDriver {
             recovery.settle().forEach(this::readBack);
         }
         return down.isEmpty();
+    }
+
+    /** Writes and reads through these nodes until each has served or one has crashed. It starts no node. */
+    boolean awaitService(List<String> nodes, Duration within) throws InterruptedException {
+        recovery.settle();
+        var probe = new RecoveryProbe(this::serves);
+        probe.begin(nodes);
+        probe.send();
+        probe.settle();
+        // The time counts from the first attempt, and the last one has to begin after it.
+        long deadline = System.nanoTime() + within.toNanos();
+        for (boolean last = false; !probe.down().isEmpty() && !last; probe.settle()) {
+            Thread.sleep(REST_MILLIS);
+            last = System.nanoTime() - deadline > 0 || nodes.stream().anyMatch(system::isCrashed);
+            probe.send();
+        }
+        return probe.down().isEmpty();
     }
 
     /** Sends new audits to each node that has recovered, by the way clients go, where users have their certificates. */
@@ -210,7 +228,7 @@ final class FinalPhase implements LoadDriver {
         return CrashLoop.isShownBy(crashes.subList(crashesBefore.getOrDefault(node, crashes.size()), crashes.size()));
     }
 
-    private void helpOut() {
+    void helpOut() {
         try {
             system.recover();
         } catch (IOException e) {
@@ -261,6 +279,12 @@ final class FinalPhase implements LoadDriver {
             last = System.nanoTime() > alikeDeadline;
             states.forEach((prefix, byNode) -> byNode.replaceAll((node, before) -> readOnce(node, new Operation.FinalRead(prefix, true)).orElse(before)));
         }
+        nodesDiffer = !states.isEmpty();
+    }
+
+    @Override
+    public boolean sawNodesDiffer() {
+        return nodesDiffer;
     }
 
     /** Sends the final operations of a user's workload. */

@@ -6,11 +6,13 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.facts.FinalReads;
+import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.internal.liveness.LeakRounds;
 import io.minos.scenarios.internal.workload.FinalOperations;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.scenario.KnownBugTriggers;
@@ -66,6 +68,7 @@ final class GeneratedLoad implements TimedLoad {
     private final Watchers watchers;
     private final RunningInformers informers;
     private @Nullable Load clients;
+    private boolean rateRecorded;
     private @Nullable RandomGenerator random;
 
     private GeneratedLoad(Of source, Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress) {
@@ -115,7 +118,35 @@ final class GeneratedLoad implements TimedLoad {
     @Override
     public void drain() throws InterruptedException {
         finish();
-        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RATE, clients().rate(), null, null);
+        if (!rateRecorded) {
+            recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RATE, clients().rate(), null, null);
+        }
+        rateRecorded = true;
+    }
+
+    /** As {@link FinalPhase#awaitService}. */
+    boolean awaitService(List<String> nodes, Duration within) throws InterruptedException {
+        return finals.awaitService(nodes, within);
+    }
+
+    /** Ends a round whose faults are healed, and returns whether another one is needed. */
+    boolean endRound(LeakRounds rounds) throws InterruptedException {
+        finals.helpOut();
+        if (!finals.awaitService(system.nodes(), RecoveryCheck.BOUND.dividedBy(2))) {
+            return false;
+        }
+        clients().hangUp();
+        watchers.suspend(true);
+        try {
+            return rounds.endRound();
+        } finally {
+            watchers.suspend(false);
+        }
+    }
+
+    @Override
+    public boolean sawNodesDiffer() {
+        return finals.sawNodesDiffer();
     }
 
     @Override

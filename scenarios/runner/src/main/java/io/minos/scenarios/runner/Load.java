@@ -146,6 +146,12 @@ final class Load implements AutoCloseable {
         }
     }
 
+    /** Closes all connections after {@link #finish}. Each client connects again with its next request. */
+    void hangUp() {
+        clients.forEach(ClientProcess::hangUp);
+        connections.close();
+    }
+
     /** Returns how many requests the clients that share the load have sent. */
     long sent() {
         return worked;

@@ -10,4 +10,9 @@ public interface LoadDriver {
 
     /** @param recovered what {@link #awaitRecovery} returned */
     void readFinalState(boolean recovered) throws InterruptedException;
+
+    /** Returns whether the nodes' own states still differed when the final reads ended. */
+    default boolean sawNodesDiffer() {
+        return false;
+    }
 }

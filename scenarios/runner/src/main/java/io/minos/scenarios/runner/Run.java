@@ -19,6 +19,7 @@ import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultJournal;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
 import io.minos.reports.ForeignHistory;
 import io.minos.reports.Reports;
 import io.minos.reports.runs.Provenance;
@@ -28,6 +29,9 @@ import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.internal.workload.FinalOperations;
+import io.minos.scenarios.internal.liveness.HangMonitor;
+import io.minos.scenarios.internal.liveness.LeakRounds;
+import io.minos.scenarios.internal.liveness.MajorityHeal;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
@@ -47,6 +51,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
@@ -76,6 +81,7 @@ public final class Run {
     private BooleanSupplier endsLoad = () -> false;
     private RunClock clock = RunClock.SYSTEM;
     private boolean foundViolation;
+    private Optional<LeakRounds> leakRounds = Optional.empty();
 
     /**
      * Runs the scenario's own workloads.
@@ -175,9 +181,10 @@ public final class Run {
     /** Records everything up to the final reads, and returns whether the load ran to its end and every node recovered. */
     boolean record(Runner runner, SetUp setUp) throws IOException, InterruptedException {
         setUp.perform();
+        leakRounds = runner.hangs().filter(monitor -> scenario.leaks()).map(monitor -> new LeakRounds(monitor, progress::because));
         try (TimedLoad load = loads.open(runner.recorder(), runner.ids(), random.split(), progress)) {
             boolean whole = loadWithFaults(runner, load);
-            return runner.recoverAndRead(load, whole && !scenario.faults().isEmpty()) && whole;
+            return runner.recoverAndRead(load, whole && (!scenario.faults().isEmpty() || scenario.majorityFirst())) && whole;
         }
     }
 
@@ -305,7 +312,15 @@ public final class Run {
         load.connect(random.split());
         // Nothing is printed of a run whose faults all end with it.
         try (var states = isExperiment() ? new ClosingStates(injected, runner.notices()) : null) {
-            return loadWithFaults(runner, load, injected);
+            boolean whole = playRound(runner, load, injected, scenario.faults(), true);
+            if (leakRounds.isPresent() && load instanceof GeneratedLoad clients) {
+                while (whole && !runner.notices().hasFailedCommand() && clients.endRound(leakRounds.get())) {
+                    runner.enter(Phase.LOAD);
+                    whole = playRound(runner, load, injected, leakRounds.get().repeated(scenario.faults()), false);
+                }
+                runner.enter(Phase.HEAL);
+            }
+            return whole;
         }
     }
 
@@ -315,15 +330,17 @@ public final class Run {
                 || scenario.faultKinds().contains(FaultKind.COMMAND) || !scenario.experiment().hypothesis().isEmpty());
     }
 
-    private boolean loadWithFaults(Runner runner, TimedLoad load, Faults injected) throws InterruptedException {
+    private boolean playRound(Runner runner, TimedLoad load, Faults injected, List<FaultSpec> specs, boolean isFirst)
+            throws InterruptedException {
         Recorder recorder = runner.recorder();
-        var schedule = new FaultSchedule(scenario.faults(), injected, load.state(), scenario.duration(), progress, clock);
+        var schedule = new FaultSchedule(specs, injected, load.state(), scenario.duration(), progress, clock);
         var evidence = new LoadEvidence(scenario, options.directory().resolve(Reports.HISTORY), progress);
         try (FailFast failFast = options.failFast() ? new FailFast(options.directory().resolve(Reports.HISTORY), scenario.definitions()) : null) {
             var brake = new Brake(scenario.experiment().abort(), system, progress, recorder, schedule, runner.notices());
             var stopped = new AtomicBoolean();
             BooleanSupplier isOver = () -> {
                 stopped.compareAndSet(false, brake.isPulled() || endsLoad.getAsBoolean()
+                        || runner.hangs().filter(HangMonitor::hasStuckMember).isPresent()
                         || failFast != null && failFast.hasFoundViolation());
                 return stopped.get();
             };
@@ -334,7 +351,7 @@ public final class Run {
                 load.workUntil(end + Math.max(scenario.duration().toNanos(), OVERTIME.toNanos()),
                         () -> isOver.getAsBoolean() || schedule.isThrough());
             }
-            if (LoadEvidence.isAwaited()) {
+            if (isFirst && LoadEvidence.isAwaited()) {
                 load.workUntil(clock.nanos() + LoadEvidence.WITHIN.toNanos(), () -> isOver.getAsBoolean() || evidence.suffices());
             }
             load.drain();
@@ -342,9 +359,23 @@ public final class Run {
                 foundViolation = failFast.hasFoundViolation();
                 failFast.recordIn(recorder, stopped.get());
             }
+            if (isFirst && scenario.majorityFirst() && !stopped.get()) {
+                healMajority(runner, load, injected, schedule);
+            }
             return !stopped.get();
         } finally {
-            runner.heal(() -> injected.missed(schedule.end()).forEach(new FaultJournal(recorder)::missed));
+            runner.heal(leakRounds.isPresent() ? Phase.IDLE : Phase.HEAL,
+                    () -> injected.missed(schedule.end()).forEach(new FaultJournal(recorder)::missed));
+        }
+    }
+
+    private void healMajority(Runner runner, TimedLoad load, Faults injected, FaultSchedule schedule)
+            throws InterruptedException {
+        if (runner.hangs().isPresent() && load instanceof GeneratedLoad clients) {
+            runner.enter(Phase.MAJORITY);
+            new MajorityHeal(runner.hangs().get(), scenario.promises(), clients::awaitService,
+                    fault -> injected.hasTarget(fault) && !injected.inject(fault).targets().isEmpty())
+                    .perform(schedule.freeze());
         }
     }
 }

@@ -10,10 +10,12 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ClusterLifecycle;
+import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.internal.assertion.AssertionCollector;
 import io.minos.scenarios.internal.composer.CommandLauncher;
+import io.minos.scenarios.internal.liveness.HangMonitor;
 import io.minos.scenarios.load.Phase;
 import java.io.Closeable;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,7 @@ final class Runner implements Closeable {
     private final boolean ownsAssertions;
     private final ProcessIds ids = new ProcessIds();
     private @Nullable StatusProbe probe;
+    private Optional<HangMonitor> hangs = Optional.empty();
     private List<WorkloadDefinition> workloads = List.of();
     private boolean stopped;
 
@@ -83,6 +87,11 @@ final class Runner implements Closeable {
         return recorder;
     }
 
+    /** Is present once the load has begun on nodes that Minos has started. */
+    Optional<HangMonitor> hangs() {
+        return hangs;
+    }
+
     ProcessIds ids() {
         return ids;
     }
@@ -107,6 +116,9 @@ final class Runner implements Closeable {
             requests.reset();
             recorder.tell(requests::observe);
         });
+        if (cluster instanceof ManagedCluster managed) {
+            hangs = Optional.of(new HangMonitor(managed, recorder, directory));
+        }
         probe = new StatusProbe(cluster, recorder, progress);
         enter(Phase.LOAD);
     }
@@ -118,8 +130,12 @@ final class Runner implements Closeable {
     }
 
     void heal(Healer healer) throws InterruptedException {
+        heal(Phase.HEAL, healer);
+    }
+
+    void heal(Phase phase, Healer healer) throws InterruptedException {
         try {
-            enter(Phase.HEAL);
+            enter(phase);
         } finally {
             healer.healAll(); // even if the history can no longer be written
         }
@@ -141,6 +157,9 @@ final class Runner implements Closeable {
         }
         enter(Phase.FINAL);
         load.readFinalState(recovered);
+        if (!recovered || load.sawNodesDiffer()) {
+            hangs.ifPresent(monitor -> monitor.dumpAtEnd(recovered ? "the nodes did not converge" : "a node did not recover"));
+        }
         return recovered;
     }
 
@@ -163,6 +182,7 @@ final class Runner implements Closeable {
     }
 
     void stopAndReadLogs() throws IOException {
+        hangs.ifPresent(HangMonitor::beforeStop);
         stopCluster();
         for (ObjectNode log : cluster.raftLogs()) {
             recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RAFT_LOG, log, null, null);
@@ -187,7 +207,7 @@ final class Runner implements Closeable {
         return judgement;
     }
 
-    private void enter(Phase phase) {
+    void enter(Phase phase) {
         progress.phase(phase.text());
         phase.record(recorder);
     }
@@ -200,6 +220,7 @@ final class Runner implements Closeable {
     }
 
     private void closeHistory() throws IOException {
+        hangs.ifPresent(HangMonitor::close);
         try (recorder; var owned = ownsAssertions ? assertions : null) {
             assertions.stopRecording();
         }

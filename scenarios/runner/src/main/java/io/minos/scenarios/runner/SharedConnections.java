@@ -55,5 +55,6 @@ final class SharedConnections implements AutoCloseable {
     @Override
     public void close() {
         shared.values().forEach(Store::disconnect);
+        shared.clear();
     }
 }

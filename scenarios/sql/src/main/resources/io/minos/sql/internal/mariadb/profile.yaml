@@ -31,6 +31,10 @@ settings:
     # A short run would otherwise write no page and no checkpoint.
     - innodb_max_dirty_pages_pct: ['0', '']
     - {log_bin: ['', '', binlog], sync_binlog: ['', '', 1], log_slave_updates: ['', '', 'ON']}
+    # The last value of each of these is the store's default, which Minos otherwise replaces.
+    - innodb_buffer_pool_size: ['', '', '', 128M]
+    - {innodb_log_file_size: ['', '', '', 96M], innodb_log_buffer_size: ['', '', '', 16M]}
+    - {aria_pagecache_buffer_size: ['', '', '', 128M], key_buffer_size: ['', '', '', 128M]}
 
 logs:
   timestamp: {pattern: '^(?<time>\d{4}-\d\d-\d\d [ \d]\d:\d\d:\d\d)', format: 'yyyy-MM-dd ppH:mm:ss'}

@@ -3,7 +3,7 @@
 store: postgres
 scenario: transactions
 # "Reliability": a commit survives a crash and a power cut.
-guarantees: {byDefault: true, settle: 2s}
+guarantees: {byDefault: true, settle: 2s, availableWith: all}
 wal: postgres/pg_wal/0???????????????????????
 # "Shutting Down the Server": after SIGTERM the server would wait for its clients.
 stopSignal: INT
@@ -35,13 +35,16 @@ settings:
     - synchronous_commit: ['', '', remote_apply, remote_apply, local, 'off']
     - replica-reads: ['', true]
     - hot_standby_feedback: ['', 'on']
-    - shared_buffers: ['', 1MB]
-    - {max_wal_size: ['', 2MB], min_wal_size: ['', 2MB]}
+    - shared_buffers: ['', 1MB, 128MB]
+    - {max_wal_size: ['', 2MB, 1GB], min_wal_size: ['', 2MB, 80MB]}
     - wal_compression: ['', 'on']
     - {commit_delay: ['', 2000], commit_siblings: ['', 1]}
     - autovacuum_naptime: ['', 1s]
     - {enable_seqscan: ['', 'off', 'off'], enable_indexscan: ['', '', 'off']}
     - max_pred_locks_per_page: ['', 0, 32]
+    # The last value of each of these is the store's default, which Minos otherwise replaces.
+    - deadlock_timeout: ['', '', '', 1s]
+    - wal_retrieve_retry_interval: ['', '', '', 5s]
 
 logs:
   from: [kine/postgres]

@@ -56,7 +56,9 @@ public record ProgramProfile(StoreProfile whole, StoreSettings settings, Guarant
         whole.at("scenario").text();
         stopSignal(whole);
         whole.at("peers").withOnly("direct", "waitForAll").map(field -> field.truth(false));
-        ProfileNode time = whole.at("time").withOnly("start", "electionTimeout", "electionTimeoutFlag");
+        ProfileNode time = whole.at("time").withOnly("start", "electionTimeout", "electionTimeoutFlag", "catchUp");
+        time.at("catchUp").optional(ProfileNode::duration);
+        Diagnostics.of(whole);
         List<Guarantees.Damage> detects = stated.at("detects").withOnly("bit-flip", "torn-end", "wipe")
                 .map(files -> files.list(ProfileNode::text)).entrySet().stream()
                 .flatMap(kind -> kind.getValue().stream().map(files -> new Guarantees.Damage(kind.getKey(), files)))

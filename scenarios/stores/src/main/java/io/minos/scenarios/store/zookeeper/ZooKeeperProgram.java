@@ -38,7 +38,7 @@ record ZooKeeperProgram(Installation installation) implements StoreProgram {
 
     /** A follower or leader is given up after a second, and an election begins at once. */
     private static final List<String> SETTINGS = List.of("tickTime=200", "initLimit=10", "syncLimit=5", "fastleader.maxNotificationInterval=1000",
-            "standaloneEnabled=false", "maxSessionTimeout=3600000", "maxClientCnxns=0", "preAllocSize=1024", "4lw.commands.whitelist=srvr", "admin.enableServer=false");
+            "standaloneEnabled=false", "maxSessionTimeout=3600000", "maxClientCnxns=0", "preAllocSize=1024", "4lw.commands.whitelist=srvr,mntr", "admin.enableServer=false");
 
     @Override
     public String name() {

@@ -1,9 +1,26 @@
 store: etcd
 wal: member/wal/*.wal
 guarantees:
+  availableWith: majority
   # Records of the log and snapshot files have checksums. The pages of bbolt have none, and a lost end shows none.
   detects: {bit-flip: [member/wal/*.wal, member/snap/*.snap]}
 time: {electionTimeoutFlag: election-timeout}
+
+# Only a node with enable-pprof serves this page. Any other gets SIGQUIT when the run ends.
+stacks: {http: '/debug/pprof/goroutine?debug=2'}
+resources:
+  metrics: {http: /metrics}
+  gauges:
+    - go_goroutines
+    - etcd_debugging_mvcc_watch_stream_total
+    - etcd_debugging_mvcc_watcher_total
+    - etcd_debugging_mvcc_slow_watcher_total
+    - etcd_server_proposals_pending
+    - etcd_network_active_peers
+    - etcd_debugging_mvcc_pending_events_total
+    - etcd_mvcc_db_open_read_transactions
+  # Go never ends an idle thread.
+  ignore: [threads]
 
 # A node gets only the flags that its version has.
 settings:
@@ -14,24 +31,29 @@ settings:
   forUsers: {bcrypt-cost: 4}
   longLog: {snapshot-count: 1000}
   # etcd sleeps 10 ms after each batch, so it then compacts fewer revisions in a second than a load makes.
-  slowReclaim: {experimental-compaction-batch-limit: 1}
+  # The default quota is larger than the disk.
+  slowReclaim: {experimental-compaction-batch-limit: 1, quota-backend-bytes: 0}
   # These make snapshots, elections and commits frequent, and none is unsafe.
   draw:
     - heartbeat-interval: [30, 50, 50, 50, 100]
       election-timeout: [300, 500, 500, 500, 1000]
     # Only if both values are small does a member that misses a few entries need a snapshot.
-    - snapshot-count: [20, 50, 200, 1000, 100000, 5, 2, 2]
-      experimental-snapshot-catchup-entries: [5, 100, 1, 20, 1000, 1, 1, 1]
+    - snapshot-count: [20, 50, 200, 1000, 100000, 10000, 5, 2, 2]
+      experimental-snapshot-catchup-entries: [5, 100, 1, 20, 5000, 5000, 1, 1, 1]
     - pre-vote: [true, false]
     # With the check, each change of members waits until all have been connected for five seconds.
     - strict-reconfig-check: [false, false, false, false, true]
-    - experimental-watch-progress-notify-interval: [100ms, 500ms]
+    - experimental-watch-progress-notify-interval: [100ms, 500ms, 500ms, 10m]
     - backend-batch-interval: ['', '', 5ms, 1s]
     - backend-batch-limit: ['', '', 1, 20]
     - experimental-compaction-batch-limit: ['', 1, 10, 100]
     - max-snapshots: ['', 1]
     - max-wals: ['', 1]
     - ETCD_VERIFY: [all]
+    # The last value of each of these is the store's default, which Minos otherwise replaces.
+    - bcrypt-cost: ['', '', '', '', '', '', '', 10]
+    - quota-backend-bytes: ['', '', 0]
+    - enable-pprof: [true]
 
 logs:
   excused:
@@ -287,6 +309,17 @@ knownBugs:
     what: a user who may read one key can watch all keys from that one on
     versions: [3.4 to 3.4.99, 3.5 until 3.5.33, 3.6 until 3.6.14, 3.7 until 3.7.1]
     symptoms: [auth/open-ended-watch]
+  - name: etcd pull request 17705
+    link: https://github.com/etcd-io/etcd/pull/17705
+    what: during a change of leader, a lease has a time to live of 9223372036 s
+    versions: [3.4 until 3.4.32, 3.5 until 3.5.14]
+    symptoms: [lease/impossible-ttl]
+    words: '9223372036 of '
+  - name: etcd pull request 17567
+    link: https://github.com/etcd-io/etcd/pull/17567
+    what: a stream that gets no events stops answering progress requests
+    versions: [3.4.25 until 3.4.31, 3.5.8 until 3.5.13]
+    symptoms: [watch/unanswered-progress]
 
 terms:
   revision: header revision

@@ -1,5 +1,6 @@
 wal: jetstream/*/streams/*/msgs/*.blk
 guarantees:
+  availableWith: majority
   # By default a server syncs every two minutes, and the manual says that a crash of its OS may then lose writes.
   except: [power-cut]
   strongestWith: {sync_interval: [always], jetstream.sync_interval: [always]}
@@ -7,6 +8,12 @@ guarantees:
   sparseRevisions: true
 # It is 4 to 9 s, and no setting changes it (server/raft.go).
 time: {electionTimeout: 4s}
+
+stacks: {http: /stacksz, peerPort: 2}
+resources:
+  metrics: {http: /varz, peerPort: 2}
+  gauges: [connections, routes]
+  ignore: [threads]
 
 settings:
   # A watch may skip the values that a bucket no longer has, and by default it keeps only the last of each key.

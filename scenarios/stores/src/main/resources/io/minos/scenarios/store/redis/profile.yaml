@@ -6,12 +6,18 @@ guarantees:
   durable: false
   notJudged: [revision, serializable-reads, durability]
 
+resources:
+  metrics: {send: "INFO\r\nQUIT\r\n"}
+  gauges: [connected_clients, blocked_clients, connected_slaves, pubsub_channels]
+
 settings:
   draw:
     - appendfsync: [always, everysec]
     - repl-backlog-size: ['', 16kb]
     - repl-diskless-sync: ['yes', 'no']
     - auto-aof-rewrite-min-size: ['', 16kb]
+    # The last value of each of these is the store's default, which Minos otherwise replaces.
+    - repl-diskless-sync-delay: ['', '', '', 5]
 
 logs:
   crashReport: ['REDIS BUG REPORT START']

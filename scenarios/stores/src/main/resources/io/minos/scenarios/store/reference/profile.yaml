@@ -1,7 +1,20 @@
 wal: member/wal/*.cq4
 guarantees:
+  availableWith: majority
   detects: {wipe: ['*'], bit-flip: [member/wal/*.cq4]}
 time: {start: 1s, electionTimeoutFlag: election-timeout}
+
+resources:
+  metrics: {http: /metrics}
+  gauges:
+    - minos_client_connections
+    - minos_client_streams
+    - minos_client_unsent_bytes
+    - etcd_debugging_mvcc_watch_stream_total
+    - etcd_debugging_mvcc_watcher_total
+    - etcd_debugging_mvcc_slow_watcher_total
+    - etcd_server_proposals_pending
+    - etcd_network_active_peers
 
 settings:
   optional: true
@@ -13,11 +26,13 @@ settings:
   draw:
     - heartbeat-interval: [30, 50, 50, 50, 100]
       election-timeout: [300, 500, 500, 500, 1000]
-    - snapshot-count: [20, 50, 200, 1000, 100000, 5, 2, 2]
-      experimental-snapshot-catchup-entries: [5, 100, 1, 20, 1000, 1, 1, 1]
+    - snapshot-count: [20, 50, 200, 1000, 100000, 10000, 5, 2, 2]
+      experimental-snapshot-catchup-entries: [5, 100, 1, 20, 5000, 5000, 1, 1, 1]
     - pre-vote: [true, false]
     - strict-reconfig-check: [false, false, false, false, true]
-    - experimental-watch-progress-notify-interval: [100ms, 500ms]
+    - experimental-watch-progress-notify-interval: [100ms, 500ms, 500ms, 10m]
+    # The last value of each of these is the store's default, which Minos otherwise replaces.
+    - bcrypt-cost: ['', '', '', '', '', '', '', 10]
 
 logs:
   from: [etcd]

@@ -1,10 +1,15 @@
 # Sessions that begin and end use up zxids too, and each new leader starts a new range of them.
-guarantees: {sparseRevisions: true}
+guarantees: {sparseRevisions: true, availableWith: majority}
 time: {start: 1s}
+
+resources:
+  metrics: {send: mntr}
+  gauges: [zk_num_alive_connections, zk_outstanding_requests, zk_watch_count]
 
 settings:
   draw:
-    - snapCount: [20, 200, '']
+    # Each snapshot begins a log file, so only runs without snapshots preallocate the default of 64 MiB.
+    - {snapCount: [20, 200, ''], preAllocSize: ['', '', 65536]}
     - commitLogCount: [10, '']
     - snapshotSizeFactor: [0.01, 10, '']
     - flushDelay: [5, '', '']

@@ -15,6 +15,9 @@ settings:
     - datastore-max-open-connections: ['', 4]
     - poll-batch-size: ['', 5]
     - client.plain-puts: [false]
+    # The last value of each of these is the store's default, which Minos otherwise replaces.
+    - watch-progress-notify-interval: ['', '', 5s]
+    - backend.shared_buffers: ['', '', 128MB]
 
 logs:
   crashes:

@@ -1,0 +1,5 @@
+stacks: {signal: USR1}
+resources:
+  metrics: {send: '{"type": "metrics"}'}
+  gauges: [sessions]
+  linger: 100ms
