@@ -247,21 +247,23 @@ class ScenarioDrawTest {
     }
 
     @Test
-    void a_run_that_looks_for_leaks_is_short_and_ends_no_process() {
+    void a_run_that_looks_for_leaks_is_short_and_leaves_most_nodes_running() {
         assertThat(drawn("")).filteredOn(Scenario::leaks).isNotEmpty().allSatisfy(run -> {
             assertThat(run.duration()).isLessThan(Duration.ofSeconds(15));
-            assertThat(run.faultKinds()).noneMatch(kind -> kind.definition().has(FaultTrait.ENDS_PROCESS));
+            assertThat(run.faults()).filteredOn(fault -> fault.kind().definition().has(FaultTrait.ENDS_PROCESS))
+                    .hasSizeLessThan(Math.min(2, run.cluster().nodes()));
         });
     }
 
     @Test
-    void a_slow_machine_gets_the_same_faults_at_a_lower_rate_and_with_longer_timeouts() {
+    void a_slow_machine_gets_the_same_workloads_at_a_lower_rate_and_with_longer_timeouts() {
         ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of());
         for (long seed = 1; seed <= 26; seed++) {
             Scenario idle = draw.draw(seed).scenario();
             Scenario busy = draw.draw(seed, 4).scenario();
 
-            assertThat(busy.faults()).isEqualTo(idle.faults());
+            assertThat(busy.workloads()).isEqualTo(idle.workloads());
+            assertThat(busy.cluster().flags().get("election-timeout")).isIn("500", "1000");
             assertThat(busy.rate()).isLessThanOrEqualTo(Math.max(60, idle.rate() / 4 + 1));
             assertThat(busy.timeout().toMillis())
                     .isGreaterThanOrEqualTo(busy.cluster().connections().tls() ? 8_000 : 1_200);

@@ -36,7 +36,7 @@ enum Move {
     OPERATOR_SERIES(SeriesMoves::operations, setup -> !setup.recipes(SeriesMoves::isOperation).isEmpty()),
     DAMAGE_SERIES(SeriesMoves::damage, setup -> !setup.recipes(SeriesMoves::isDamage).isEmpty()),
     FINAL_RESTART(RecoveryMoves::finalRestart, Setup::canCrash),
-    MAJORITY_HEALS(ElectionMoves::majorityHeals, setup -> setup.dataNodes().size() >= 3
+    MAJORITY_HEALS(ElectionMoves::majorityHeals, setup -> setup.nodes() >= 3 && !setup.subject().hasBackends()
             && setup.has(PARTITION, PAUSE, KILL) && setup.subject().isAvailableWithMajority());
 
     interface Script {

@@ -105,13 +105,13 @@ public final class ScenarioDraw {
         return draw(seed, 1);
     }
 
-    /** @param slowdown how many times slower the machine is than an idle one; it changes only the pace of the load */
+    /** @param slowdown how many times slower the machine is than an idle one; it changes only rates and times */
     public DrawnScenario draw(long seed, int slowdown) {
         Deck.Card<RunProfile> card = profiles.at(seed - 1);
         RunProfile profile = card.choice();
         Function<String, Dice> dice = aspect -> Dice.of(card.visit(), profile.text() + " " + aspect);
         int nodes = dice.apply("nodes").pick(sizes.get(profile));
-        Map<String, String> flags = settings.any(dice.apply("settings"));
+        Map<String, String> flags = settings.any(dice.apply("settings"), slowdown);
         Subject configured = subject.with(flags);
         boolean light = dice.apply("light").chance(profile.lightShare)
                 && WorkloadDraw.forLightLoad(workloads).stream().anyMatch(Workload.Operating.class::isInstance);

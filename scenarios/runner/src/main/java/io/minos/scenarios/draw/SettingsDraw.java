@@ -5,6 +5,7 @@ import static io.minos.nemesis.fault.FaultKind.DISK_FULL;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreProgram;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,13 +13,25 @@ import java.util.function.Function;
 
 /** Draws a store's flags: those of the subject's file, and one choice from each range that the store declares. */
 record SettingsDraw(Subject subject, List<SettingRange> ranges) {
+    /** With a shorter election timeout for each unit of slowdown, a cluster spends its run in elections. */
+    private static final long ELECTION_MIN_MILLIS = 100;
+
     /** A store lists its safest settings first. */
     Map<String, String> safest() {
         return flags(choices -> choices.get(0));
     }
 
-    Map<String, String> any(Dice dice) {
-        return flags(dice::pick);
+    Map<String, String> any(Dice dice, int slowdown) {
+        return flags(choices -> {
+            long longest = choices.stream().mapToLong(this::electionMillis).max().orElseThrow();
+            long needed = slowdown == 1 ? 0 : Math.min(longest, slowdown * ELECTION_MIN_MILLIS);
+            return dice.pick(choices.stream().filter(choice -> electionMillis(choice) >= needed).toList());
+        });
+    }
+
+    private long electionMillis(Map<String, String> choice) {
+        return subject.program().flatMap(program -> program.electionTimeout(choice)).map(Duration::toMillis)
+                .orElse(Long.MAX_VALUE);
     }
 
     /**

@@ -1,7 +1,10 @@
 package io.minos.scenarios.draw;
 
+import static io.minos.nemesis.fault.FaultKind.CLIENT_PARTITION;
+import static io.minos.nemesis.fault.FaultKind.KILL;
 import static io.minos.nemesis.fault.FaultKind.PARTITION;
 import static io.minos.nemesis.fault.FaultKind.PAUSE;
+import static io.minos.nemesis.internal.Aim.ALL;
 import static io.minos.nemesis.internal.Aim.FOLLOWER;
 import static io.minos.nemesis.internal.Aim.LEADER;
 
@@ -72,15 +75,20 @@ final class SwarmMoves {
         return dice.chance(0.3) ? faults.elections(5, 180) : faults.absence();
     }
 
-    /** Requests fail and connections break, but no process ends, since that would free what it has leaked. */
+    /** Requests fail and connections break. At most one node restarts, since that frees what it has leaked. */
     static void failedRequests(FaultTimetable faults, Dice dice, Setup setup) {
+        faults.add(ALL, 0, dice.scaled(500, 1_500), FaultKind.CLIENT_RESET, FaultKind.CLIENT_RESET, FaultKind.RESET,
+                CLIENT_PARTITION);
         List<FaultRecipe> gentle = setup.recipes(recipe -> !recipe.isExclusive() && !recipe.restarts());
         // The kinds are equally likely here, because the usual weights favour elections.
-        for (FaultRecipe recipe : dice.some(gentle, dice.between(1, 2))) {
-            faults.add(recipe, faults.end(), recipe.role() == Role.OPERATION ? 100 : dice.scaled(500, 2_000));
+        for (FaultRecipe recipe : dice.some(gentle, 1)) {
+            faults.add(recipe, faults.end() + 50, recipe.role() == Role.OPERATION ? 100 : dice.scaled(500, 1_500));
         }
-        // This one seldom misses, and a run in which all faults miss is UNKNOWN.
-        faults.add(dice.oneOf(LEADER, FOLLOWER), faults.end() + 50, faults.elections(30, 300), PARTITION, PAUSE);
+        long back = faults.add(dice.oneOf(LEADER, FOLLOWER), faults.end() + 50, faults.elections(50, 300),
+                PARTITION, PAUSE, setup.isReplicated() ? KILL : PAUSE);
+        if (dice.chance(0.5)) { // The transfers by which that node catches up fail at first.
+            faults.add(ALL, back, dice.scaled(500, 1_500), FaultKind.DATA_LIMIT);
+        }
     }
 
     /** The faults of the subject's file take turns, each with its own target, trigger and duration. */

@@ -116,7 +116,7 @@ public final class Hunt implements AutoCloseable {
             Files.move(run, place, StandardCopyOption.REPLACE_EXISTING);
             Path scenario = place.resolve(HuntDirectory.SCENARIO);
             Files.copy(scenario, Files.createDirectories(run).resolve(HuntDirectory.SCENARIO));
-            var prepared = new DrawnScenario(Files.readString(scenario), ScenarioFile.read(scenario));
+            DrawnScenario prepared = stored(PREPARATION_SEED, Optional.empty());
             HuntedRun adopted = directory.end(PREPARATION_SEED, Optional.of(prepared), took, limits.keepHistories());
             HuntText.ofRun(adopted, before, directory.state(), directory.path()).forEach(console);
         } finally {
@@ -124,12 +124,19 @@ public final class Hunt implements AutoCloseable {
         }
     }
 
+    private DrawnScenario stored(long seed, Optional<String> profile) throws IOException {
+        Path file = directory.place(seed).resolve(HuntDirectory.SCENARIO);
+        return new DrawnScenario(Files.readString(file), ScenarioFile.read(file), profile);
+    }
+
     /** Hunts until a limit is reached. Returns the closing lines and the exit code, or nothing if it was stopped. */
     public Optional<HuntResult> perform() throws IOException, InterruptedException {
         lock.lock();
         try {
             for (long seed : directory.unrecorded()) {
-                directory.end(seed, Optional.of(runner.draw(seed)), Duration.ZERO, limits.keepHistories());
+                // The machine's speed may have changed, so only the profile is drawn again.
+                directory.end(seed, Optional.of(stored(seed, runner.draw(seed).profile())), Duration.ZERO,
+                        limits.keepHistories());
             }
             console.accept(HuntText.opening(directory.state(), directory.path()));
             status = HuntText.status(directory.state(), limits);

@@ -16,6 +16,7 @@ import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Reports;
+import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
@@ -133,7 +134,12 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
         // A watch is invoked long before what goes wrong with it.
         OptionalLong began = first.calls().stream().filter(call -> !is(call.index(), F.WATCH))
                 .mapToLong(Call::invokedNanos).min();
-        return new Observation(injected().stream().filter(FaultRecord::effective).flatMap(this::injection).toList(),
+        // Later faults are the runner's own, or repeat those of the first round.
+        long endNanos = Stream.of(Phase.MAJORITY, Phase.IDLE)
+                .flatMapToLong(phase -> events.phaseNanos(phase.text()).stream()).min().orElse(Long.MAX_VALUE);
+        return new Observation(injected().stream()
+                .filter(fault -> fault.effective() && fault.injectedNanos() < endNanos)
+                .flatMap(this::injection).toList(),
                 scenarioTime(began), scenarioTime(seen), workloads(first), isFirst);
     }
 
