@@ -105,6 +105,7 @@ public final class RecoveryCheck implements Check {
         boolean majorityLoops = looping.size() > events.header().nodes().size() / 2;
         Set<String> down = stuckMembers(history, ruling);
         subjects.keySet().removeAll(down);
+        if (!down.isEmpty()) subjects.remove(""); // Only the stuck member is probed in the end, and another accepted writes.
         String majorities = MajorityProgress.check(history, ruling);
         subjects.forEach((node, requests) -> outage(requests).ifPresent(outage -> {
             String what = (node.isEmpty() ? "The cluster accepted no write" : node + " answered no request") + " for "
