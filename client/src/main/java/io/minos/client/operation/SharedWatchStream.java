@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class SharedWatchStream implements WatchedStream {
     /** Small, so that a pause soon holds the server up. */
     private static final int SLOW_WINDOW_BYTES = 32 << 10;
+    /** Each request for more takes a turn of the event loop, and a busy machine makes only a few turns a second. */
+    private static final int READ_AHEAD = 16;
 
     private final String name;
     private final Duration readPause;
@@ -40,7 +42,7 @@ public final class SharedWatchStream implements WatchedStream {
     /** So many progress requests, the oldest, have been answered or will never be. */
     private long progressRequestsSettled;
     private boolean paused;
-    private boolean readIsDue;
+    private int readsDue;
 
     SharedWatchStream(Streams streams, String name, Duration readPause, Wording wording) {
         this.name = name;
@@ -48,7 +50,7 @@ public final class SharedWatchStream implements WatchedStream {
         this.wording = wording;
         sender = streams.open(Rpc.WATCH, new Streams.Options(false, readPause.isZero() ? 0 : SLOW_WINDOW_BYTES),
                 Streams.Listener.of(this::received, this::ended));
-        sender.request(1);
+        sender.request(READ_AHEAD);
     }
 
     String name() {
@@ -90,12 +92,13 @@ public final class SharedWatchStream implements WatchedStream {
                 .map(watch -> watch.id).toList();
     }
 
-    /** Stops reading, after one more response at most, or reads on. */
+    /** Stops reading, after 16 more responses at most, or reads on. */
     public synchronized void pauseReading(boolean pause) {
         paused = pause;
-        if (!paused && readIsDue) {
-            readIsDue = false;
-            sender.request(1);
+        if (!paused && readsDue > 0) {
+            int reads = readsDue;
+            readsDue = 0;
+            sender.request(reads);
         }
     }
 
@@ -131,7 +134,7 @@ public final class SharedWatchStream implements WatchedStream {
                 delivered(watch, response);
             }
         }
-        readIsDue = true;
+        readsDue++;
         pauseReading(paused);
     }
 

@@ -143,11 +143,11 @@ class SharedWatchStreamTest {
         created("a", 0);
         stream.pauseReading(true);
         event(0, (byte) 'x');
-        assertThat(server.allowed).isZero();
+        assertThat(server.allowed).isEqualTo(15);
 
         stream.pauseReading(false);
         stream.pauseReading(false);
-        assertThat(server.allowed).isOne();
+        assertThat(server.allowed).isEqualTo(16);
     }
 
     @Test

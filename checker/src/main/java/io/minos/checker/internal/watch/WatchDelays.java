@@ -1,5 +1,7 @@
 package io.minos.checker.internal.watch;
 
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
@@ -109,6 +111,16 @@ final class WatchDelays {
         /** The times of the responses that kept the reader busy, each with the total of such time up to it. */
         private final NavigableMap<Long, Long> busyNanos = new TreeMap<>();
 
+        /** When the stream's progress requests were sent, and the responses to them, which its first watch gets. */
+        private final List<Long> askedNanos = history.notes(F.WATCH_PROGRESS_REQUEST).stream()
+                .filter(note -> note.value() != null
+                        && note.value().path("stream").asText().equals(stream.watch().stream()))
+                .map(Event::timeNanos).toList();
+        private final List<Response> progress = history.watches().stream()
+                .filter(other -> other.watch().stream().equals(stream.watch().stream())).limit(1)
+                .flatMap(first -> first.responses().stream()).filter(one -> one.progress() && one.isOfNoWatch())
+                .toList();
+
         Measurement() {
             Operation request = stream.request();
             history.operations().stream()
@@ -157,9 +169,17 @@ final class WatchDelays {
             return stream.watch().readPauseMillis() > 0;
         }
 
-        long overdueNanos(long dueNanos, long revision, @Nullable Response delivery) {
+        /** Returns until when the reader may have been busy with the responses to earlier progress requests. */
+        private long backlogNanos(long nanos, long revision) {
+            return progress.stream().limit(Sorted.firstNotBelow(nanos, askedNanos, Long::longValue))
+                    .filter(one -> one.revision() < revision).mapToLong(Response::timeNanos).max().orElse(0);
+        }
+
+        long overdueNanos(long knownNanos, long revision, @Nullable Response delivery) {
             long until = delivery == null ? openUntilNanos : lastRoundTripNanos(delivery.timeNanos());
-            long held = heldNanos(dueNanos, revision);
+            long held = heldNanos(knownNanos, revision);
+            long queuedNanos = held == Long.MAX_VALUE ? knownNanos : Math.max(knownNanos, held);
+            long dueNanos = Math.max(knownNanos, backlogNanos(queuedNanos, revision));
             if (!readsSlowly()) {
                 return overdueBetween(dueNanos, until, held);
             }

@@ -10,6 +10,7 @@ import io.minos.checker.history.Kv;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.internal.revision.Compactions;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -111,5 +112,21 @@ class StreamRequestsTest {
                     new WatchStream.Message("w" + id, 3, false, false, 0, "", false, List.of(event), id, false));
         }
         assertThat(script.anomalies(new WatchCheck())).containsExactly("prev-value");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, 0", "2, 1"})
+    void an_event_may_wait_behind_the_responses_to_earlier_progress_requests(int earlier, int violations) {
+        script.ofWatch("w0", Event.Type.INVOKE, watch(0, "m/", 0, "s"));
+        respond(0, 0, "created", "");
+        IntStream.range(0, earlier).forEach(i -> askProgress());
+        script.write(2);
+        for (int i = 0; i < 9; i++) {
+            askProgress();
+            script.pass(1);
+            respond(0, WatchStream.NO_WATCH_ID, "progress", "");
+        }
+        script.ofWatch("w0", Event.Type.OK, watch(0, "m/", 0, "s"));
+        assertThat(script.anomalies(new WatchCheck())).hasSize(violations).allMatch("live"::equals);
     }
 }
