@@ -1,5 +1,5 @@
 # Latency, loss, a partition and a power cut in one run, and for two seconds all at once.
-# Each node has a network namespace, where all its traffic runs into the faults. The power cut needs root.
+# Each node has a network namespace, where all its traffic runs into the faults.
 #   ./minos run examples/everything.yaml [--target etcd]
 name: everything
 cluster:

@@ -1,5 +1,5 @@
 name: io-points
-description: crashes, errors and delays at single system calls; needs root
+description: crashes, errors and delays at single system calls
 cluster: {target: etcd, disk: 256MiB}
 workloads: [{kind: register}, {kind: txn}, {kind: watch}]
 duration: 12s

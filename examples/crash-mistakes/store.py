@@ -10,6 +10,7 @@ import zlib
 from abc import ABC, abstractmethod
 from contextlib import suppress
 from pathlib import Path
+from typing import Any
 
 PAGE = 4096
 Table = dict[str, int]
@@ -132,18 +133,28 @@ MISTAKES: dict[str, type[Storage]] = {
 }
 
 
+def answer(storage: Storage, request: dict[str, Any]) -> dict[str, Any]:
+    """Speaks the messages of an adapter. The elements of the set are keys that consist of digits."""
+    key = str(request.get("key", request.get("element", "")))
+    if request["type"] in ("write", "add"):
+        storage.table[key] = request.get("value", 1)
+        storage.save(key)
+        return {}
+    if request["type"] != "read":
+        return {"type": "error", "code": 10}
+    if not key:
+        return {"value": [int(element) for element in storage.table if element.isdigit()]}
+    return {"value": storage.table[key]} if key in storage.table else {"type": "error", "code": 20}
+
+
 def serve(host: str, port: str, directory: str, mistake: str, correct: str) -> None:
-    """A request is a line with an element to add, or with "read". An I/O error ends the process."""
+    """An I/O error ends the process."""
     storage = MISTAKES[mistake](Path(directory), correct == "true")
     server = socket.create_server((host, int(port)))
     while True:
         with server.accept()[0] as client, suppress(ConnectionError):
-            request = client.makefile().readline().strip()
-            if request.isdigit():
-                storage.table[request] = 1
-                storage.save(request)
-            elements = [int(key) for key in storage.table if request == "read" and key.isdigit()]
-            client.sendall(json.dumps(elements).encode() + b"\n")
+            if line := client.makefile().readline():
+                client.sendall(json.dumps(answer(storage, json.loads(line))).encode() + b"\n")
 
 
 serve(*sys.argv[1:])

@@ -1,5 +1,5 @@
 # NATS acknowledges a message before it is on disk, unless sync_interval is "always". With --set sync=5s, the power cut
-# loses acknowledged messages, as Jepsen found (nats-server 7564). It needs nats-server 2.11 or newer, and root.
+# loses acknowledged messages, as Jepsen found (nats-server 7564). It needs nats-server 2.11 or newer.
 name: nats-log
 description: logs on a JetStream stream, through an adapter
 parameters: {sync: always}

@@ -53,6 +53,7 @@ class ManualCommandsTest {
             "./minos faults io-point --learn ", "runs a cluster; IoPointLearningTest, HuntCommandTest",
             "./minos campaign ", "runs clusters, one after the other; CampaignCommandTest",
             "./minos hunt ", "runs clusters, one after the other; HuntCommandTest, HuntTest",
+            "./minos sweep ", "restarts a cluster for minutes; SweepCommandTest",
             "./minos merge ", "needs the shards of a campaign; CampaignCommandTest",
             "./minos (maelstrom |run .*--target maelstrom:)", "needs programs of yours; MaelstromCommandTest",
             "./minos (run|targets|check) .*--classpath ", "needs classes of yours; JavaStoreTest, CustomWorkloadTest",

@@ -34,12 +34,13 @@ public final class DiskJournal {
         this.node = node;
     }
 
-    void add(DiskEvent event) {
+    /** @param idle whether the crash states after the event are the same as before it */
+    void add(DiskEvent event, boolean idle) {
         long nanos = addStep(event.nanos(), cache -> cache.apply(event));
         bytes += event.data().limit();
         if (event.kind() == DiskEvent.Kind.INDIRECT) {
             indirect.add(event.path());
-        } else {
+        } else if (!idle) {
             calls.add(new Call(nanos, event.call(), switch (event.kind()) {
                 case WRITE, CONTENT -> 2;
                 case CREATE, LINK, REMOVE -> 1;

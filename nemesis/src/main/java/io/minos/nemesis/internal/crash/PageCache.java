@@ -61,6 +61,15 @@ final class PageCache {
         }
     }
 
+    /** Returns whether the event is the sync of a file that has nothing to save. */
+    boolean isIdleSync(DiskEvent event) {
+        Inode file = inodes.get(event.inode());
+        return List.of(DiskEvent.Kind.FSYNC, DiskEvent.Kind.FDATASYNC, DiskEvent.Kind.SYNC_RANGE).contains(event.kind())
+                && file != null && file.unsynced.isEmpty() && unsyncedEntries.stream().noneMatch(change ->
+                        (change.file.equals(file) && !change.savedWithFile)
+                                || change.directories().anyMatch(file::equals));
+    }
+
     private void writeBack(long nanos) {
         while (!unsynced.isEmpty() && nanos - unsynced.iterator().next().nanos > WRITEBACK_NANOS) {
             commit(unsynced.iterator().next());

@@ -84,10 +84,10 @@ public final class RecordedDisk {
 
     private void follow(DiskEvent event) {
         events++;
-        cache.apply(event);
         if (journal != null) {
-            journal.add(event);
+            journal.add(event, cache.isIdleSync(event));
         }
+        cache.apply(event);
         bytesSincePruning += event.data().limit() + Sectors.BYTES;
         if (bytesSincePruning > PRUNE_EVERY_BYTES) {
             bytesSincePruning = 0;

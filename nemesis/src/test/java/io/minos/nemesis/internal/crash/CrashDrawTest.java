@@ -110,6 +110,9 @@ final class CrashDrawTest {
             if (choice == 0) {
                 apply(DiskEvent.Kind.RESIZE, "a", "", 0, from, new byte[0]);
                 file.replace(from, SIZE, "0".repeat(SIZE - from));
+                // The new size can reach the disk without the last writes to the sector in which the file now ends.
+                Set<String> last = versions.get(from / 512);
+                List.copyOf(last).forEach(old -> last.add(old.substring(0, from % 512) + "0".repeat(512 - from % 512)));
             } else if (choice < 4) {
                 apply(DiskEvent.Kind.SYNC_RANGE, "a", "", from, to - from, new byte[0]);
                 versions.subList(from / 512, (to + 511) / 512).forEach(Set::clear);

@@ -1,0 +1,94 @@
+package io.minos.scenarios.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.nemesis.internal.crash.DiskRecorder;
+import io.minos.scenarios.UntilEvidence;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Sweeps of the example store with a mistake and of its correct twin. */
+@Timeout(400)
+@UntilEvidence
+class SweepCommandTest {
+    private static final Path STORE = Path.of("..", "examples", "crash-mistakes", "store.yaml");
+
+    @TempDir
+    Path directory;
+    private String printed = "";
+
+    private int minos(Object... words) {
+        var out = new StringWriter();
+        int code = Main.execute(Arrays.stream(words).map(String::valueOf).toArray(String[]::new),
+                new PrintWriter(out), new PrintWriter(out));
+        printed = out.toString();
+        return code;
+    }
+
+    private static void assumeRecorder() {
+        assumeTrue(DiskRecorder.missing().isEmpty(), () -> "recording " + DiskRecorder.missing().orElseThrow());
+    }
+
+    @Test
+    @Tag("programs")
+    void a_mistake_is_reported_with_the_dropped_write_and_can_be_checked_again() throws IOException {
+        assumeRecorder();
+
+        assertThat(minos("sweep", STORE, "--set", "mistake=rename-before-sync", "--fail-fast", "--seed", 1,
+                "--out", directory)).as(printed).isEqualTo(1);
+
+        JsonNode result = new ObjectMapper().readTree(directory.resolve("sweep.json").toFile());
+        Path state = directory.resolve("states").resolve(result.at("/findings/0/states/0").asText());
+        assertThat(state.resolve("report.html")).content().contains("the write to table.tmp (bytes ");
+        assertThat(state.resolve("nodes/n1.crashed/table")).exists();
+        assertThat(directory.resolve("recording/nodes/n1.log")).exists();
+        assertThat(minos("recheck", state)).as(printed).isEqualTo(1);
+    }
+
+    @Test
+    @Tag("programs")
+    void the_correct_twin_recovers_from_every_state() {
+        assumeRecorder();
+
+        assertThat(minos("sweep", STORE, "--set", "mistake=rename-before-sync", "--set", "correct=true", "--posix",
+                "--states", 8, "--seed", 1, "--out", directory)).as(printed).isZero();
+
+        assertThat(printed).contains("recovered from 8 of 8 crash states");
+        assertThat(directory.resolve("states")).isEmptyDirectory();
+    }
+
+    @Test
+    @Tag("programs")
+    void a_store_that_retries_a_failed_sync_loses_the_write() throws IOException {
+        assumeRecorder();
+
+        assertThat(minos("run", STORE, "--set", "mistake=retried-sync", "--time-limit", "2s", "--out", directory))
+                .as(printed).isEqualTo(1);
+
+        assertThat(directory.resolve("result.json")).content().contains("whose sync failed");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --states     | 0    | --states must be from 1 to 10000
+            --target     | etdc | --target cannot be "etdc"
+            --time-limit | soon | "soon" is not a duration
+            """)
+    void wrong_usage_is_one_line_and_leaves_no_directory(String option, String value, String says) {
+        assertThat(minos("sweep", option, value, "--out", directory.resolve("out"))).isEqualTo(Main.USAGE);
+        assertThat(printed).contains(says).hasLineCount(1);
+        assertThat(directory).isEmptyDirectory();
+    }
+}
