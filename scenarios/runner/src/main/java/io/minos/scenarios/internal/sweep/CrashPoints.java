@@ -24,8 +24,9 @@ import java.util.regex.Pattern;
  * that happened once gets as many visits as the sync of every commit.
  */
 final class CrashPoints {
-    /** Hexadecimal and decimal numbers, which stores put into the names of their files. */
-    private static final Pattern NUMBER = Pattern.compile("(?i)(?<![a-z])[0-9a-f]*\\d[0-9a-f]*|\\d+");
+    /** The parts of files' names that vary: those that mkstemp(3) and its like draw, and numbers. */
+    private static final Pattern NUMBER = Pattern.compile("(?<=[._-])(?=[a-z]*[A-Z\\d])\\p{Alnum}{6}\\b"
+            + "|(?<=tmp)\\w{6,}|(?i)(?<![a-z])[0-9a-f]*\\d[0-9a-f]*|\\d+");
     private static final int ALL_NODES_ONE_IN = 3;
 
     /** The moment just before the call with this index. */
