@@ -72,7 +72,8 @@ public final class RecoverySweep {
         cluster.killAll();
         if (recorded.verdict() == Verdict.INVALID) {
             Conclusion.print(terminal, recorded, options.directory());
-            print("No crash state was tried, because the recorded run has a violation of its own.");
+            print("No crash state was tried, because the recorded run has a violation of its own. Another seed or"
+                    + " other workloads may avoid it.");
             return Verdict.INVALID;
         }
         List<DiskJournal> journals = new ArrayList<>();
