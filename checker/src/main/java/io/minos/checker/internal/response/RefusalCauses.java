@@ -4,19 +4,17 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Action.Administration;
-import io.minos.checker.history.Effects;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.etcd.admin.ListedAttributes;
+import io.minos.checker.internal.etcd.admin.EtcdRefusals;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.facts.Calm;
 import io.minos.checker.internal.facts.ForeignWrites;
-import io.minos.checker.internal.facts.Leases;
 import io.minos.checker.internal.facts.RunOrigin;
 import io.minos.checker.verdict.AnomalyKind;
 import java.time.Duration;
@@ -24,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -48,27 +45,23 @@ final class RefusalCauses {
 
     /** How adapters and stores in Java say "not now". They may also say it of a condition that does not hold. */
     private static final Set<String> UNAVAILABLE = Set.of("temporarily-unavailable", "refused");
-    private static final Set<String> UNAVAILABLE_IN_ETCD = Set.of("no-leader", "leader-changed", "not-leader",
-            "proposal-dropped", "too-many-requests", "server-stopped", "not-capable", "learner", "unsafe-change",
-            "unknown-error");
     private static final int REFUSALS_MIN = 5;
     /** After one unnoticed reconnection, etcd refuses changes of members for 5 s (server.go, HealthInterval). */
     private static final Duration PERSISTENCE_MIN = Duration.ofSeconds(6);
     private static final Duration RECOVERY_MIN = Duration.ofSeconds(10);
-    private static final long TTL_SECONDS_MAX = 9_000_000_000L;
 
     private final History history;
     private final Ruling ruling;
     private final EventIndex events;
     private final Guarantees guarantees;
-    private final boolean speaksEtcd;
+    private final EtcdRefusals ofApi;
 
     RefusalCauses(History history, Ruling ruling) {
         this.history = history;
         this.ruling = ruling;
         events = EventIndex.of(history);
         guarantees = Guarantees.of(history);
-        speaksEtcd = history.run().has("protocol");
+        ofApi = new EtcdRefusals(history);
     }
 
     void check() {
@@ -79,7 +72,7 @@ final class RefusalCauses {
             if (reportsCorruption(operation) && !mayBeDamaged(operation)) {
                 ruling.anomaly(CORRUPTION, operation.node() + " answered #" + operation.index() + " with "
                         + operation.errorInWords() + ", and no fault had damaged any file.", null, operation);
-            } else if (speaksEtcd && contradictsRequest(operation)) {
+            } else if (ofApi.contradictsRequest(operation)) {
                 ruling.anomaly("wrong-outcome", "#" + operation.index() + " (" + operation.says()
                         + ") was refused with the error " + operation.error() + ", which does not apply to it.", null,
                         operation);
@@ -100,18 +93,6 @@ final class RefusalCauses {
         return faultsBefore(operation).anyMatch(fault -> isExcluded(fault)
                 || fault.mayHave(FaultTrait.DAMAGES_FILES, FaultTrait.FAILS_DISK, FaultTrait.RUNS_COMMAND)
                 || (!guarantees.durable() && fault.mayHave(FaultTrait.LOSES_UNSYNCED_DATA)));
-    }
-
-    private boolean contradictsRequest(Operation refused) {
-        if (refused.action() instanceof LeaseAction.Grant grant) {
-            Leases.Lease lease = Leases.of(history).byId(grant.lease());
-            return "lease-ttl".equals(refused.error()) ? grant.ttl() <= TTL_SECONDS_MAX
-                    : "lease-exists".equals(refused.error()) && (lease == null || lease.grants.stream()
-                            .noneMatch(other -> other.index() < refused.completed()));
-        }
-        List<Effects.Write> writes = refused.effects().writes();
-        return refused.action() instanceof Action.Txn && "duplicate-key".equals(refused.error())
-                && writes.stream().map(Effects.Write::key).distinct().count() == writes.size();
     }
 
     /** Follows each kind of request at each node. Any other outcome, and any disturbance, ends a series. */
@@ -147,14 +128,10 @@ final class RefusalCauses {
         }
     }
 
-    /** The workloads promote learners in order to be refused, and the text of a blocking call's error is free. */
     private boolean saysNotNow(Operation operation) {
         String error = String.valueOf(operation.error());
         Action request = operation.action();
-        if (speaksEtcd) {
-            return UNAVAILABLE_IN_ETCD.contains(error) && !(request instanceof Administration.MemberPromote)
-                    && !operation.effects().blocks();
-        }
+        if (ofApi.saysNotNow(operation)) return true;
         return UNAVAILABLE.contains(error) && (request instanceof Action.Read || request instanceof Action.Write
                 || request instanceof Action.Range || request instanceof LeaseAction.Grant);
     }
@@ -162,20 +139,13 @@ final class RefusalCauses {
     private boolean hasLastingCause(Operation refused) {
         return faultsBefore(refused).anyMatch(fault -> isExcluded(fault) || fault.leftDamage())
                 || events.exits().stream().anyMatch(exit -> exit.nanos() < refused.completedNanos() && staysDown(exit))
-                || ("unsafe-change".equals(refused.error()) && listsUnstartedVoter());
+                || ofApi.hasLastingCause(refused);
     }
 
     private boolean staysDown(NodeExit exit) {
         return exit.isUnexpected() && events.header().nodes().contains(exit.node())
                 && history.operations().stream().noneMatch(later -> later.ok() && later.index() > exit.index()
                         && exit.node().equals(later.answeredBy()));
-    }
-
-    private boolean listsUnstartedVoter() {
-        Set<String> unstarted = ListedAttributes.unstarted(history);
-        return history.operations(Administration.MemberList.class).stream().filter(Operation::ok)
-                .flatMap(list -> Objects.requireNonNull(((Administration.MemberList) list.action()).members()).stream())
-                .anyMatch(member -> !member.learner() && unstarted.contains(member.id()));
     }
 
     private Stream<RecordedFault> faultsBefore(Operation operation) {

@@ -1,6 +1,7 @@
 package io.minos.checker.internal.watch;
 
 import io.minos.checker.check.Ruling;
+import io.minos.checker.check.WatchLimits;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -89,7 +90,10 @@ final class StreamRequests {
                     unanswered("cancel", request);
                 }
             }
-            progress(progressRequests);
+            // Watches that poll a database, as kine's do, are behind after every write.
+            if (NodeHealth.of(history).servesOwnState() && !WatchLimits.of(history).cancelsWithoutReason()) {
+                progress(progressRequests);
+            }
         }
 
         private void unanswered(String verb, Operation watch) {
