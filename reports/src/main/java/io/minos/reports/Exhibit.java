@@ -33,6 +33,9 @@ public record Exhibit(CheckResult check, Fingerprint fingerprint, long count, An
 
     /** That something is lost says most. What has no operations says little by itself; and that no order fits is better told by what else was broken. */
     private int rank() {
+        if (fingerprint.what().startsWith("stuck-")) {
+            return 0; // Only probes show it, and yet it comes before the crashes that may follow from it.
+        }
         if (anomaly.onProbeKey()) {
             return 3;
         }

@@ -50,7 +50,8 @@ final class HistoryLines {
     }
 
     void event(Event event) {
-        if (event.f().equals(LivenessNotes.STACK_DUMP) && event.process().equals(Event.RUNNER) && event.value() != null) {
+        if (event.f().equals(LivenessNotes.STACK_DUMP) && event.process().equals(Event.RUNNER)
+                && event.value() != null) {
             stackDumps.add(event);
         }
         if (wanted.contains(event.index())) {

@@ -125,7 +125,7 @@ final class FaultRoundsTest {
     }
 
     @Test
-    void each_optional_fault_waits_ten_seconds_for_a_recovery() {
+    void each_optional_fault_waits_thirty_seconds_for_a_recovery() {
         recoveredMillis = 12_000;
         String first = "{kind: kill, target: a, at: 3s, when: {recovered: true}, for: 1s, optional: true}";
         FaultRounds rounds = play(13, scenario(first + "," + first.replace("3s", "5s")));
@@ -135,7 +135,7 @@ final class FaultRoundsTest {
         }
 
         assertThat(log).containsExactly("12.0 kill", "13.0 heal kill", "13.0 kill healed");
-        assertThat(millis).isBetween(24_000L, 24_100L);
+        assertThat(millis).isBetween(44_000L, 44_100L);
     }
 
     @Test

@@ -41,7 +41,7 @@ public final class RecoveryCheck implements Check {
     /** A full store is right to refuse writes, and {@link Quota} judges when it must stop. */
     private static final String NO_SPACE = "no-space";
 
-    private static final AnomalyKind STUCK_MEMBER = new AnomalyKind("stuck-member", "Stuck member",
+    private static final AnomalyKind NEVER_CATCHES_UP = new AnomalyKind("stuck-member", "Stuck member",
             "a member never catches up", "A member that runs and reaches the others catches up with them.");
 
     /** The requests that failed after the last success, the first and the last of them. */
@@ -105,7 +105,8 @@ public final class RecoveryCheck implements Check {
         boolean majorityLoops = looping.size() > events.header().nodes().size() / 2;
         Set<String> down = stuckMembers(history, ruling);
         subjects.keySet().removeAll(down);
-        if (!down.isEmpty()) subjects.remove(""); // Only the stuck member is probed in the end, and another accepted writes.
+        // Only a stuck member is probed in the end, and another node has accepted writes.
+        if (!down.isEmpty()) subjects.remove("");
         String majorities = MajorityProgress.check(history, ruling);
         subjects.forEach((node, requests) -> outage(requests).ifPresent(outage -> {
             String what = (node.isEmpty() ? "The cluster accepted no write" : node + " answered no request") + " for "
@@ -146,12 +147,16 @@ public final class RecoveryCheck implements Check {
             JsonNode value = LivenessNotes.value(note);
             String node = value.path("node").asText();
             Duration waited = Duration.ofMillis(value.path("waitedMillis").asInt());
-            history.operations().stream().filter(one -> one.ok() && Service.WRITES.includes(one) && !node.equals(one.node())
-                    && one.index() < note.index() && one.invokedNanos() > note.timeNanos() - waited.toNanos())
+            history.operations().stream()
+                    .filter(one -> one.ok() && Service.WRITES.includes(one) && !node.equals(one.node()))
+                    .filter(one -> one.index() < note.index()
+                            && one.invokedNanos() > note.timeNanos() - waited.toNanos())
                     .reduce((earlier, later) -> later).ifPresent(write -> {
                         stuck.add(node);
-                        ruling.anomaly(STUCK_MEMBER, node + " ran for " + waited.toSeconds() + " s with no other fault in force, and "
-                                + (value.has("lag") ? "was still " + value.path("lag").asLong() + " entries behind" : "still did not answer")
+                        ruling.anomaly(NEVER_CATCHES_UP, node + " ran for " + waited.toSeconds()
+                                + " s with no other fault in force, and "
+                                + (value.has("lag") ? "was still " + value.path("lag").asLong() + " entries behind"
+                                        : "still did not answer")
                                 + ", although " + write.node() + " accepted writes.", null, write);
                     });
         }

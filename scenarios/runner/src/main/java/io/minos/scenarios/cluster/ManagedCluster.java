@@ -37,6 +37,7 @@ import io.minos.nemesis.fault.Restarts;
 import io.minos.nemesis.internal.members.DeclaredOperators;
 import io.minos.nemesis.internal.members.StuckMembers;
 import io.minos.nemesis.internal.trigger.MomentSources;
+import io.minos.nemesis.network.DirectAccess;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
 import io.minos.scenarios.files.Sha256;
@@ -95,6 +96,8 @@ public class ManagedCluster implements SystemUnderTest {
     private final Capabilities capabilities;
     private final ShutdownHook atShutdown;
     private volatile @Nullable Journal journal;
+    /** It is watched only if the store announces all of its own connections, which would else count as a bypass. */
+    private volatile DirectAccess directAccess = DirectAccess.UNWATCHED;
     private boolean checksForBypass;
     private boolean mayStartAgain;
     private boolean closed;
@@ -122,7 +125,10 @@ public class ManagedCluster implements SystemUnderTest {
         probes = new WorkloadProbes(spec.workloads());
         store.useProbes(probes);
         spec.cluster().connections().gatewayPercent().ifPresent(store::useGateway);
-        store.announceDirectAccess(placement::directAccess);
+        store.announceDirectAccess(() -> {
+            directAccess = placement.directAccess();
+            return directAccess;
+        });
         processes = new NodeLifecycle(roster, store, placement);
         capabilities = withStore(placement.stackOn(withProcesses()));
         atShutdown = new ShutdownHook("cluster-shutdown", this::abandon);
@@ -220,11 +226,11 @@ public class ManagedCluster implements SystemUnderTest {
         processes.continueIn(recorder);
     }
 
-    /** Returns the nodes that run now, for a look at their stacks and resources. The type is internal and may change. */
+    /** Returns the nodes that run now, for a look at their stacks and resources. The type is internal. */
     public List<RunningNode> runningNodes() {
         return roster.alive().flatMap(member -> member.process().pid().stream().mapToObj(pid ->
                 new RunningNode(member.place(), placement.machine(member.name()), pid, placement.data(member.name()),
-                        member.process().log(), placement::directAccess, member.process()::victim))).toList();
+                        member.process().log(), directAccess, member.process()::victim))).toList();
     }
 
     /** Returns what each node uses; nothing if they run on other hosts. */

@@ -113,7 +113,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         Offer offer = offer(asked.name(), asked.cluster(), program, askHosts);
         int backends = program.backends(asked.cluster().nodes());
         Scenario judged = withDocumentedPromises(asked, program).withMajorityFirst(asked.majorityFirst()
-                && asked.cluster().nodes() >= 3 && backends == 0 && !ProgramProfile.of(program.profile()).needsAllNodes());
+                && asked.cluster().nodes() >= 3 && backends == 0
+                && !ProgramProfile.of(program.profile()).needsAllNodes());
         Scenario fitted = BackendFaults.fitted(judged, backends);
         if (asked.cluster().nodes() + backends > 1) {
             return of(fitted, offer);

@@ -29,7 +29,7 @@ final class FaultRounds {
     /** A leader comes back within seconds; a node that is dead until the end of the load does not, and the others must have their turn. */
     private static final long WAITED_FOR_MAX_NANOS = Duration.ofSeconds(30).toNanos();
     /** An optional fault prolongs the load no more than this. The final phase then goes on waiting for the recovery. */
-    private static final Duration OPTIONAL_RECOVERY_MAX = Duration.ofSeconds(10);
+    private static final Duration OPTIONAL_RECOVERY_MAX = Duration.ofSeconds(30);
 
     private record InForce(Faults.Injected fault, long healAtNanos, FaultSpec spec) {
         InForce healedEarlier(long nanos) {
@@ -206,7 +206,8 @@ final class FaultRounds {
 
     /** Returns the faults in force, in the order of their injection. */
     Stream<MajorityHeal.OpenFault> open() {
-        return inForce.stream().map(one -> new MajorityHeal.OpenFault(one.spec(), one.fault().targets(), one.fault()::heal));
+        return inForce.stream()
+                .map(one -> new MajorityHeal.OpenFault(one.spec(), one.fault().targets(), one.fault()::heal));
     }
 
     boolean anyInForce() {

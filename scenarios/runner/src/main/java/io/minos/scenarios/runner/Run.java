@@ -181,10 +181,12 @@ public final class Run {
     /** Records everything up to the final reads, and returns whether the load ran to its end and every node recovered. */
     boolean record(Runner runner, SetUp setUp) throws IOException, InterruptedException {
         setUp.perform();
-        leakRounds = runner.hangs().filter(monitor -> scenario.leaks()).map(monitor -> new LeakRounds(monitor, progress::because));
+        leakRounds = runner.hangs().filter(monitor -> scenario.leaks())
+                .map(monitor -> new LeakRounds(monitor, progress::because));
         try (TimedLoad load = loads.open(runner.recorder(), runner.ids(), random.split(), progress)) {
             boolean whole = loadWithFaults(runner, load);
-            return runner.recoverAndRead(load, whole && (!scenario.faults().isEmpty() || scenario.majorityFirst())) && whole;
+            return runner.recoverAndRead(load,
+                    whole && (!scenario.faults().isEmpty() || scenario.majorityFirst())) && whole;
         }
     }
 

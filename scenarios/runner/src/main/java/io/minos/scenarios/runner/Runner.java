@@ -158,7 +158,8 @@ final class Runner implements Closeable {
         enter(Phase.FINAL);
         load.readFinalState(recovered);
         if (!recovered || load.sawNodesDiffer()) {
-            hangs.ifPresent(monitor -> monitor.dumpAtEnd(recovered ? "the nodes did not converge" : "a node did not recover"));
+            hangs.ifPresent(monitor ->
+                    monitor.dumpAtEnd(recovered ? "the nodes did not converge" : "a node did not recover"));
         }
         return recovered;
     }

@@ -32,7 +32,7 @@ final class NodeQueries {
 
     static String ask(RunningNode node, NodeQuery query) throws IOException {
         try {
-            return node.access().get().during(() -> {
+            return node.access().during(() -> {
                 try {
                     return perform(node, query);
                 } catch (IOException e) {

@@ -7,7 +7,6 @@ import io.minos.nemesis.process.NodeThreads;
 import io.minos.scenarios.store.NodePlace;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -17,7 +16,7 @@ import java.util.stream.Collectors;
  * @param expectExit declares that the end of the process is Minos's doing
  */
 public record RunningNode(NodePlace place, Host host, long pid, Path data, Path log,
-        Supplier<DirectAccess> access, Attempts.Step expectExit) {
+        DirectAccess access, Attempts.Step expectExit) {
 
     public String name() {
         return place.name();
