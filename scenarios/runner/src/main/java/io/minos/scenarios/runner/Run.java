@@ -375,9 +375,13 @@ public final class Run {
             throws InterruptedException {
         if (runner.hangs().isPresent() && load instanceof GeneratedLoad clients) {
             runner.enter(Phase.MAJORITY);
-            new MajorityHeal(runner.hangs().get(), scenario.promises(), clients::awaitService,
+            boolean serves = new MajorityHeal(runner.hangs().get(), scenario.promises(), clients::awaitService,
                     fault -> injected.hasTarget(fault) && !injected.inject(fault).targets().isEmpty())
                     .perform(schedule.freeze());
+            if (serves) {
+                runner.enter(Phase.OVERTIME);
+                clients.resume();
+            }
         }
     }
 }

@@ -55,6 +55,7 @@ class LivenessRunTest {
                 workloads: [{kind: register}]
                 concurrency: 3
                 duration: 300ms
+                timeout: 2s
                 heal: majority-first
                 leaks: true
                 """);

@@ -63,8 +63,8 @@ public final class MajorityHeal {
         this.inject = inject;
     }
 
-    /** Performs both steps. The caller then heals whatever is left. */
-    public void perform(List<OpenFault> open) throws InterruptedException {
+    /** Performs both steps, and returns whether a bare majority serves now. The caller heals the rest. */
+    public boolean perform(List<OpenFault> open) throws InterruptedException {
         List<String> nodes = cluster.nodes();
         String stale = mostStale(monitor.faults());
         List<OpenFault> kept = missedMemberChange() ? List.of() : kept(open, stale, (nodes.size() - 1) / 2);
@@ -80,8 +80,9 @@ public final class MajorityHeal {
         } else if (kept.isEmpty() && !probe.await(healed, ALL_SERVE_WITHIN)) {
             skip("not all nodes served within " + ALL_SERVE_WITHIN.toSeconds() + " s");
         } else if (kept.isEmpty() || requireProgress(healed)) {
-            reduceToBareMajority(healed, stale);
+            return reduceToBareMajority(healed, stale);
         }
+        return false;
     }
 
     /** Returns the node that has been away for longest, or else the one that came back last; empty if none was away. */
@@ -151,21 +152,21 @@ public final class MajorityHeal {
         return cluster.capabilities().pid(node).isEmpty();
     }
 
-    private void reduceToBareMajority(List<String> serving, String stale) throws InterruptedException {
+    private boolean reduceToBareMajority(List<String> serving, String stale) throws InterruptedException {
         String leader = cluster.capabilities().leader().orElse("");
         List<String> surplus = serving.stream().filter(node -> !node.equals(stale))
                 .sorted(Comparator.comparing(node -> !node.equals(leader)))
                 .limit(serving.size() - (cluster.nodes().size() / 2 + 1L)).toList();
-        if (surplus.isEmpty()) return;
+        if (surplus.isEmpty()) return true;
         Optional<FaultSpec> outage = Stream.of(FaultKind.PAUSE, FaultKind.KILL)
                 .filter(kind -> guarantees.covers(kind.text())).findFirst()
                 .map(kind -> new FaultSpec(kind, new Target.Named(surplus), Map.of(), new Trigger.After(Duration.ZERO),
                         Duration.ZERO, true));
         if (outage.isPresent() && inject.test(outage.get())) {
-            requireProgress(serving.stream().filter(node -> !surplus.contains(node)).toList());
-        } else {
-            skip(String.join(", ", surplus) + " may be neither paused nor killed");
+            return requireProgress(serving.stream().filter(node -> !surplus.contains(node)).toList());
         }
+        skip(String.join(", ", surplus) + " may be neither paused nor killed");
+        return false;
     }
 
     private boolean requireProgress(List<String> nodes) throws InterruptedException {
