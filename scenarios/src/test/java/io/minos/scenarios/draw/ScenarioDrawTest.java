@@ -20,6 +20,7 @@ import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.ScenarioValidator;
 import io.minos.scenarios.scenario.Upgrades;
+import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.Stores;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -262,7 +263,9 @@ class ScenarioDrawTest {
             Scenario idle = draw.draw(seed).scenario();
             Scenario busy = draw.draw(seed, 4).scenario();
 
-            assertThat(busy.workloads()).isEqualTo(idle.workloads());
+            assertThat(busy.writtenPrefixes()).isEqualTo(idle.writtenPrefixes());
+            assertThat(busy.workloads(Workload.Watch.class).map(watch -> watch.restartEvery().dividedBy(4)))
+                    .isEqualTo(idle.workloads(Workload.Watch.class).map(Workload.Watch::restartEvery).toList());
             assertThat(busy.cluster().flags().get("election-timeout")).isIn("500", "1000");
             assertThat(busy.rate()).isLessThanOrEqualTo(Math.max(60, idle.rate() / 4 + 1));
             assertThat(busy.timeout().toMillis())

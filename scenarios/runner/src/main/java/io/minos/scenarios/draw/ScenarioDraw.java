@@ -115,8 +115,9 @@ public final class ScenarioDraw {
         Subject configured = subject.with(flags);
         boolean light = dice.apply("light").chance(profile.lightShare)
                 && WorkloadDraw.forLightLoad(workloads).stream().anyMatch(Workload.Operating.class::isInstance);
-        Setup setup = setup(configured, nodes, load(dice.apply("workloads"), configured.promises(), light, profile),
-                light);
+        List<Workload> load = load(dice.apply("workloads"), configured.promises(), light, profile).stream()
+                .map(workload -> WorkloadDraw.slowed(workload, slowdown)).toList();
+        Setup setup = setup(configured, nodes, load, light);
         FaultDraw drawn = FaultDraw.of(profile, card.visit(), setup);
         boolean leaks = profile == RunProfile.LEAKS;
         // A member that joins would run the first version, which an upgraded cluster may refuse.

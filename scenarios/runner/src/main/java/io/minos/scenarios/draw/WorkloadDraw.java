@@ -2,8 +2,11 @@ package io.minos.scenarios.draw;
 
 import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.internal.workload.register.ReadersWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Workload;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -88,6 +91,16 @@ final class WorkloadDraw {
         }
         boolean widened = always.contains(kind);
         return Optional.of(widened && workload instanceof WatchWorkload watch ? watch.widened() : workload);
+    }
+
+    /** Watchers and readers send requests beside the run's rate, so a slow machine gets fewer of those too. */
+    static Workload slowed(Workload workload, int slowdown) {
+        if (workload.definition() instanceof WatchWorkload watch) {
+            return Workload.of(Components.changed(watch, (name, value) ->
+                    value instanceof Duration period ? period.multipliedBy(slowdown) : value));
+        }
+        return workload.definition() instanceof ReadersWorkload readers
+                ? Workload.of(new ReadersWorkload(Math.max(1, readers.rate() / slowdown))) : workload;
     }
 
     /** Leaves out the kinds whose checks end UNKNOWN unless many operations succeed. */
