@@ -78,8 +78,11 @@ final class IoPointDraw {
         return oneOf(dice, during(IoActivity.START), IoPointDraw::crashes);
     }
 
+    /** The rest of its move is in vain unless the call is reached, so this takes only the load's frequent points. */
     Optional<FaultRecipe> failedCall(Dice dice) {
-        return oneOf(dice, during(IoActivity.LOAD), IoAction::failsCall);
+        List<Point> ofLoad = during(IoActivity.LOAD);
+        int most = ofLoad.stream().mapToInt(Point::count).max().orElse(0);
+        return oneOf(dice, ofLoad.stream().filter(point -> point.count() >= most / 4).toList(), IoAction::failsCall);
     }
 
     Optional<FaultRecipe> crashAtFileChange(Dice dice) {
