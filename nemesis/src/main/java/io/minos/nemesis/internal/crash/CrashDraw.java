@@ -46,7 +46,7 @@ final class CrashDraw {
     }
 
     private boolean isSaved(UnsyncedChange change) {
-        return !posix && change instanceof EntryChange entry && entry.savedWithFile;
+        return !posix && change instanceof EntryChange entry && entry.journaled;
     }
 
     CrashedDisk draw() {
@@ -145,8 +145,8 @@ final class CrashDraw {
                     lines.add(write.describe(missing) + age);
                 }
             } else if (!kept.containsKey(change)) {
-                lines.add("the " + change.call + (change instanceof EntryChange entry && entry.savedWithFile
-                        ? " (which ext4, XFS and Btrfs would have kept)" : "") + age);
+                lines.add("the " + change.call + (change instanceof EntryChange entry && entry.journaled
+                        ? " (which ext4 and XFS would have kept)" : "") + age);
             }
         }
         return lines;

@@ -2,6 +2,7 @@ package io.minos.nemesis.internal.crash;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -100,10 +101,13 @@ public final class DiskJournal {
         return new CrashedDisk(crashed.state(), crashed.image().withAttributesOf(last), crashed.dropped());
     }
 
-    /** Returns the changes of directories that only the sync of a file has saved by this time. */
+    /** Returns the creations and renames of existing files that only a journal has saved by this time. */
     public List<String> savedWithoutDirectorySync(long nanos) {
-        return before(nanos).unsynced(nanos).stream()
-                .filter(change -> change instanceof EntryChange entry && entry.savedWithFile)
+        PageCache cache = before(nanos);
+        Set<Inode> existing = new HashSet<>(cache.files().values());
+        return cache.unsynced(nanos).stream()
+                .filter(change -> change instanceof EntryChange entry && entry.journaled
+                        && existing.contains(entry.file))
                 .map(change -> change.call).toList();
     }
 }

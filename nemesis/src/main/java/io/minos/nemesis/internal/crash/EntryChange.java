@@ -17,8 +17,8 @@ final class EntryChange extends UnsyncedChange {
     final boolean replaces;
     /** What each name refers to after the change. */
     final Map<Name, Optional<Inode>> entries;
-    /** Whether a sync of the file has saved the change on ext4, XFS and Btrfs, although POSIX does not require it. */
-    boolean savedWithFile;
+    /** Whether a later sync has saved the change on ext4 and XFS, although POSIX does not require it. */
+    boolean journaled;
 
     EntryChange(DiskEvent event, Inode file, Map<Name, Optional<Inode>> entries) {
         super(event);

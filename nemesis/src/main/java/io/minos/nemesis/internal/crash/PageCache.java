@@ -66,7 +66,7 @@ final class PageCache {
         Inode file = inodes.get(event.inode());
         return List.of(DiskEvent.Kind.FSYNC, DiskEvent.Kind.FDATASYNC, DiskEvent.Kind.SYNC_RANGE).contains(event.kind())
                 && file != null && file.unsynced.isEmpty() && unsyncedEntries.stream().noneMatch(change ->
-                        (change.file.equals(file) && !change.savedWithFile)
+                        (change.file.equals(file) && !change.journaled)
                                 || change.directories().anyMatch(file::equals));
     }
 
@@ -167,16 +167,30 @@ final class PageCache {
         if (fails) {
             return;
         }
+        commitJournal(file, savesInode);
         if (file.isDirectory()) {
             withPrerequisites(change -> change.directories().anyMatch(file::equals)).forEach(this::commit);
         }
+    }
+
+    /** Marks the changes of entries that the sync of this file saves on a file system with a journal. */
+    private void commitJournal(Inode file, boolean savesInode) {
         Set<Inode> path = new HashSet<>();
         Inode above = file;
         while (above != null && path.add(above)) {
             above = above.parent;
         }
-        withPrerequisites(change -> !change.savedWithFile && (savesInode || change.creates)
-                && path.contains(change.file)).forEach(change -> change.savedWithFile = true);
+        boolean saved = false; // A journal saves a change together with all earlier ones.
+        Iterator<EntryChange> newestFirst = unsyncedEntries.descendingIterator();
+        while (newestFirst.hasNext()) {
+            EntryChange change = newestFirst.next();
+            if (change.journaled) {
+                return;
+            }
+            saved |= ((savesInode || change.creates) && path.contains(change.file))
+                    || change.directories().anyMatch(file::equals);
+            change.journaled = saved;
+        }
     }
 
     /** Any sync saves the file's size, so the writes before its last resize count as a part of the range. */

@@ -75,6 +75,8 @@ final class CrashDrawTest {
             create t; write t N; fsync t; rename t a; fsync a      | false | a=N
             mkdir d; create d/b; write d/b N; fsync d/b            | false | a=old d/b=N
             mkdir d; create d/b; write d/b N; fsync d/b; fsync d   | true  | a=old, a=old d/b=N
+            rename a c; create b; fsync b                          | false | b= c=old
+            rename a c; create b; fsync b                          | true  | a=old, c=old, a=old b=, b= c=old
             mkdir d; rename a d/a                                  | true  | a=old, d/a=old
             create b; remove a                                     | false | a=old, a=old b=, b=
             create b; remove a                                     | true  | a=old, a=old b=, b=, none

@@ -176,8 +176,8 @@ public final class RecoverySweep {
         if (!cutsPower()) {
             notes.add("The store's guarantees do not cover power cuts, so every state keeps all that was written.");
         } else if (!limits.posix() && !saved.isEmpty()) {
-            notes.add("No sync of the directory followed the " + String.join(", the ", saved) + ". On ext4, XFS and"
-                    + " Btrfs the sync of a file saves its name too; --posix tests without that.");
+            notes.add("No sync of the directory followed the " + String.join(", the ", saved) + ". On ext4 and XFS"
+                    + " a later sync saves such changes too; --posix tests without that.");
         }
         return notes;
     }
