@@ -67,10 +67,15 @@ final class StreamRequests {
         private final WatchStream first;
         /** The highest revision that the stream had reported by each index. */
         private final NavigableMap<Long, Long> revisions = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
+        /** When each creation and cancellation was answered, by when it was sent. */
+        private final NavigableMap<Long, Long> answeredNanos = new TreeMap<>();
 
         Shared(List<WatchStream> watches) {
             this.watches = watches;
             first = watches.get(0);
+            watches.forEach(watch -> watch.responses().stream().filter(one -> one.created() || one.canceled())
+                    .forEach(one -> answeredNanos.merge(one.created() ? watch.request().invokedNanos()
+                            : cancelSentNanos(watch), one.timeNanos(), Math::max)));
             // Creations and cancellations have a queue of their own, in which they overtake events and progress.
             watches.stream().flatMap(watch -> watch.responses().stream())
                     .filter(response -> !response.created() && !response.canceled())
@@ -86,7 +91,7 @@ final class StreamRequests {
                         unanswered("create", request);
                     }
                 } else if (request.ok() && watch.responses().stream().noneMatch(Response::canceled)
-                        && isOverdue(Math.max(request.completedNanos(), watch.responses().get(0).timeNanos()))) {
+                        && isOverdue(cancelSentNanos(watch))) {
                     unanswered("cancel", request);
                 }
             }
@@ -102,9 +107,14 @@ final class StreamRequests {
                     watch);
         }
 
+        private static long cancelSentNanos(WatchStream watch) {
+            return Math.max(watch.request().completedNanos(), watch.responses().get(0).timeNanos());
+        }
+
+        /** Events can overtake these responses too, so the wait begins with the last response to an earlier request. */
         private boolean isOverdue(long sentNanos) {
-            return clockNanos(Long.MAX_VALUE) - sentNanos >= boundNanos
-                    && isUndisturbed(sentNanos, sentNanos + boundNanos);
+            long turn = answeredNanos.headMap(sentNanos, true).values().stream().reduce(sentNanos, Math::max);
+            return clockNanos(Long.MAX_VALUE) - turn >= boundNanos && isUndisturbed(sentNanos, turn + boundNanos);
         }
 
         /** A stream without any response has no clock, so the watches that its node has created later serve as one. */
@@ -126,6 +136,7 @@ final class StreamRequests {
             for (Event request : requests) {
                 long next = Objects.requireNonNullElse(answers.higher(request.index()), end);
                 if (clockNanos(next) - request.timeNanos() >= CATCH_UP_NANOS
+                        && keepsUp(request)
                         && watches.stream().noneMatch(watch -> mayBeBehind(watch, request))
                         && isUndisturbed(request.timeNanos(), request.timeNanos() + CATCH_UP_NANOS)) {
                     ignoredUntil.computeIfAbsent(next, absent -> new ArrayList<>()).add(request);
@@ -137,6 +148,11 @@ final class StreamRequests {
                             + ignored.size() + " progress requests from #" + ignored.get(0).index() + " on, although "
                             + "all watches of stream " + first.watch().stream() + " were up to date.", null,
                             first.request()));
+        }
+
+        /** etcd also drops a request if the stream's queue is full, which a stream that keeps up rules out. */
+        private boolean keepsUp(Event request) {
+            return request.timeNanos() - clockNanos(request.index()) < boundNanos / 2;
         }
 
         /** A watch from the past or the future, or a compacted one that the client has not canceled, is behind. */

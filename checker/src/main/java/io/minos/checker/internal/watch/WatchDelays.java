@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,9 @@ final class WatchDelays {
      */
     long overdueNanos(long changedNanos, long revision, @Nullable Response delivery) {
         long due = Math.max(changedNanos, stream.request().invokedNanos());
-        if ((delivery == null ? stream.request().completedNanos() : delivery.timeNanos()) - due < allowedNanos) {
+        long awaitedUntil = delivery == null || stream.wasCanceledByClientBefore(delivery)
+                ? stream.request().completedNanos() : delivery.timeNanos();
+        if (awaitedUntil - due < allowedNanos) {
             return 0;
         }
         if (measurement == null) {
@@ -121,7 +124,20 @@ final class WatchDelays {
                 .flatMap(first -> first.responses().stream()).filter(one -> one.progress() && one.isOfNoWatch())
                 .toList();
 
+        /** By the revision in their headers, when the stream last delivered events to its other watches. */
+        private final NavigableMap<Long, Long> othersNanos = new TreeMap<>();
+
         Measurement() {
+            history.watches().stream().filter(other -> other.request().index() != stream.request().index()
+                            && !stream.watch().stream().isEmpty()
+                            && other.watch().stream().equals(stream.watch().stream()))
+                    .flatMap(other -> other.responses().stream()).filter(one -> !one.events().isEmpty())
+                    .forEach(one -> othersNanos.merge(one.revision(), one.timeNanos(), Math::max));
+            long latest = 0;
+            for (Map.Entry<Long, Long> other : othersNanos.entrySet()) {
+                latest = Math.max(latest, other.getValue());
+                other.setValue(latest);
+            }
             Operation request = stream.request();
             history.operations().stream()
                     .filter(one -> one.index() > request.index() && one.ok() && one.ofLoad() && health.servesOwnState()
@@ -169,10 +185,16 @@ final class WatchDelays {
             return stream.watch().readPauseMillis() > 0;
         }
 
-        /** Returns until when the reader may have been busy with the responses to earlier progress requests. */
+        /** Returns until when the reader may have been busy with what was queued for others before the change. */
         private long backlogNanos(long nanos, long revision) {
+            // The events of the past are queued when the watch is created, and are held back until it is announced.
+            Optional<Response> creation = stream.responses().stream().findFirst()
+                    .filter(one -> one.created() && !stream.watch().stream().isEmpty());
+            Map.Entry<Long, Long> older =
+                    othersNanos.floorEntry(Math.max(revision - 1, creation.map(Response::revision).orElse(0L)));
+            long behind = Math.max(older == null ? 0 : older.getValue(), creation.map(Response::timeNanos).orElse(0L));
             return progress.stream().limit(Sorted.firstNotBelow(nanos, askedNanos, Long::longValue))
-                    .filter(one -> one.revision() < revision).mapToLong(Response::timeNanos).max().orElse(0);
+                    .filter(one -> one.revision() < revision).mapToLong(Response::timeNanos).reduce(behind, Math::max);
         }
 
         long overdueNanos(long knownNanos, long revision, @Nullable Response delivery) {

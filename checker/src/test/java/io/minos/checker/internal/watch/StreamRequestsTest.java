@@ -68,6 +68,31 @@ class StreamRequestsTest {
     }
 
     @Test
+    void a_request_waits_for_the_responses_to_earlier_ones() {
+        open(0, 0);
+        request(1, 0);
+        request(2, 0);
+        after(9, () -> { });
+        respond(1, 1, "created", "");
+        assertThat(after(4, () -> { })).isEmpty();
+        assertThat(after(2, () -> { })).containsExactly("unanswered");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 0", "3, 1"})
+    void an_event_may_wait_behind_older_responses_to_other_watches(long header, int violations) {
+        script.write(2).ofWatch("w0", Event.Type.INVOKE, watch(0, "m/", 3, "s"))
+                .ofWatch("w1", Event.Type.INVOKE, watch(1, "m/", 2, "s"));
+        respond(0, 0, "created", "");
+        respond(1, 1, "created", "");
+        var event = new WatchStream.WatchEvent(false, new Kv("m/key", "v2", 2, 2, 1, 0), null);
+        script.write(3).pass(4).ofWatch("w1", Event.Type.INFO,
+                        new WatchStream.Message("w1", header, false, false, 0, "", false, List.of(event), 1L, false))
+                .pass(4).ofWatch("w0", Event.Type.OK, watch(0, "m/", 3, "s"));
+        assertThat(script.anomalies(new WatchCheck())).hasSize(violations).allMatch("live"::equals);
+    }
+
+    @Test
     void a_stream_must_not_stay_silent_while_its_node_serves_later_ones() {
         script.ofWatch("w9", Event.Type.INVOKE, watch(9, "x/", 0, "t")).pass(6);
         open(0, 0);
