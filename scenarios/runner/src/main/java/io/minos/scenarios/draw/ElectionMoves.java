@@ -72,7 +72,7 @@ final class ElectionMoves {
     /** A node comes back far behind, often over bad links, and the leader goes while that node catches up. */
     static void laggardTakesOver(FaultTimetable faults, Dice dice, Setup setup) {
         List<Target> laggard = faults.victim();
-        long back = faults.add(laggard, 0, faults.absence(), PARTITION, PARTITION, KILL, PAUSE);
+        long back = faults.add(laggard, 50, faults.absence(), PARTITION, PARTITION, KILL, PAUSE);
         if (dice.chance(0.25) && setup.has(TRANSFER_LEADER)) {
             faults.add(laggard, back + faults.elections(10, 100), 100, TRANSFER_LEADER);
         } else {
@@ -81,7 +81,7 @@ final class ElectionMoves {
         List<FaultRecipe> links = setup.recipes(recipe -> recipe.role() == Role.CONDITION
                 && recipe.kind().isBetweenNodes() && recipe.kind() != FaultKind.SLOW_LINK);
         if (dice.chance(0.5) && !links.isEmpty()) {
-            faults.add(dice.pick(links), laggard, back, faults.elections(100, 300));
+            faults.add(dice.pick(links), laggard, 0, back + faults.elections(100, 300));
         }
     }
 

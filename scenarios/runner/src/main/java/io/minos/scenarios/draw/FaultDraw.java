@@ -24,7 +24,7 @@ record FaultDraw(List<Move> moves, List<FaultSpec> faults, Duration load, boolea
     private static final long ROUND_MIN_MILLIS = 4_000;
     /** A node that stays degraded after a heal stands out from the others only in a quiet period this long. */
     private static final long QUIET_MILLIS = 6_500;
-    /** Moves last several election timeouts, so a store with a longer one gets fewer of them in a run. */
+    /** Most moves last several election timeouts, so a store with a longer one gets fewer of them in a run. */
     private static final double ELECTION_MAX_MILLIS = 2_000;
 
     /** @param run counts the earlier runs of the profile */
@@ -33,8 +33,8 @@ record FaultDraw(List<Move> moves, List<FaultSpec> faults, Duration load, boolea
         boolean rests = dice.chance(0.5);
         Move ending = dice.oneOf(Move.FINAL_RESTART, Move.MAJORITY_HEALS);
         var deck = new Deck<>(profile.moves(setup), true);
-        int count = deck.cards().isEmpty() ? 0
-                : (int) Math.ceil(profile.movesPerRun * Math.min(1, ELECTION_MAX_MILLIS / setup.electionMillis()));
+        double share = profile == RunProfile.IO_POINTS ? 1 : Math.min(1, ELECTION_MAX_MILLIS / setup.electionMillis());
+        int count = deck.cards().isEmpty() ? 0 : (int) Math.ceil(profile.movesPerRun * share);
         List<Deck.Card<Move>> cards = new ArrayList<>(
                 IntStream.range(0, count).mapToObj(index -> deck.at(run * count + index)).toList());
         // A node with damaged files may refuse to serve, so it must not be needed for a majority.

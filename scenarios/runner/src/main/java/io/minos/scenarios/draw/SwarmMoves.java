@@ -84,10 +84,11 @@ final class SwarmMoves {
         for (FaultRecipe recipe : dice.some(gentle, 1)) {
             faults.add(recipe, faults.end() + 50, recipe.role() == Role.OPERATION ? 100 : dice.scaled(500, 1_500));
         }
-        long back = faults.add(dice.oneOf(LEADER, FOLLOWER), faults.end() + 50, faults.elections(50, 300),
+        long start = faults.end() + 50;
+        long back = faults.add(dice.oneOf(LEADER, FOLLOWER), start + 50, faults.elections(50, 300),
                 PARTITION, PAUSE, setup.isReplicated() ? KILL : PAUSE);
         if (dice.chance(0.5)) { // The transfers by which that node catches up fail at first.
-            faults.add(ALL, back, dice.scaled(500, 1_500), FaultKind.DATA_LIMIT);
+            faults.add(ALL, start, back - start + dice.scaled(500, 1_500), FaultKind.DATA_LIMIT);
         }
     }
 
