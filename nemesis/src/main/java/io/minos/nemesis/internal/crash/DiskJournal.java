@@ -89,6 +89,12 @@ public final class DiskJournal {
         return Collections.unmodifiableSet(indirect);
     }
 
+    /** Lets the kernel write everything back at this time, so that no later state lacks an earlier change. */
+    public void writeBackAt(long nanos) {
+        steps.add((int) steps.stream().takeWhile(step -> step.nanos() < nanos).count(),
+                new Step(nanos, cache -> cache.apply(DiskEvent.of(DiskEvent.Kind.SYNC_ALL, nanos, ""))));
+    }
+
     private PageCache before(long nanos) {
         var cache = new PageCache();
         steps.stream().takeWhile(step -> step.nanos() < nanos).forEach(step -> step.change().accept(cache));

@@ -41,7 +41,7 @@ final class CrashPoints {
     private final Deque<Point> queue;
     private final Set<List<Object>> tried = new HashSet<>();
 
-    /** @param states those that the store guarantees to recover from; every point gets the first one first */
+    /** @param states those that the store guarantees to recover from; half of the points begin with the first */
     CrashPoints(List<DiskJournal> journals, long fromNanos, long toNanos, List<CrashState> states, boolean posix,
             long seed) {
         this.journals = journals;
@@ -60,7 +60,7 @@ final class CrashPoints {
         List<Point> order = new ArrayList<>(points.values());
         Collections.shuffle(order, random);
         order.sort(Comparator.comparingInt(Point::rank));
-        order.forEach(point -> Collections.shuffle(point.states().subList(1, states.size()), random));
+        order.forEach(point -> Collections.shuffle(point.states().subList(random.nextInt(2), states.size()), random));
         queue = new ArrayDeque<>(order);
         count = order.size();
     }

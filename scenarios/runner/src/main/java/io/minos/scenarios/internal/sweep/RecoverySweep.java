@@ -137,7 +137,12 @@ public final class RecoverySweep {
             if (crash.isEmpty()) {
                 break;
             }
+            boolean hadFinding = result.verdict() == Verdict.INVALID;
             tryState(trial, crash.get(), inexact(journals), result);
+            if (!hadFinding && result.verdict() == Verdict.INVALID) {
+                // A file that the first start left unsynced would fail every state, and hide all other bugs.
+                journals.forEach(journal -> journal.writeBackAt(nanosOf(Phase.LOAD, history)));
+            }
         }
         result.write(directory, true);
         result.lines(directory).forEach(this::print);
