@@ -15,7 +15,7 @@ settings:
     - flushDelay: [5, '', '']
 
 logs:
-  exitNotice: [' - Exiting JVM with code ']
+  exitNotice: ['- Exiting JVM with code ']
   snapshotInstalled: ['Getting a snapshot from leader']
   snapshotSaved: ['Snapshotting: ']
 
