@@ -10,6 +10,7 @@ time: {electionTimeoutFlag: election-timeout}
 stacks: {http: '/debug/pprof/goroutine?debug=2'}
 resources:
   metrics: {http: /metrics}
+  # etcd_debugging_mvcc_pending_events_total grows by every event that a watch filters out, which is no leak.
   gauges:
     - go_goroutines
     - etcd_debugging_mvcc_watch_stream_total
@@ -17,7 +18,6 @@ resources:
     - etcd_debugging_mvcc_slow_watcher_total
     - etcd_server_proposals_pending
     - etcd_network_active_peers
-    - etcd_debugging_mvcc_pending_events_total
     - etcd_mvcc_db_open_read_transactions
   # Go never ends an idle thread.
   ignore: [threads]
