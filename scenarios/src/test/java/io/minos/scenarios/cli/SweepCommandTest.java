@@ -10,6 +10,7 @@ import io.minos.scenarios.UntilEvidence;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
@@ -59,14 +60,16 @@ class SweepCommandTest {
 
     @Test
     @Tag("programs")
-    void the_correct_twin_recovers_from_every_state() {
+    void a_scenario_sweeps_its_own_run_and_the_correct_twin_passes() throws IOException {
         assumeRecorder();
+        Path file = Files.writeString(directory.resolve("swept.yaml"),
+                "name: swept\nworkloads: [{kind: set}]\nconcurrency: 3\nduration: 2s\nsweep: 2s\n");
 
-        assertThat(minos("sweep", STORE, "--set", "mistake=rename-before-sync", "--set", "correct=true", "--posix",
-                "--states", 8, "--seed", 1, "--out", directory)).as(printed).isZero();
+        assertThat(minos("run", file, "--target", "program:" + STORE, "--nodes", 1, "--set", "correct=true",
+                "--out", directory.resolve("run"))).as(printed).isZero();
 
-        assertThat(printed).contains("recovered from 8 of 8 crash states");
-        assertThat(directory.resolve("states")).isEmptyDirectory();
+        assertThat(directory.resolve("run/result.json")).content().containsPattern("recovered from (\\d+) of \\1 crash");
+        assertThat(directory.resolve("run/sweep")).doesNotExist();
     }
 
     @Test

@@ -106,7 +106,7 @@ class ScenarioDrawTest {
         ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of());
         Set<Feature> reached = new TreeSet<>();
         drawn("cluster: {target: etcd}").forEach(scenario -> reached.addAll(Feature.of(scenario)));
-        LongStream.rangeClosed(1, 13)
+        LongStream.rangeClosed(1, 15)
                 .forEach(seed -> reached.add(new Feature(Feature.PROFILE, draw.draw(seed).profile().orElseThrow())));
         assertThat(reached).containsExactlyElementsOf(draw.possible());
         assertThat(reached).contains(new Feature("nodes", "1"), new Feature("nodes", "5"),
@@ -200,20 +200,20 @@ class ScenarioDrawTest {
     void the_reference_node_and_etcd_get_the_same_profiles_in_the_proportions_of_their_weights() {
         List<List<String>> profiles = Stream.of("", "cluster: {target: etcd}")
                 .map(rest -> ScenarioDraw.of(subject(rest), List.of()))
-                .map(draw -> LongStream.rangeClosed(1, 13).mapToObj(draw::draw)
+                .map(draw -> LongStream.rangeClosed(1, 15).mapToObj(draw::draw)
                         .map(run -> run.profile().orElseThrow()).toList()).toList();
 
         assertThat(profiles.get(0)).isEqualTo(profiles.get(1)).containsExactlyInAnyOrder("recovery", "recovery",
                 "recovery", "io-points", "io-points", "elections", "elections", "swarm", "swarm", "operations",
-                "operations", "leaks", "leaks");
+                "operations", "leaks", "leaks", "sweep", "sweep");
     }
 
     @Test
-    void nearly_every_hunt_of_26_runs_has_each_move() {
+    void nearly_every_hunt_of_30_runs_has_each_move() {
         List<Scenario> all = drawn("cluster: {target: etcd}");
         for (Move move : EnumSet.complementOf(EnumSet.of(Move.OWN_FAULT))) {
             assertThat(IntStream.range(0, 100).filter(hunt ->
-                    with(move, all.subList(10 * hunt, 10 * hunt + 26)).isEmpty())).as(move.text()).hasSizeLessThan(8);
+                    with(move, all.subList(10 * hunt, 10 * hunt + 30)).isEmpty())).as(move.text()).hasSizeLessThan(8);
         }
     }
 
@@ -267,7 +267,8 @@ class ScenarioDrawTest {
             assertThat(busy.workloads(Workload.Watch.class).map(watch -> watch.restartEvery().dividedBy(4)))
                     .isEqualTo(idle.workloads(Workload.Watch.class).map(Workload.Watch::restartEvery).toList());
             assertThat(busy.cluster().flags().get("election-timeout")).isIn("500", "1000");
-            assertThat(busy.rate()).isLessThanOrEqualTo(Math.max(60, idle.rate() / 4 + 1));
+            assertThat(busy.rate()).isLessThanOrEqualTo(
+                    idle.sweep().isZero() ? Math.max(60, idle.rate() / 4 + 1) : idle.rate());
             assertThat(busy.timeout().toMillis())
                     .isGreaterThanOrEqualTo(busy.cluster().connections().tls() ? 8_000 : 1_200);
         }

@@ -40,7 +40,8 @@ record FaultDraw(List<Move> moves, List<FaultSpec> faults, Duration load, boolea
         // A node with damaged files may refuse to serve, so it must not be needed for a majority.
         boolean damages = cards.stream().anyMatch(card -> card.choice() == Move.DAMAGE_SERIES);
         Stream.of(damages ? Move.FINAL_RESTART : ending, Move.FINAL_RESTART)
-                .filter(move -> profile != RunProfile.LEAKS && move.applies(setup)).findFirst()
+                .filter(move -> profile != RunProfile.LEAKS && profile != RunProfile.SWEEP && move.applies(setup))
+                .findFirst()
                 .ifPresent(move -> cards.add(new Deck.Card<>(move, dice.random().nextLong())));
 
         List<FaultTimetable> timetables = cards.stream().map(card -> card.choice().draw(card.visit(), setup)).toList();

@@ -9,6 +9,7 @@ enum RunProfile {
     RECOVERY(3, 5, 0.3, Set.of("set"), Move.CRASH_AFTER_CATCH_UP, Move.CRASH_AFTER_CATCH_UP, Move.SECOND_CRASH,
             Move.SECOND_CRASH, Move.SURVIVOR_CARRIES_QUORUM, Move.SURVIVOR_CARRIES_QUORUM, Move.CRASH_AT_FILE_CHANGE,
             Move.CRASH_AT_FILE_CHANGE, Move.CRASH_IN_MAINTENANCE, Move.CRASH_AFTER_OVERWRITE),
+    SWEEP(2, 1, 0, Set.of("set"), Move.CRASH_STATES),
     IO_POINTS(2, 10, 0.3, Set.of(), Move.IO_POINT),
     /** Its workloads depend on what a node holds only in memory: its read index, lease timers and watchers. */
     ELECTIONS(2, 5, 0, Set.of("register", "readers", "lease", "watch"), Move.LEADERS_FALL, Move.LEADER_RETURNS,

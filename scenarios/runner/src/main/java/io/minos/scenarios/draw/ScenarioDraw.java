@@ -13,6 +13,7 @@ import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreProgram;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class ScenarioDraw {
     private static final long SMALL_DISK_BYTES = 256L << 20;
     /** Held-back requests make a run several seconds longer, and are there to show a bug that is already known. */
     private static final double KEEPS_HELD_BACK = 0.375;
+    private static final Duration SWEEP = Duration.ofSeconds(40);
 
     private final Subject subject;
     private final MixedVersions versions;
@@ -137,7 +139,9 @@ public final class ScenarioDraw {
                 List.of(), base.limits(), OptionalLong.of(seed), Experiment.NONE,
                 subject.with(cluster.flags()).promises(nodes), base.avoidKnownBugs())
                 .withLeaks(leaks).withMajorityFirst(drawn.moves().contains(Move.MAJORITY_HEALS));
-        Scenario scenario = dice.apply("held-back").chance(KEEPS_HELD_BACK) ? whole
+        Scenario scenario = drawn.moves().contains(Move.CRASH_STATES)
+                ? SweepScenario.of(whole, setup.offer(), Duration.ofMillis(setup.electionMillis())).withSweep(SWEEP)
+                : dice.apply("held-back").chance(KEEPS_HELD_BACK) ? whole
                 : knownBugs.map(triggers -> triggers.withoutCorruption(whole)).orElse(whole);
         return new DrawnScenario(ScenarioText.of(scenario).toString(), scenario, Optional.of(profile.text()));
     }

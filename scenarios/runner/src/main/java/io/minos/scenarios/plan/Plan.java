@@ -27,6 +27,7 @@ import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.SimpleStore;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.ProgramProfile;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -257,6 +258,12 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 || TestCommandsWorkload.in(left.definitions()).isPresent()) {
             left = left.withLeaks(false).withMajorityFirst(false);
         }
+        if (!left.sweep().isZero()) {
+            SweepNeeds.missing(offer).ifPresent(lack -> {
+                throw new ScenarioException(asked.name() + ": a sweep " + lack);
+            });
+            left = SweepNeeds.unmetBy(left).isPresent() ? left.withSweep(Duration.ZERO) : left;
+        }
         boolean retargeted = offer.lacks(Capability.LEADER).isPresent()
                 && left.faults().stream().anyMatch(fault -> fault.target().needsLeader());
         return new Plan(asked, retargeted ? left.withoutLeader() : left, workloads, faults,
@@ -415,6 +422,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             sentences.add("All faults are healed together: majority-first needs Minos's own clients, and three or more"
                     + " servers that Minos starts and of which any majority serves.");
         }
+        SweepNeeds.unmetBy(scenario).filter(any -> !asked.sweep().isZero())
+                .ifPresent(reason -> sentences.add("No crash state is tried: a sweep " + reason + "."));
         if (asked.leaks() && !scenario.leaks()) {
             sentences.add("Leaks are not checked: that needs Minos's own clients, and servers that Minos starts.");
         }

@@ -44,6 +44,7 @@ import java.util.stream.Stream;
  * @param avoidKnownBugs whether the load leaves out what triggers a known bug of the store's version
  * @param majorityFirst whether a bare majority is healed first, and has to serve before the others are healed
  * @param leaks whether the load and its faults are repeated for as long as the nodes' resources grow
+ * @param sweep how long the cluster is restarted on crash states of the run, after the run; zero for not at all
  */
 public record Scenario(
         String name,
@@ -63,7 +64,8 @@ public record Scenario(
         Guarantees promises,
         boolean avoidKnownBugs,
         boolean majorityFirst,
-        boolean leaks) {
+        boolean leaks,
+        Duration sweep) {
     public static final int NODES_MAX = 9;
     /** The key of scenario and suite files. */
     public static final String AVOID_KNOWN_BUGS = "avoidKnownBugs";
@@ -141,7 +143,7 @@ public record Scenario(
             List<String> checks, Map<Measure, Duration> limits, OptionalLong seed, Experiment experiment,
             Guarantees promises, boolean avoidKnownBugs) {
         this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks,
-                limits, seed, experiment, promises, avoidKnownBugs, false, false);
+                limits, seed, experiment, promises, avoidKnownBugs, false, false, Duration.ZERO);
     }
 
     /** The store states no promises. */
@@ -175,6 +177,10 @@ public record Scenario(
     /** Returns this scenario with or without {@link #leaks}. */
     public Scenario withLeaks(boolean wanted) {
         return with(Map.of("leaks", wanted));
+    }
+
+    public Scenario withSweep(Duration time) {
+        return with(Map.of("sweep", time));
     }
 
     /** Those of one family, such as {@link Workload.Operating}. */
@@ -224,7 +230,7 @@ public record Scenario(
     public Duration expectedRunTime() {
         Duration leases = definitions().stream().map(WorkloadDefinition::leases)
                 .max(Comparator.naturalOrder()).orElse(Duration.ZERO);
-        return duration.plus(AROUND_LOAD).plus(leases.multipliedBy(2));
+        return duration.plus(AROUND_LOAD).plus(leases.multipliedBy(2)).plus(sweep);
     }
 
     /** Those of its faults. */

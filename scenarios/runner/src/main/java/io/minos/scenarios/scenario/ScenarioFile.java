@@ -48,11 +48,12 @@ public final class ScenarioFile {
     static final String HEAL = "heal";
     static final String MAJORITY_FIRST = "majority-first";
     static final String LEAKS = "leaks";
+    static final String SWEEP = "sweep";
     private static final String LIMITS = "limits";
 
     private static final List<String> TOP = Stream.of(List.of("name", "description", "cluster", "workloads", "faults", "duration",
             "rate", "concurrency", "timeout", "compactEvery", "checks", Scenario.AVOID_KNOWN_BUGS, Guarantees.FIELD, LIMITS),
-            List.of(HEAL, LEAKS),
+            List.of(HEAL, LEAKS, SWEEP),
             Experiment.FIELDS, List.of("seed", ScenarioParameters.FIELD, SIMULATION)).flatMap(List::stream).toList();
     private static final String ATTACH = "attach";
     private static final String MAELSTROM = "maelstrom";
@@ -160,7 +161,8 @@ public final class ScenarioFile {
                 PromisesSection.read(top),
                 top.truth(Scenario.AVOID_KNOWN_BUGS, false),
                 healsMajorityFirst(top),
-                top.truth(LEAKS, false)));
+                top.truth(LEAKS, false),
+                top.duration(SWEEP, Duration.ZERO)));
     }
 
     private static boolean healsMajorityFirst(Fields top) {

@@ -50,6 +50,9 @@ public final class ScenarioText {
         if (s.majorityFirst()) {
             text.field(ScenarioFile.HEAL, ScenarioFile.MAJORITY_FIRST);
         }
+        if (!s.sweep().isZero()) {
+            text.field(ScenarioFile.SWEEP, YamlText.duration(s.sweep()));
+        }
         if (s.leaks()) {
             text.field(ScenarioFile.LEAKS, "true");
         }

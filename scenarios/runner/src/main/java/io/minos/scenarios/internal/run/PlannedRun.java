@@ -8,12 +8,14 @@ import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.internal.console.Interruption;
 import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.internal.console.ProgressLine;
+import io.minos.scenarios.internal.sweep.RecoverySweep;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.LongRun;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.shrink.SavedScenario;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
@@ -81,7 +83,8 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
     }
 
     private Judgement perform(Options options, PrintWriter terminal) throws Exception {
-        var spec = new ClusterSpec(program, plan.scenario(), options.directory().resolve("nodes"), toxiproxy, new SplittableRandom(seed).split());
+        var spec = new ClusterSpec(program, plan.scenario(), recording(options).resolve("nodes"), toxiproxy,
+                new SplittableRandom(seed).split());
         return perform(RootlessRun.inherited(spec), options, terminal);
     }
 
@@ -90,9 +93,32 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
             return environment.ownsProcess() ? RootlessRun.perform(spec, options, terminal)
                     : LaunchedRun.perform(options.command(), options.directory());
         }
+        if (!plan.scenario().sweep().isZero()) {
+            return sweep(spec, options, terminal);
+        }
         return BypassRestart.perform(spec, terminal::println,
                 cluster -> environment.supervise(() -> perform(cluster, options, terminal), cluster),
                 again -> perform(again, options, terminal));
+    }
+
+    /** Returns where the cluster runs, which for a sweep is not where the result goes. */
+    private Path recording(Options options) {
+        return plan.scenario().sweep().isZero() ? options.directory()
+                : options.directory().resolve("sweep").resolve(RecoverySweep.RECORDING);
+    }
+
+    private Judgement sweep(ClusterSpec spec, Options options, PrintWriter terminal) throws Exception {
+        if (segments > 1) {
+            throw new ScenarioException("a long run cannot be swept; remove sweep, or shorten the run");
+        }
+        var sweep = new RecoverySweep(plan,
+                new Options(plan.scenario(), seed, again, recording(options), keep, failFast, checkTime, written),
+                new RecoverySweep.Limits(plan.scenario().sweep(), RecoverySweep.STATES_MAX, true, false), terminal);
+        return BypassRestart.perform(spec.withPowerCuts(), terminal::println, cluster -> environment.supervise(() -> {
+            sweep.perform(cluster);
+            cluster.close();
+            return sweep.moveTo(options.directory());
+        }, cluster), again -> perform(again, options, terminal));
     }
 
     private Judgement perform(ManagedCluster cluster, Options options, PrintWriter terminal) throws Exception {

@@ -2,17 +2,16 @@ package io.minos.scenarios.internal.run;
 
 import io.minos.checker.history.Quantity;
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.nemesis.internal.crash.DiskRecorder;
 import io.minos.scenarios.cluster.BypassRestart;
 import io.minos.scenarios.cluster.ClusterSpec;
+import io.minos.scenarios.draw.SweepScenario;
 import io.minos.scenarios.internal.console.FailureLog;
 import io.minos.scenarios.internal.console.Interruption;
 import io.minos.scenarios.internal.sweep.RecoverySweep;
-import io.minos.scenarios.internal.sweep.SweepScenario;
 import io.minos.scenarios.logs.RunLogs;
-import io.minos.scenarios.plan.Lack;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.plan.SweepNeeds;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -36,7 +35,7 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
         StoreProgram program = environment.program(subject.cluster().target());
         Scenario placed = program.isSingleNode() ? subject.onFirstNode() : subject;
         Offer offer = Plan.offer(subject.name(), placed.cluster(), program, false);
-        DiskRecorder.missing().or(() -> offer.lacks(FaultKind.POWER_CUT).map(Lack::reason)).ifPresent(lack -> {
+        SweepNeeds.missing(offer).ifPresent(lack -> {
             throw new ScenarioException("a sweep " + lack);
         });
         Scenario configured = IoPointLearning.configured(placed);
@@ -83,7 +82,10 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
             return RootlessRun.repeat(options.command(), spec.bypass().orElse(""),
                     options.directory().resolveSibling(""), terminal);
         }
-        return BypassRestart.perform(spec, terminal::println, cluster -> sweep.perform(cluster).exitCode(),
-                again -> perform(again, sweep, options, terminal));
+        return BypassRestart.perform(spec, terminal::println, cluster -> {
+            int exitCode = sweep.perform(cluster).exitCode();
+            sweep.conclude();
+            return exitCode;
+        }, again -> perform(again, sweep, options, terminal));
     }
 }

@@ -4,6 +4,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
@@ -14,6 +15,7 @@ import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ManagedCluster;
+import io.minos.scenarios.draw.SweepScenario;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.internal.console.Conclusion;
 import io.minos.scenarios.internal.console.ProgressLine;
@@ -38,6 +40,7 @@ import java.util.stream.Stream;
 public final class RecoverySweep {
     /** The directory of the recorded run, in the sweep's. */
     public static final String RECORDING = "recording";
+    public static final int STATES_MAX = 10_000;
     private static final String STATES = "states";
     private static final String SAVED_LOGS = "recording-logs";
 
@@ -53,6 +56,7 @@ public final class RecoverySweep {
     private final Path directory;
     private final PrintWriter terminal;
     private long originNanos;
+    private Optional<SweepResult> ended = Optional.empty();
 
     /** @param options of the recorded run, whose directory is {@link #RECORDING} in the sweep's */
     public RecoverySweep(Plan plan, Options options, Limits limits, PrintWriter terminal) {
@@ -71,9 +75,6 @@ public final class RecoverySweep {
         cluster.stopRecording();
         cluster.killAll();
         if (recorded.verdict() == Verdict.INVALID) {
-            Conclusion.print(terminal, recorded, options.directory());
-            print("No crash state was tried, because the recorded run has a violation of its own. Another seed or"
-                    + " other workloads may avoid it.");
             return Verdict.INVALID;
         }
         List<DiskJournal> journals = new ArrayList<>();
@@ -95,6 +96,37 @@ public final class RecoverySweep {
             }
             FileTrees.delete(directory.resolve(SAVED_LOGS));
         }
+    }
+
+    /** Prints the findings of a sweep that has been performed. */
+    public void conclude() throws IOException {
+        if (ended.isPresent()) {
+            ended.get().lines(directory).forEach(this::print);
+            return;
+        }
+        Conclusion.print(terminal, JudgementFile.read(options.directory().resolve(Reports.RESULT)),
+                options.directory());
+        print("No crash state was tried, because the recorded run has a violation of its own. Another seed or"
+                + " other workloads may avoid it.");
+    }
+
+    /**
+     * Turns a sweep whose cluster is closed into one run directory, which campaigns, hunts and gates can read. The run
+     * is the first state with a violation, or else the recorded run with the sweep's verdict.
+     */
+    public Judgement moveTo(Path run) throws IOException {
+        try (Stream<Path> entries = Files.list(
+                directory.resolve(ended.flatMap(SweepResult::example).orElse(RECORDING)))) {
+            for (Path entry : entries.toList()) {
+                Files.move(entry, run.resolve(entry.getFileName()));
+            }
+        }
+        FileTrees.delete(directory);
+        Judgement moved = JudgementFile.read(run.resolve(Reports.RESULT));
+        Judgement judgement = ended.filter(any -> moved.verdict() == Verdict.VALID)
+                .map(result -> result.addedTo(moved)).orElse(moved);
+        Run.report(run, judgement, RunLogs.in(run));
+        return judgement;
     }
 
     private Judgement record(ManagedCluster cluster) throws IOException, InterruptedException {
@@ -132,7 +164,7 @@ public final class RecoverySweep {
         print("The recorded run has " + Quantity.of(points.count(), "crash point") + ".");
         long endNanos = System.nanoTime() + limits.time().toNanos();
         while (result.size() < limits.states() && System.nanoTime() - endNanos < 0
-                && !(limits.failFast() && result.verdict() == Verdict.INVALID)) {
+                && !(limits.failFast() && result.hasNewFinding())) {
             Optional<ClusterCrash> crash = points.next();
             if (crash.isEmpty()) {
                 break;
@@ -145,7 +177,7 @@ public final class RecoverySweep {
             }
         }
         result.write(directory, true);
-        result.lines(directory).forEach(this::print);
+        ended = Optional.of(result);
         return result.verdict();
     }
 

@@ -16,6 +16,7 @@ import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.internal.assertion.AssertionCollector;
+import io.minos.scenarios.internal.liveness.HangMonitor;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Run;
@@ -81,7 +82,12 @@ final class RecoveryTrial {
             cluster.continueIn(writer, ids);
             try {
                 cluster.launchAll();
-                Run.recoverAndRead(options.scenario(), cluster, writer, ids, before.actions(), settle);
+                if (!Run.recoverAndRead(options.scenario(), cluster, writer, ids, before.actions(), settle)) {
+                    try (var hangs = new HangMonitor(cluster, writer, directory)) {
+                        hangs.dumpAtEnd("a node did not recover");
+                        hangs.beforeStop();
+                    }
+                }
             } finally {
                 assertions.stopRecording();
                 cluster.stopRecording();

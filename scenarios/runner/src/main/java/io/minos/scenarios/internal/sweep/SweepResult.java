@@ -16,8 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,8 +42,8 @@ final class SweepResult {
         }
     }
 
-    /** The states that share their symptoms. */
-    record Group(Set<String> symptoms, List<Integer> states) {}
+    /** The states that share their symptoms, which may be those of a known bug. */
+    record Group(Set<String> symptoms, boolean known, List<Integer> states) {}
 
     private final String command;
     private final int points;
@@ -70,17 +73,28 @@ final class SweepResult {
         String reason = "";
         boolean kept = false;
         if (verdict != Verdict.VALID) {
-            reason = verdict == Verdict.INVALID ? Headline.of(judgement).sentence()
+            reason = verdict == Verdict.INVALID ? violation(judgement)
                     : objections.get(0).check() + ": " + objections.get(0).reason()
                             + inexact.map(" "::concat).orElse("");
             List<Integer> alike = group(verdict == Verdict.INVALID ? symptoms(judgement)
-                    : Set.of(objections.get(0).check())).states();
+                    : Set.of(objections.get(0).check()), isKnown(judgement)).states();
             alike.add(size() + 1);
             kept = alike.size() <= KEPT_PER_FINDING;
         }
         states.add(new State(size() + 1, crash.point(), crash.moment(), crash.fault(), verdict, reason,
                 kept ? directory : ""));
         return states.get(size() - 1);
+    }
+
+    private static boolean isKnown(Judgement judgement) {
+        return Exhibit.of(judgement).stream().anyMatch(exhibit -> exhibit.anomaly().looksLike() != null);
+    }
+
+    private static String violation(Judgement judgement) {
+        String headline = Headline.of(judgement).sentence();
+        return headline + Exhibit.of(judgement).stream().map(exhibit -> exhibit.anomaly().looksLike())
+                .filter(Objects::nonNull).map(known -> " " + known.sentence()).distinct()
+                .filter(known -> !headline.contains(known)).collect(Collectors.joining());
     }
 
     /** What a node logged as it failed says more than the requests that failed in consequence. */
@@ -91,13 +105,22 @@ final class SweepResult {
         return new TreeSet<>(messages.isEmpty() ? all.stream().map(Symptom::toString).toList() : messages);
     }
 
-    private Group group(Set<String> symptoms) {
+    private Group group(Set<String> symptoms, boolean isKnown) {
         Optional<Group> known = groups.stream().filter(group -> !Collections.disjoint(group.symptoms(), symptoms))
                 .findFirst();
         if (known.isEmpty()) {
-            groups.add(new Group(symptoms, new ArrayList<>()));
+            groups.add(new Group(symptoms, isKnown, new ArrayList<>()));
         }
         return known.orElse(groups.get(groups.size() - 1));
+    }
+
+    /** Returns the directory of the first state with a violation, preferably one that is no known bug. */
+    Optional<String> example() {
+        return findings().stream().min(Comparator.comparing(Group::known)).map(group -> first(group).directory());
+    }
+
+    boolean hasNewFinding() {
+        return findings().stream().anyMatch(group -> !group.known());
     }
 
     private long count(Verdict verdict) {
@@ -120,7 +143,7 @@ final class SweepResult {
                 ? Verdict.UNKNOWN : Verdict.VALID;
     }
 
-    private String sentence() {
+    String sentence() {
         long seconds = Math.max(1, Duration.ofNanos(System.nanoTime() - startNanos).toSeconds());
         return String.format(Locale.ROOT, "%sThe cluster recovered from %,d of %s, at %,d of %s, in %,d s.%s",
                 findings().isEmpty() ? "" : Quantity.of(findings().size(), "finding") + ". ", count(Verdict.VALID),
@@ -128,6 +151,16 @@ final class SweepResult {
                 Quantity.of(points, "point"), seconds,
                 count(Verdict.UNKNOWN) == 0 ? "" : " " + count(Verdict.UNKNOWN) + " stayed undecided.")
                 + doubts.stream().map(" "::concat).collect(Collectors.joining());
+    }
+
+    /** Returns the judgement of a VALID recorded run with this sweep, which has no finding, as one more check. */
+    Judgement addedTo(Judgement run) {
+        List<CheckResult> checks = new ArrayList<>(run.checks());
+        checks.add(new CheckResult("sweep", "The cluster recovers from every state that a crash can leave.", verdict(),
+                sentence(), List.of(), 0, Map.of("states", size()), 0));
+        return new Judgement(run.formatVersion(), verdict(), verdict() == Verdict.VALID ? run.reason() : sentence(),
+                run.run(), checks, run.faults(), run.availability(), run.counts(), run.performance(), run.experiment(),
+                run.skipped(), run.coverage());
     }
 
     List<String> lines(Path directory) {

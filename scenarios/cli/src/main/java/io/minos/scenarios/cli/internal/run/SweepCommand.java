@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
             "  254 usage error, 255 harness error."
         })
 public final class SweepCommand extends StoreCommand {
-    private static final int STATES_MAX = 10_000;
+    private static final int STATES_MAX = RecoverySweep.STATES_MAX;
 
     @Parameters(arity = "0..1", paramLabel = "FILE",
             description = "Scenario file that describes the store. The sweep takes its cluster, guarantees and "
@@ -58,7 +58,7 @@ public final class SweepCommand extends StoreCommand {
     @Option(names = "--states", paramLabel = "N", description = "Stop after this many states.")
     private @Nullable Integer states;
 
-    @Option(names = "--fail-fast", description = "Stop at the first violation.")
+    @Option(names = "--fail-fast", description = "Stop at the first violation that is no known bug.")
     private boolean failFast;
 
     @Option(names = "--posix",

@@ -1,25 +1,25 @@
-package io.minos.scenarios.internal.sweep;
+package io.minos.scenarios.draw;
 
-import io.minos.checker.internal.assertion.TestCommandsWorkload;
-import io.minos.checker.internal.etcd.EtcdWorkload;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.plan.Offer;
+import io.minos.scenarios.plan.SweepNeeds;
 import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 
 /** Builds the short run that a sweep records, in which a store does as many things to its files as it can. */
 public final class SweepScenario {
     /** Nothing happens before this time, so that every crash has acknowledged writes to lose. */
-    static final Duration WARM_UP = Duration.ofSeconds(1);
+    public static final Duration WARM_UP = Duration.ofSeconds(1);
     private static final Duration STEP = Duration.ofMillis(300);
     private static final double RATE_MAX = 100;
     private static final int CLIENTS = 6;
@@ -47,32 +47,33 @@ public final class SweepScenario {
         }
         built.add(FaultKind.ROLLING_RESTART, new Target.Any(), WARM_UP);
         built.add(FaultKind.KILL, new Target.All(), STEP);
-        return new Scenario("sweep", "records how the nodes change their files", subject.cluster(),
-                workloads(subject), built.faults, built.at, Math.min(RATE_MAX, subject.rate()),
+        return new Scenario(subject.name(), subject.description(), subject.cluster(), workloads(subject, offer),
+                built.faults, built.at, Math.min(RATE_MAX, subject.rate()),
                 Math.max(CLIENTS, subject.cluster().nodes()), subject.timeout(), Duration.ZERO, List.of(), Map.of(),
-                OptionalLong.empty(), Experiment.NONE, subject.promises(), true);
+                subject.seed(), Experiment.NONE, subject.promises(), subject.avoidKnownBugs());
     }
 
     private void add(FaultKind kind, Target target, Duration length) {
         if (offer.lacks(kind).isEmpty() && subject.promises().covers(kind.text())) {
             Map<String, String> parameters = kind == FaultKind.COMPACT ? Map.of("keep", "10") : Map.of();
-            faults.add(new FaultSpec(kind, target, parameters, new Trigger.After(at), length, true));
+            boolean canAim = !target.needsLeader() || offer.lacks(Capability.LEADER).isEmpty();
+            faults.add(new FaultSpec(kind, canAim ? target : new Target.Any(), parameters,
+                    new Trigger.After(at), length, true));
             at = at.plus(length).plus(length.compareTo(STEP) > 0 ? WARM_UP : STEP);
         }
     }
 
-    /** Leases, watches and logins need clients that outlive the crash. A set shows every lost write. */
-    private static List<Workload> workloads(Scenario subject) {
+    /** A set shows every lost write, and registers give a compaction something to discard. */
+    private static List<Workload> workloads(Scenario subject, Offer offer) {
         List<Workload> kept = new ArrayList<>(subject.workloads());
-        kept.removeIf(workload -> !(workload instanceof Workload.Operating operating) || !operating.leases().isZero()
-                || workload.definition() instanceof EtcdWorkload
-                || workload.definition() instanceof TestCommandsWorkload);
-        if (kept.stream().noneMatch(Workload.Set.class::isInstance)) {
-            kept.add(new Workload.Set());
+        kept.removeIf(workload -> !SweepNeeds.allow(workload));
+        for (Workload added : List.of(new Workload.Set(), new Workload.Register())) {
+            if (added.missing(offer::supports).isEmpty() && kept.stream().noneMatch(added.getClass()::isInstance)) {
+                kept.add(added);
+            }
         }
-        if (subject.workloads().stream().anyMatch(workload -> !kept.contains(workload))
-                && kept.stream().noneMatch(Workload.Register.class::isInstance)) {
-            kept.add(new Workload.Register());
+        if (kept.isEmpty()) {
+            throw new ScenarioException(subject.name() + ": a sweep needs a workload without leases or test commands");
         }
         return kept;
     }

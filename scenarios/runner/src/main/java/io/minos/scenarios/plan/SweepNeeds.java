@@ -1,0 +1,47 @@
+package io.minos.scenarios.plan;
+
+import io.minos.checker.internal.assertion.TestCommandsWorkload;
+import io.minos.checker.internal.etcd.EtcdWorkload;
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.crash.DiskRecorder;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.Workload;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Says which runs can be continued from any of their moments, as a recovery sweep does. */
+public final class SweepNeeds {
+    private SweepNeeds() {}
+
+    /** Leases, watches and logins need clients that outlive the crash. */
+    public static boolean allow(Workload workload) {
+        return workload instanceof Workload.Operating operating && operating.leases().isZero()
+                && !(workload.definition() instanceof EtcdWorkload)
+                && !(workload.definition() instanceof TestCommandsWorkload);
+    }
+
+    /** Every state is started with the same members and programs, on files that only the nodes have changed. */
+    private static boolean allow(FaultKind kind) {
+        return !kind.needsData() && kind != FaultKind.UPGRADE && Collections.disjoint(kind.needs(),
+                List.of(Capability.MEMBERS, Capability.STANDBYS, Capability.COMMANDS));
+    }
+
+    /** Returns why the scenario cannot be swept even on a machine that has all it takes. */
+    static Optional<String> unmetBy(Scenario scenario) {
+        if (!scenario.promises().covers(FaultKind.KILL.text())) {
+            return Optional.of("crashes all nodes, and the store's guarantees do not cover kill");
+        }
+        return Stream.concat(
+                        scenario.workloads().stream().filter(one -> !allow(one)).map(one -> "workload " + one.kind()),
+                        scenario.faultKinds().stream().filter(one -> !allow(one)).map(one -> "fault " + one.text()))
+                .findFirst().map(part -> "cannot continue a run with the " + part);
+    }
+
+    /** Returns what the place or the machine lacks. */
+    public static Optional<String> missing(Offer offer) {
+        return offer.lacks(Capability.DISKS).map(Lack::reason).or(DiskRecorder::missing);
+    }
+}
