@@ -33,6 +33,9 @@ record DiskImage(NavigableMap<String, Entry> files) {
     static DiskImage read(Path directory) throws IOException {
         NavigableMap<String, Entry> files = new TreeMap<>();
         for (Path file : walk(directory)) {
+            if (file.toString().indexOf(0xfffd) >= 0) {
+                throw new IOException("the name " + directory.relativize(file) + " is not in the locale's encoding");
+            }
             Map<String, Object> stat = Files.readAttributes(file, "unix:ino,mode,uid,gid", LinkOption.NOFOLLOW_LINKS);
             Function<String, Number> field = name -> (Number) Objects.requireNonNull(stat.get(name));
             var attributes = new FileAttributes(field.apply("mode").intValue(), field.apply("uid").intValue(),

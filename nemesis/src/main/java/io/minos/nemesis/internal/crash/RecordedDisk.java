@@ -50,7 +50,13 @@ public final class RecordedDisk {
             if (failure != null) {
                 return;
             }
-            DiskImage real = reconcile();
+            DiskImage real;
+            try {
+                real = reconcile();
+            } catch (IOException e) {
+                failure = e.getMessage(); // The node must start all the same, and the next power cut reports this.
+                return;
+            }
             if (!failedWrites().isEmpty()) {
                 DiskImage evicted = draw(CrashState.EVERYTHING, false, new SplittableRandom(0)).image();
                 evicted.writeOver(real, directory());

@@ -109,8 +109,20 @@ sub report_creations {
         my @stat = lstat $path;
         report($stat[3] > 1 && !-d _ ? 'LINK' : 'CREATE', $stat[1], $path, time => $time, other => scalar readlink($path),
             data => pack 'N3', @stat[2, 4, 5]) if @stat;
+        report_linked($path, @stat[1, 7]) if @stat && -f _ && $stat[3] == 1 && $stat[7] > 0;
         delete $expected{$creator} if @stat || $returned;
     }
+}
+
+# A file that was opened with O_TMPFILE has its content before it has a name. That content counts as synced.
+sub report_linked {
+    my ($path, $inode, $size) = @_;
+    open my $file, '<', $path or return;
+    local $indirect{$inode} = $file;
+    local $reported{$inode} = {};
+    report('RESIZE', $inode, $path, length => $size);
+    report_content($inode, 0, $WHOLE);
+    return report('FDATASYNC', $inode, $path, length => $WHOLE);
 }
 
 # Returns the inode and the path of one of the caller's descriptors, and its name in /proc.

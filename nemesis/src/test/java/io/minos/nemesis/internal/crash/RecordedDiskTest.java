@@ -117,6 +117,8 @@ final class RecordedDiskTest {
                         try: draw.choice(calls)()
                         except OSError: pass
                 os.symlink("shared", "link")
+                unnamed = os.open(".", os.O_TMPFILE | os.O_RDWR); os.write(unnamed, b"early")
+                os.link(f"/proc/self/fd/{unnamed}", "named", dst_dir_fd=os.open(".", os.O_RDONLY))
                 for home in "xyz": threading.Thread(target=work, args=[home]).start()
                 """);
         long endNanos = System.nanoTime();
@@ -158,5 +160,13 @@ final class RecordedDiskTest {
 
         assertThatThrownBy(() -> cut(CrashState.NOTHING)).hasMessageContaining("more than 4 MiB");
         assertThat(read("small")).isEqualTo("x");
+    }
+
+    @Test
+    void a_name_that_cannot_be_restored_keeps_the_node_from_losing_power_but_not_from_starting() throws Exception {
+        live("file(bytes([255]))");
+        live("os.remove(bytes([255]))");
+
+        assertThatThrownBy(() -> cut(CrashState.NOTHING)).hasMessageContaining("is not in the locale's encoding");
     }
 }

@@ -18,8 +18,7 @@ import java.util.Map;
 
 /** Builds the short run that a sweep records, in which a store does as many things to its files as it can. */
 public final class SweepScenario {
-    /** Nothing happens before this time, so that every crash has acknowledged writes to lose. */
-    public static final Duration WARM_UP = Duration.ofSeconds(1);
+    private static final Duration REST = Duration.ofSeconds(1);
     private static final Duration STEP = Duration.ofMillis(300);
     private static final double RATE_MAX = 100;
     private static final int CLIENTS = 6;
@@ -27,7 +26,7 @@ public final class SweepScenario {
     private final Scenario subject;
     private final Offer offer;
     private final List<FaultSpec> faults = new ArrayList<>();
-    private Duration at = WARM_UP.multipliedBy(2);
+    private Duration at = REST.multipliedBy(2);
 
     private SweepScenario(Scenario subject, Offer offer) {
         this.subject = subject;
@@ -45,7 +44,7 @@ public final class SweepScenario {
             built.add(FaultKind.KILL, new Target.Follower(), outage); // It has to catch up.
             built.add(FaultKind.PARTITION, new Target.Leader(), outage); // It has to truncate its log.
         }
-        built.add(FaultKind.ROLLING_RESTART, new Target.Any(), WARM_UP);
+        built.add(FaultKind.ROLLING_RESTART, new Target.Any(), REST);
         built.add(FaultKind.KILL, new Target.All(), STEP);
         return new Scenario(subject.name(), subject.description(), subject.cluster(), workloads(subject, offer),
                 built.faults, built.at, Math.min(RATE_MAX, subject.rate()),
@@ -59,7 +58,7 @@ public final class SweepScenario {
             boolean canAim = !target.needsLeader() || offer.lacks(Capability.LEADER).isEmpty();
             faults.add(new FaultSpec(kind, canAim ? target : new Target.Any(), parameters,
                     new Trigger.After(at), length, true));
-            at = at.plus(length).plus(length.compareTo(STEP) > 0 ? WARM_UP : STEP);
+            at = at.plus(length).plus(length.compareTo(STEP) > 0 ? REST : STEP);
         }
     }
 

@@ -131,6 +131,18 @@ final class FinalPhase implements LoadDriver {
         return probe.down().isEmpty();
     }
 
+    /** Writes a key before a restart and reads it afterwards, and returns whether every node serves again. */
+    boolean writeAcross(Runnable restart) throws InterruptedException {
+        String key = SystemUnderTest.OWN_PREFIX + "restart";
+        Optional<String> node = system.nodes().stream().findFirst().filter(any -> system.answers(F.READ));
+        node.ifPresent(one -> attempt(one, system::connect, READ_TIMEOUT,
+                Operation.request(new Action.Write(key, "recovered-" + written++))));
+        restart.run();
+        boolean recovered = awaitRecovery();
+        node.ifPresent(one -> attempt(one, system::connect, timeout, Operation.request(new Action.Read(key))));
+        return recovered;
+    }
+
     /** Sends new audits to each node that has recovered, by the way clients go, where users have their certificates. */
     void audit(Supplier<List<Audit>> audits) throws InterruptedException {
         for (String node : system.nodes().stream().filter(node -> !down.contains(node)).toList()) {

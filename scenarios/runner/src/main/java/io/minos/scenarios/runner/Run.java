@@ -136,13 +136,17 @@ public final class Run {
      *
      * @param earlier the operations that may have taken effect before the restart
      * @param settle how long the nodes may catch up before they are read
+     * @param restart kills and starts all nodes once more, after they have recovered and taken a write
      * @return whether every node recovered
      */
     public static boolean recoverAndRead(Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids,
-            List<Action> earlier, Duration settle) throws InterruptedException {
+            List<Action> earlier, Duration settle, Optional<Runnable> restart) throws InterruptedException {
         var finals = new FinalPhase(scenario.timeout(), system, recorder, ids, scenario.writtenPrefixes());
         Phase.RECOVERY.record(recorder);
         boolean recovered = finals.awaitRecovery();
+        if (recovered && restart.isPresent()) {
+            recovered = finals.writeAcross(restart.get());
+        }
         Phase.FINAL.record(recorder);
         Thread.sleep(settle.toMillis());
         finals.readFinalState(recovered);

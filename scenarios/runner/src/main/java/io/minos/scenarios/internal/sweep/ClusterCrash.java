@@ -1,5 +1,6 @@
 package io.minos.scenarios.internal.sweep;
 
+import io.minos.nemesis.internal.crash.CrashState;
 import io.minos.nemesis.internal.crash.CrashedDisk;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,11 @@ record ClusterCrash(String point, String moment, long nanos, List<String> powerl
     String fault() {
         return powerless.isEmpty() ? "kill" : "power cut of " + String.join(", ", powerless) + " ("
                 + disk(powerless.get(0)).state().text() + ")";
+    }
+
+    /** Returns whether a node may have to repair a file, since it has kept only a part of its unsynced changes. */
+    boolean isPartial() {
+        return disks.values().stream().anyMatch(disk -> disk.state() != CrashState.NOTHING && !disk.dropped().isEmpty());
     }
 
     CrashedDisk disk(String node) {

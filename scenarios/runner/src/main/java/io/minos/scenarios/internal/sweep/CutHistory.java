@@ -82,10 +82,11 @@ final class CutHistory {
                 .filter(event -> event.f().equals(F.FAULT_INJECT))
                 .forEach(event -> faults.put(field(event, "id"), List.of()));
         Phase.HEAL.record(writer);
-        for (String id : faults.keySet()) {
+        faults.forEach((id, evidence) -> {
             journal.healing(id);
-            journal.healed(id, List.of(), true);
-        }
+            journal.healed(id, evidence.isEmpty() ? List.of(Evidence.note("crash", "it ended the fault")) : List.of(),
+                    true);
+        });
         return writer;
     }
 

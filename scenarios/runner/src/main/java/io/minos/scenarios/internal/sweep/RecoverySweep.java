@@ -15,7 +15,6 @@ import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ManagedCluster;
-import io.minos.scenarios.draw.SweepScenario;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.internal.console.Conclusion;
 import io.minos.scenarios.internal.console.ProgressLine;
@@ -41,6 +40,8 @@ public final class RecoverySweep {
     /** The directory of the recorded run, in the sweep's. */
     public static final String RECORDING = "recording";
     public static final int STATES_MAX = 10_000;
+    /** An earlier crash leaves the checks nothing to judge. */
+    private static final int OPERATIONS_MIN = 30;
     private static final String STATES = "states";
     private static final String SAVED_LOGS = "recording-logs";
 
@@ -149,7 +150,10 @@ public final class RecoverySweep {
 
     private Verdict sweep(RecoveryTrial trial, List<DiskJournal> journals, History history, Judgement recorded)
             throws IOException, InterruptedException {
-        long fromNanos = nanosOf(Phase.LOAD, history) + SweepScenario.WARM_UP.toNanos();
+        long fromNanos = originNanos + history.operations().stream()
+                .filter(operation -> operation.ofLoad() && operation.ok()).limit(OPERATIONS_MIN)
+                .mapToLong(operation -> operation.completedNanos()).max()
+                .orElseGet(() -> nanosOf(Phase.LOAD, history) - originNanos);
         long toNanos = nanosOf(Phase.HEAL, history);
         var points = new CrashPoints(journals, fromNanos, toNanos,
                 cutsPower() ? List.of(CrashState.values()) : List.of(CrashState.EVERYTHING), limits.posix(),
@@ -176,6 +180,9 @@ public final class RecoverySweep {
                 journals.forEach(journal -> journal.writeBackAt(nanosOf(Phase.LOAD, history)));
             }
         }
+        if (result.verdict() != Verdict.INVALID && points.next().isPresent()) {
+            result.note("States are left. Each point has up to eight kinds, and a bug may show in only one of them.");
+        }
         result.write(directory, true);
         ended = Optional.of(result);
         return result.verdict();
@@ -192,7 +199,7 @@ public final class RecoverySweep {
         if (state.directory().isEmpty()) {
             FileTrees.delete(directory.resolve(name));
         } else {
-            RecoveryTrial.keep(crash, judgement, directory.resolve(name));
+            trial.keep(crash, judgement, inexact.isEmpty(), directory.resolve(name));
         }
         print(state.line());
         result.write(directory, false);

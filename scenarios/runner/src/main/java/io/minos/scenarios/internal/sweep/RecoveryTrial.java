@@ -2,6 +2,7 @@ package io.minos.scenarios.internal.sweep;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.assertion.AssertionCheck;
 import io.minos.checker.internal.evidence.EnoughEvidence;
 import io.minos.checker.internal.evidence.FaultsEffective;
@@ -10,6 +11,11 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.FaultJournal;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ManagedCluster;
@@ -20,11 +26,15 @@ import io.minos.scenarios.internal.liveness.HangMonitor;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Run;
+import io.minos.scenarios.shrink.SavedScenario;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Starts the cluster of the recorded run on one crash state at a time, and judges what it recovers. */
@@ -56,7 +66,8 @@ final class RecoveryTrial {
                 new AssertionCheck().name());
         return judgement.checks().stream()
                 .filter(check -> check.verdict() == Verdict.INVALID
-                        || (check.verdict() == Verdict.UNKNOWN && !ofLoad.contains(check.check()))).toList();
+                        || (check.verdict() == Verdict.UNKNOWN && !ofLoad.contains(check.check())))
+                .sorted(Comparator.comparing(check -> check.verdict() != Verdict.INVALID)).toList();
     }
 
     /** Leaves the history and the logs in the directory. Only a state that does not pass at once may settle. */
@@ -82,7 +93,8 @@ final class RecoveryTrial {
             cluster.continueIn(writer, ids);
             try {
                 cluster.launchAll();
-                if (!Run.recoverAndRead(options.scenario(), cluster, writer, ids, before.actions(), settle)) {
+                Optional<Runnable> again = crash.isPartial() ? Optional.of(() -> restart(writer)) : Optional.empty();
+                if (!Run.recoverAndRead(options.scenario(), cluster, writer, ids, before.actions(), settle, again)) {
                     try (var hangs = new HangMonitor(cluster, writer, directory)) {
                         hangs.dumpAtEnd("a node did not recover");
                         hangs.beforeStop();
@@ -98,6 +110,22 @@ final class RecoveryTrial {
         deleteLogs();
         return Run.judge(directory, Reports.history(directory), RunLogs.in(directory),
                 new Judge(Runnable::run, options.timePerCheck()).withWorkloads(options.scenario().definitions()));
+    }
+
+    /** A wrong repair, such as appending behind a torn record, shows only at the next start. */
+    private void restart(Recorder recorder) {
+        var journal = new FaultJournal(recorder);
+        String id = "restart";
+        journal.injecting(id, FaultSpec.of(FaultKind.KILL, new Target.All()), cluster.capabilities().names());
+        try {
+            cluster.killAll();
+            journal.active(id, List.of(Evidence.proof("process", "all nodes were killed after their recovery")));
+            journal.healing(id);
+            cluster.launchAll();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        journal.healed(id, List.of(), true);
     }
 
     void copyLogs(Path directory) throws IOException {
@@ -119,9 +147,20 @@ final class RecoveryTrial {
         }
     }
 
-    /** Adds the reports, and the files on which the nodes were started. */
-    static void keep(ClusterCrash crash, Judgement judgement, Path directory) throws IOException {
-        Run.report(directory, judgement, RunLogs.in(directory));
+    /**
+     * Adds the files on which the nodes were started, and the reports.
+     *
+     * @param exact if false, the directory must not be a run that accuses the store
+     */
+    void keep(ClusterCrash crash, Judgement judgement, boolean exact, Path directory) throws IOException {
+        if (exact) {
+            Run.report(directory, judgement, RunLogs.in(directory));
+            if (options.scenario().sweep().isZero()) { // Otherwise the run that sweeps saves its scenario.
+                SavedScenario.write(directory, options.scenario().withSweep(Duration.ofMinutes(1)), options.seed());
+            }
+        } else {
+            Files.delete(Reports.history(directory));
+        }
         for (String node : crash.disks().keySet()) {
             crash.disk(node).write(directory.resolve(RunLogs.NODES).resolve(node + ".crashed"));
         }

@@ -12,6 +12,7 @@ import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.scenarios.shrink.Symptom;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,13 +53,18 @@ final class SweepResult {
     private final List<State> states = new ArrayList<>();
     private final List<Group> groups = new ArrayList<>();
     private final long startNanos = System.nanoTime();
+    private boolean hasUnprovedViolation;
 
     /** @param doubts why the sweep cannot pass, whatever its states show */
     SweepResult(String command, int points, List<String> notes, List<String> doubts) {
         this.command = command;
         this.points = points;
-        this.notes = notes;
+        this.notes = new ArrayList<>(notes);
         this.doubts = doubts;
+    }
+
+    void note(String sentence) {
+        notes.add(sentence);
     }
 
     int size() {
@@ -70,12 +76,12 @@ final class SweepResult {
         List<CheckResult> objections = RecoveryTrial.objections(judgement);
         Verdict verdict = objections.isEmpty() ? Verdict.VALID
                 : inexact.isPresent() ? Verdict.UNKNOWN : judgement.verdict();
+        hasUnprovedViolation |= verdict == Verdict.UNKNOWN && judgement.verdict() == Verdict.INVALID;
         String reason = "";
         boolean kept = false;
         if (verdict != Verdict.VALID) {
             reason = verdict == Verdict.INVALID ? violation(judgement)
-                    : objections.get(0).check() + ": " + objections.get(0).reason()
-                            + inexact.map(" "::concat).orElse("");
+                    : objections.get(0).check() + ": " + objections.get(0).reason();
             List<Integer> alike = group(verdict == Verdict.INVALID ? symptoms(judgement)
                     : Set.of(objections.get(0).check()), isKnown(judgement)).states();
             alike.add(size() + 1);
@@ -139,7 +145,8 @@ final class SweepResult {
         if (!findings().isEmpty()) {
             return Verdict.INVALID;
         }
-        return states.isEmpty() || !doubts.isEmpty() || count(Verdict.UNKNOWN) * UNKNOWN_ONE_IN > size()
+        return states.isEmpty() || !doubts.isEmpty() || hasUnprovedViolation
+                || count(Verdict.UNKNOWN) * UNKNOWN_ONE_IN > size()
                 ? Verdict.UNKNOWN : Verdict.VALID;
     }
 
@@ -169,8 +176,9 @@ final class SweepResult {
             State first = first(group);
             lines.add(first.verdict() + " in " + Quantity.of(group.states().size(), "state") + ", first with a "
                     + first.fault() + " " + first.moment() + ":");
+            Path report = directory.resolve(first.directory()).resolve(Reports.HTML);
             lines.addAll(List.of("  " + first.reason(),
-                    "  report " + directory.resolve(first.directory()).resolve(Reports.HTML), ""));
+                    Files.exists(report) ? "  report " + report : "  files " + report.getParent(), ""));
         }
         notes.forEach(note -> lines.add("note: " + note));
         lines.add(verdict() + ": " + sentence());
