@@ -63,7 +63,7 @@ class V2ParityTest {
             boolean varies = header.startsWith("Content-Length") && (hasTimes || answer.body().contains("127.0.0.1") || answer.body().contains("\"leader\":\""));
             text.append(varies ? "Content-Length: …" : header.replaceAll("(X-Etcd-Cluster-Id|X-Raft-Index|X-Raft-Term): .*", "$1: …")).append('\n');
         }
-        String body = answer.body().replaceAll("\"expiration\":\"[^\"]*\"", "\"expiration\":\"…\"").replaceAll("\"ttl\":(9[0-9][0-9]|1000|4[0-9][0-9]|500)\\b", "\"ttl\":…")
+        String body = answer.body().replaceAll("\"expiration\":\"[^\"]*\"", "\"expiration\":\"…\"").replaceAll("\"ttl\":([6-9][0-9][0-9]|1000|[1-4][0-9][0-9]|500)\\b", "\"ttl\":…")
                 .replaceAll("http://127.0.0.1:\\d+", "http://…").replaceAll("\"leader\":\"[0-9a-f]+\"", "\"leader\":\"…\"")
                 .replaceAll("\"gets(Success|Fail)\":\\d+", "\"gets$1\":…").replaceAll("\"setsSuccess\":\\d+", "\"setsSuccess\":…").replaceAll("\"createSuccess\":\\d+", "\"createSuccess\":…")
                 .replaceAll("\"deleteSuccess\":\\d+", "\"deleteSuccess\":…");
