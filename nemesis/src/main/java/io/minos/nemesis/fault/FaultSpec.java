@@ -2,10 +2,10 @@ package io.minos.nemesis.fault;
 
 import io.minos.checker.internal.events.FaultFacts;
 import io.minos.checker.internal.events.FaultTrait;
+import io.minos.nemesis.internal.CrashParameters;
 import io.minos.nemesis.internal.IoPointSpec;
 import io.minos.nemesis.internal.NamedWays;
 import io.minos.nemesis.internal.Parameters;
-import io.minos.nemesis.internal.crash.CrashParameters;
 import io.minos.nemesis.network.Way;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,7 +7,6 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.IoAction;
 import io.minos.nemesis.fault.IoActivity;
 import io.minos.nemesis.fault.Parameter;
-import io.minos.nemesis.internal.crash.CrashParameters;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

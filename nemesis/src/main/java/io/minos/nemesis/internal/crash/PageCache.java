@@ -36,12 +36,12 @@ final class PageCache {
 
     /** Returns the changes that a crash at this time may undo, oldest first. */
     List<UnsyncedChange> unsynced(long nanos) {
-        writeBack(nanos);
+        writeBack(nanos - WRITEBACK_NANOS);
         return List.copyOf(unsynced);
     }
 
     void apply(DiskEvent event) {
-        writeBack(event.nanos());
+        writeBack(event.nanos() - WRITEBACK_NANOS);
         switch (event.kind()) {
             case CREATE, LINK -> name(event.path()).ifPresent(name -> create(event, name));
             case RENAME, EXCHANGE, REMOVE -> move(event);
@@ -70,8 +70,9 @@ final class PageCache {
                                 || change.directories().anyMatch(file::equals));
     }
 
-    private void writeBack(long nanos) {
-        while (!unsynced.isEmpty() && nanos - unsynced.iterator().next().nanos > WRITEBACK_NANOS) {
+    /** Makes the changes durable that are older than this time. */
+    void writeBack(long nanos) {
+        while (!unsynced.isEmpty() && nanos - unsynced.iterator().next().nanos > 0) {
             commit(unsynced.iterator().next());
         }
     }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -24,6 +25,7 @@ public final class RecordedDisk {
     private @Nullable String failure;
     private long bytesSincePruning;
     private long events;
+    private OptionalLong setUpNanos = OptionalLong.empty();
     private @Nullable DiskRecorder recorder;
     private Set<String> unseen = Set.of();
     private boolean recording = true;
@@ -151,6 +153,20 @@ public final class RecordedDisk {
             crashed.image().writeOver(real, directory());
             cache = new PageCache();
             return crashed;
+        }
+    }
+
+    /** Notes that the cluster has been set up, and its load begins. */
+    public void endSetUp() {
+        synchronized (lock) {
+            setUpNanos = OptionalLong.of(System.nanoTime());
+        }
+    }
+
+    /** Makes what the node wrote before the load durable, as in a cluster that has run for a while. */
+    public void writeBackSetUp() {
+        synchronized (lock) {
+            setUpNanos.ifPresent(cache::writeBack);
         }
     }
 

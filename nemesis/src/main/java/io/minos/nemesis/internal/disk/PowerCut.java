@@ -12,12 +12,12 @@ import io.minos.nemesis.disk.Devices;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.Attempts;
+import io.minos.nemesis.internal.CrashParameters;
 import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
-import io.minos.nemesis.internal.crash.CrashParameters;
 import io.minos.nemesis.internal.crash.CrashState;
 import io.minos.nemesis.internal.crash.DiskRecorder;
 import io.minos.nemesis.internal.crash.RecordedDisk;
@@ -49,6 +49,7 @@ public final class PowerCut implements Fault {
             .drawn(Role.OUTAGE.of(4, LEADER, FOLLOWER, ALL, ALL, ALL))
             .says("The targets lose power: they are killed, and some or all unsynced data is lost.");
 
+    private static final int SET_UP_AT_RISK_ONE_IN = 4;
     private static final String WRITTEN = "power-cut-written";
 
     private final Injection injection;
@@ -96,6 +97,11 @@ public final class PowerCut implements Fault {
         devices.ifPresent(failing -> shutDown(failing, attempts));
         List<Evidence> ended = new ArrayList<>();
         attempts.attempt(() -> kill.inject(ended::add));
+        // One file that the first start left unsynced would otherwise end most runs at their first power cut.
+        if (!CrashParameters.needRecorder(injection.spec().parameters())
+                && injection.random().nextInt(SET_UP_AT_RISK_ONE_IN) > 0) {
+            recorded.ifPresent(all -> all.all().forEach(RecordedDisk::writeBackSetUp));
+        }
         // Nodes that lose power together must all lack a write before the cluster loses it.
         CrashState state = CrashParameters.state(injection.spec().parameters())
                 .orElseGet(() -> CrashState.draw(injection.random()));

@@ -169,4 +169,16 @@ final class RecordedDiskTest {
 
         assertThatThrownBy(() -> cut(CrashState.NOTHING)).hasMessageContaining("is not in the locale's encoding");
     }
+
+    @Test
+    void the_set_up_can_be_written_back_without_the_load() throws Exception {
+        live("os.write(file('log'), b'set-up')");
+        disk.endSetUp();
+        live("os.write(file('log', os.O_APPEND), b' load')");
+
+        disk.writeBackSetUp();
+        cut(CrashState.NOTHING);
+
+        assertThat(read("log")).isEqualTo("set-up");
+    }
 }

@@ -34,6 +34,8 @@ import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.fault.Restarts;
+import io.minos.nemesis.internal.crash.RecordedDisk;
+import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.nemesis.internal.members.DeclaredOperators;
 import io.minos.nemesis.internal.members.StuckMembers;
 import io.minos.nemesis.internal.trigger.MomentSources;
@@ -201,6 +203,7 @@ public class ManagedCluster implements SystemUnderTest {
         journal = journal(recorder, ids);
         Map<String, String> announced = store.facts();
         processes.startAll(recorder);
+        capabilities.find(RecordedDisks.class).ifPresent(disks -> disks.all().forEach(RecordedDisk::endSetUp));
         if (mayStartAgain && !store.facts().equals(announced)) {
             throw new BypassRestart.GatewayOnly();
         }

@@ -11,7 +11,7 @@ import io.minos.nemesis.disk.Mounts;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
-import io.minos.nemesis.internal.crash.CrashParameters;
+import io.minos.nemesis.internal.CrashParameters;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.reports.Caveats;

@@ -1,7 +1,7 @@
-package io.minos.nemesis.internal.crash;
+package io.minos.nemesis.internal;
 
 import io.minos.nemesis.fault.Parameter;
-import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.crash.CrashState;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
