@@ -5,12 +5,7 @@ import io.minos.checker.history.WatchStream;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.scenarios.store.PrefixWatch;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.apache.zookeeper.AddWatchMode;
@@ -22,8 +17,7 @@ import org.apache.zookeeper.Watcher;
 
 /**
  * Follows a prefix as a cache of ZooKeeper does: a persistent recursive watch says which nodes have changed, and the
- * client reads them. A client is notified of a change before it can read it. So if no other node's notification comes
- * before the response to such a read, the client has every change up to that response, and reports them as events.
+ * client reads them and reports their values as events.
  */
 final class TreeWatch {
     /** What the client's event thread passes on, in the order in which it arrived. */
@@ -40,7 +34,7 @@ final class TreeWatch {
     private final String prefix;
     private final PrefixWatch stream;
     private final BlockingQueue<Message> messages = new LinkedBlockingQueue<>();
-    private final Map<String, Long> reported = new HashMap<>();
+    private final PendingChanges changes = new PendingChanges();
 
     TreeWatch(Session session, Requests requests, String prefix, PrefixWatch stream) {
         this.session = session;
@@ -58,21 +52,21 @@ final class TreeWatch {
         session.client().addWatch("/", this::notified, AddWatchMode.PERSISTENT_RECURSIVE);
         long now = session.zxid();
         stream.created(now);
-        Set<String> changed = new TreeSet<>(requests.keys(prefix));
+        requests.keys(prefix).forEach(changes::notified);
         List<String> reading = List.of();
         while (true) {
-            if (reading.isEmpty() && !changed.isEmpty()) {
-                reading = List.copyOf(changed);
-                read(reading);
+            if (reading.isEmpty()) {
+                reading = changes.beginRead();
+                if (!reading.isEmpty()) {
+                    read(reading);
+                }
             }
             Message message = messages.take();
             if (message instanceof Changed change) {
-                changed.add(change.key());
+                changes.notified(change.key());
             } else if (message instanceof Read read) {
-                if (changed.size() == reading.size()) {
-                    report(requests.kvs(reading, read.results()), startRevision == 0 ? now + 1 : startRevision);
-                    changed.clear();
-                }
+                report(changes.endRead(requests.kvs(reading, read.results())),
+                        startRevision == 0 ? now + 1 : startRevision);
                 reading = List.of();
             } else {
                 return;
@@ -98,10 +92,8 @@ final class TreeWatch {
     }
 
     private void report(List<Kv> kvs, long firstRevision) {
-        List<WatchStream.WatchEvent> events = kvs.stream()
-                .filter(kv -> kv.mod() >= firstRevision && kv.mod() != reported.getOrDefault(kv.key(), 0L))
-                .sorted(Comparator.comparingLong(Kv::mod)).map(kv -> new WatchStream.WatchEvent(false, kv, null)).toList();
-        events.forEach(event -> reported.put(event.kv().key(), event.revision()));
+        List<WatchStream.WatchEvent> events = kvs.stream().filter(kv -> kv.mod() >= firstRevision)
+                .map(kv -> new WatchStream.WatchEvent(false, kv, null)).toList();
         if (!events.isEmpty()) {
             stream.events(events);
         }
