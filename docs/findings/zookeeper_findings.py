@@ -1,15 +1,16 @@
 #!/usr/bin/env python3
 """Reproduces the findings on ZooKeeper without Minos, with three servers and ZooKeeper's command-line client.
 
-    zookeeper_findings.py full-disk|first-snapshot|empty-log|hole CLASSPATH [--control]
+    zookeeper_findings.py full-disk|first-snapshot|empty-log|hole|takeover CLASSPATH [--control]
 
 It needs root, mkfs.ext4, xfs_io and strace. Server 1 has an ext4 of its own with default options, and a power cut is
-that file system's shutdown ioctl. --control leaves the disk unfilled, or syncs it before the power cut. The exit code
-is 1 if the bug showed.
+that file system's shutdown ioctl. --control leaves the disk unfilled, syncs it before the power cut, or lets the client
+that takes a session over use a new request number. The exit code is 1 if the bug showed.
 """
 
 import os
 import socket
+import struct
 import subprocess
 import sys
 import tempfile
@@ -84,6 +85,70 @@ class Ensemble:
         return run(*words, *command)
 
 
+def sized(data: bytes) -> bytes:
+    return struct.pack(">i", len(data)) + data
+
+
+class Connection:
+    """Speaks the clients' protocol, because the command-line client cannot take a session over."""
+
+    CREATE, GET_CHILDREN, MULTI_READ = 1, 8, 22
+
+    def __init__(self, port: int, session: bytes = bytes(8) + sized(bytes(16))) -> None:
+        self.socket = socket.create_connection(("127.0.0.1", port), TIMEOUT_SECONDS)
+        self.responses = self.socket.makefile("rb")
+        self.socket.sendall(sized(struct.pack(">iqi", 0, 0, 30_000) + session + b"\0"))
+        self.session = self.receive()[8:36]  # The id and the password.
+
+    def send(self, number: int, operation: int, body: bytes) -> None:
+        self.socket.sendall(sized(struct.pack(">ii", number, operation) + body))
+
+    def receive(self) -> bytes:
+        return self.responses.read(struct.unpack(">i", self.responses.read(4))[0])
+
+    def send_create(self, number: int, path: str) -> None:
+        open_acl = struct.pack(">ii", 1, 31) + sized(b"world") + sized(b"anyone")
+        self.send(number, self.CREATE, sized(path.encode()) + sized(b"") + open_acl + bytes(4))
+
+    def create(self, number: int, path: str) -> str | None:
+        """Returns the path that the server says it has created, or None after an error."""
+        self.send_create(number, path)
+        response = self.receive()
+        return None if any(response[12:16]) else response[20:].decode()
+
+    def close(self) -> None:
+        """Leaves the session alive."""
+        self.responses.close()
+        self.socket.close()
+
+
+def takeover(ensemble: Ensemble, control: bool) -> bool:
+    old_port, new_port = ensemble.ports[2][0], ensemble.ports[3][0]
+    reader = Connection(new_port)
+    children = 3000
+    for number in range(1, children + 1):
+        reader.send_create(number, f"/before/{number}")
+    for _ in range(children):
+        reader.receive()
+    listing = struct.pack(">i?i", Connection.GET_CHILDREN, False, -1) + sized(b"/before") + b"\0"
+    for attempt in range(1, 21):
+        first = Connection(old_port)
+        # A server applies no commit during a read, so a long one makes it lag.
+        reader.send(children + attempt, Connection.MULTI_READ, listing * 300 + struct.pack(">i?i", -1, True, -1))
+        assert first.create(1, f"/first{attempt}")
+        first.close()
+        second = Connection(new_port, first.session)
+        # ZooKeeper's Java client numbers its requests from 1, also in a session that it takes over.
+        created = second.create(2 if control else 1, "/missing/child")
+        second.close()
+        reader.receive()
+        if created:
+            print(f"attempt {attempt}: creating /missing/child, which has no parent, succeeded and returned {created}")
+            return True
+    print("creating /missing/child was refused each time")
+    return False
+
+
 def full_disk(ensemble: Ensemble, control: bool) -> bool:
     ballast = ensemble.disk / "ballast"
     if not control:
@@ -151,7 +216,8 @@ def hole_in_log(ensemble: Ensemble, control: bool) -> bool:
 
 
 def main(arguments: list[str]) -> int:
-    findings = {"full-disk": full_disk, "first-snapshot": cut_power, "empty-log": empty_log, "hole": hole_in_log}
+    findings = {"full-disk": full_disk, "first-snapshot": cut_power, "empty-log": empty_log, "hole": hole_in_log,
+                "takeover": takeover}
     if len(arguments) < 2 or arguments[0] not in findings or arguments[2:] not in ([], ["--control"]):
         print(__doc__, file=sys.stderr)
         return 2
