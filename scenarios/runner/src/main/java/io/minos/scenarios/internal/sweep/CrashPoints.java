@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Chooses the crashes of a sweep. A point is the moment before or after a kind of call on a kind of file, so a rename
@@ -37,9 +38,11 @@ final class CrashPoints {
     private final List<DiskJournal> journals;
     private final boolean posix;
     private final Random random;
-    private final int count;
+    private final List<Point> order;
     private final Deque<Point> queue;
     private final Set<List<Object>> tried = new HashSet<>();
+    /** The kinds of loss that each point has had in this pass. */
+    private final Set<List<Object>> losses = new HashSet<>();
 
     /** @param states those that the store guarantees to recover from; half of the points begin with the first */
     CrashPoints(List<DiskJournal> journals, long fromNanos, long toNanos, List<CrashState> states, boolean posix,
@@ -57,12 +60,11 @@ final class CrashPoints {
                 }
             }
         }
-        List<Point> order = new ArrayList<>(points.values());
+        order = new ArrayList<>(points.values());
         Collections.shuffle(order, random);
         order.sort(Comparator.comparingInt(Point::rank));
         order.forEach(point -> Collections.shuffle(point.states().subList(random.nextInt(2), states.size()), random));
         queue = new ArrayDeque<>(order);
-        count = order.size();
     }
 
     private static void add(Map<String, Point> points, String side, DiskJournal.Call call, DiskJournal journal,
@@ -77,11 +79,19 @@ final class CrashPoints {
     }
 
     int count() {
-        return count;
+        return order.size();
     }
 
     /** Returns a crash that has not been tried, or nothing if no point has yielded a new one. */
     Optional<ClusterCrash> next() {
+        return nextInPass().or(() -> {
+            losses.clear();
+            queue.addAll(order);
+            return nextInPass();
+        });
+    }
+
+    private Optional<ClusterCrash> nextInPass() {
         while (!queue.isEmpty()) {
             Point point = queue.remove();
             for (int attempt = 0; attempt < 2 * point.states().size(); attempt++) {
@@ -101,10 +111,14 @@ final class CrashPoints {
         Collections.rotate(point.states(), -1);
         long nanos = at.journal().calls().get(at.index()).nanos();
         CrashedDisk own = at.journal().crash(nanos, state, posix, random);
-        if (!tried.add(List.of(at.journal().node(), at.index(), own.dropped().hashCode(),
-                state == CrashState.ZEROS && !own.dropped().isEmpty()))) {
+        boolean zeros = state == CrashState.ZEROS && !own.dropped().isEmpty();
+        List<Object> loss = List.of(point.name(), zeros,
+                own.dropped().stream().map(CrashPoints::withoutNumbers).collect(Collectors.toSet()));
+        if (losses.contains(loss)
+                || !tried.add(List.of(at.journal().node(), at.index(), own.dropped().hashCode(), zeros))) {
             return Optional.empty();
         }
+        losses.add(loss);
         // The other nodes hide the loss of one, unless they lose power too.
         boolean all = random.nextInt(ALL_NODES_ONE_IN) == 0;
         List<String> powerless = state == CrashState.EVERYTHING ? List.of()
