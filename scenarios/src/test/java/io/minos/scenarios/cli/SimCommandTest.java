@@ -78,7 +78,7 @@ class SimCommandTest {
 
     @Test
     void many_seeds_end_with_a_total() {
-        assertThat(execute("sim", "--seeds", "1..4", "--jobs", "2", "--seconds-simulated", "2", "--nodes", "3")).as("%s", out).isZero();
+        assertThat(execute("sim", "smoke", "--seeds", "1..4", "--jobs", "2", "--seconds-simulated", "2", "--nodes", "3")).as("%s", out).isZero();
 
         assertThat(out.toString().lines()).first().isEqualTo("SEEDS=1..4");
         assertThat(out.toString().lines()).last().isEqualTo("SEEDS=1..4");

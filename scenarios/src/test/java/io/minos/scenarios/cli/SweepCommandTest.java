@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(400)
 @UntilEvidence
 class SweepCommandTest {
-    private static final Path STORE = Path.of("..", "examples", "crash-mistakes", "store.yaml");
+    private static final Path STORE = Path.of("..", "examples", "mistakes", "store.yaml");
 
     @TempDir
     Path directory;

@@ -86,7 +86,7 @@ class DetectionScoresTest {
 
     @Test
     void a_release_is_hunted_only_for_bugs_that_no_other_hunt_serves() {
-        List<DetectionSubject> releases = List.of(etcd("3.5.5"), etcd("3.5.9"), etcd("3.5.16"), etcd("3.5.36"));
+        List<DetectionSubject> releases = List.of(etcd("3.5.5"), etcd("3.5.7"), etcd("3.5.16"), etcd("3.5.36"));
         List<HuntLedger> ledgers = releases.stream().map(release -> ledger(release)).toList();
 
         assertThat(new DetectionPlan(HUNT, releases, List.of(), LIMIT).due(ledgers)).as("only 3.5.16 can show issue 19179")

@@ -1,4 +1,4 @@
-name: crash-mistakes
+name: mistakes
 description: a store with the mistake that --set mistake=NAME chooses; --set correct=true runs its correct twin
 parameters: {mistake: no-directory-sync, correct: "false"}
 cluster:
