@@ -81,7 +81,7 @@ final class Session {
         }
     }
 
-    private final CompletableFuture<Boolean> begun = new CompletableFuture<>();
+    private final CompletableFuture<KeeperState> begun = new CompletableFuture<>();
     private final Client client;
     private long deadlineNanos;
     private boolean silent;
@@ -95,7 +95,7 @@ final class Session {
         settings.setProperty(ZKClientConfig.JUTE_MAXBUFFER, Integer.toString(RESPONSE_BYTES_MAX));
         settings.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
         try {
-            client = new Client(server, identity, event -> begun.complete(event.getState() == KeeperState.SyncConnected), settings);
+            client = new Client(server, identity, event -> begun.complete(event.getState()), settings);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -134,7 +134,16 @@ final class Session {
     }
 
     private boolean awaitBeginning() {
-        return begun.completeOnTimeout(false, leftNanos(), TimeUnit.NANOSECONDS).join();
+        return awaitFirstState() == KeeperState.SyncConnected;
+    }
+
+    /** Returns whether the session could not be taken over because it has expired. */
+    boolean wasExpired() {
+        return awaitFirstState() == KeeperState.Expired;
+    }
+
+    private KeeperState awaitFirstState() {
+        return begun.completeOnTimeout(KeeperState.Disconnected, leftNanos(), TimeUnit.NANOSECONDS).join();
     }
 
     /** Returns the client, for the requests of a watch. */
@@ -211,7 +220,8 @@ final class Session {
 
     /** Whether it can serve another user. */
     boolean isUsable() {
-        return !silent && begun.getNow(false) && client.getState().isConnected();
+        return !silent && begun.getNow(KeeperState.Disconnected) == KeeperState.SyncConnected
+                && client.getState().isConnected();
     }
 
     /** Returns at once; the server is told in the background, and may not answer. */

@@ -11,17 +11,36 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Leases as sessions, whose keys are ephemeral nodes. ZooKeeper's client would renew its session all the time, so a
  * session has a client only during a request. That client takes it over at its own server, which renews it. Thread-safe.
  */
 final class SessionLeases {
-    /** @param turn is held during a request, since a session has one client at a time */
-    private record Lease(Session.Identity session, Semaphore turn) {}
+    private final class Lease {
+        final Session.Identity session;
+        /** Is held during a request, since a session has one client at a time. It guards the fields below. */
+        final Semaphore turn = new Semaphore(1);
+        long renewedNanos = nanoTime.getAsLong();
+        boolean expired;
+
+        Lease(Session.Identity session) {
+            this.session = session;
+        }
+
+        boolean isOverdue() {
+            return nanoTime.getAsLong() - renewedNanos > TimeUnit.MILLISECONDS.toNanos(session.timeoutMillis());
+        }
+    }
 
     private final Map<Long, Lease> leases = new ConcurrentHashMap<>();
     private final Map<Long, Long> leaseOfSession = new ConcurrentHashMap<>();
+    private final LongSupplier nanoTime;
+
+    SessionLeases(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
 
     /** Returns the lease of an ephemeral node's owner. A session that is no lease keeps its own number, and 0 is none. */
     long leaseOf(long sessionId) {
@@ -36,21 +55,42 @@ final class SessionLeases {
         } else if (request instanceof LeaseAction.Grant || lease == null) {
             throw new CallFailedException(new CallError(lease == null ? "no-session" : "lease-exists", true, ""));
         }
-        long startNanos = System.nanoTime();
+        long startNanos = nanoTime.getAsLong();
         awaitTurn(lease, timeout);
-        Session session = new Session(server, lease.session()).within(timeout.minusNanos(System.nanoTime() - startNanos));
         try {
-            return request instanceof LeaseAction.Revoke ? new Answer(request, new Event.Facts(session.close().orElseThrow(), 0, null))
-                    : new Requests(session, this::leaseOf).answer(request);
+            return takeOver(lease, request, server, timeout.minusNanos(nanoTime.getAsLong() - startNanos));
+        } finally {
+            lease.turn.release();
+        }
+    }
+
+    /**
+     * A keep-alive reports an expiry, so that the workload goes on with a new lease. As for any client of ZooKeeper,
+     * that is final. An early one is only an error, since a deposed leader may claim it; reads show if keys are lost.
+     */
+    private Answer takeOver(Lease lease, LeaseAction request, InetSocketAddress server, Duration timeout) {
+        if (lease.expired) {
+            throw new CallFailedException(new CallError("no-session", true, ""));
+        }
+        Session session = new Session(server, lease.session).within(timeout);
+        try {
+            if (request instanceof LeaseAction.Revoke) {
+                return new Answer(request, new Event.Facts(session.close().orElseThrow(), 0, null));
+            } else if (request instanceof LeaseAction.KeepAlive && session.wasExpired() && lease.isOverdue()) {
+                lease.expired = true;
+                return new Answer(new LeaseAction.KeepAlive(request.lease(), 0L));
+            }
+            Answer answer = new Requests(session, this::leaseOf).answer(request);
+            lease.renewedNanos = nanoTime.getAsLong();
+            return answer;
         } finally {
             session.leave();
-            lease.turn().release();
         }
     }
 
     private static void awaitTurn(Lease lease, Duration timeout) {
         try {
-            if (lease.turn().tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (lease.turn.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 return;
             }
         } catch (InterruptedException e) {
@@ -68,7 +108,7 @@ final class SessionLeases {
                 throw new CallFailedException(new CallError("session-too-short", true, granted.timeoutMillis() + " ms"));
             }
             leaseOfSession.put(granted.id(), grant.lease());
-            leases.put(grant.lease(), new Lease(granted, new Semaphore(1)));
+            leases.put(grant.lease(), new Lease(granted));
             return new Answer(new LeaseAction.Grant(grant.lease(), grant.ttl(), granted.timeoutMillis() / 1_000));
         } finally {
             session.leave();

@@ -35,7 +35,7 @@ final class ZooKeeperNodes implements StoreNodes {
     private final Map<String, InetSocketAddress> servers;
     private final Predicate<String> runs;
     private final Sessions sessions = new Sessions();
-    private final SessionLeases leases = new SessionLeases();
+    private final SessionLeases leases = new SessionLeases(System::nanoTime);
 
     ZooKeeperNodes(List<NodePlace> places, Predicate<String> runs) {
         servers = places.stream().collect(Collectors.toMap(NodePlace::name, NodePlace::client));
