@@ -9,4 +9,4 @@ concurrency: 4
 duration: 20s
 faults:
   - {kind: partition, target: n1, at: 1s, for: 11s}
-  - {kind: power-cut, at: 11s, when: {logLine: closed old backend file}, for: 500ms}
+  - {kind: power-cut, at: 11s, when: {logLine: closed old backend file}, for: 500ms, parameters: {state: ext4}}

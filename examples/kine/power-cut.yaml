@@ -7,4 +7,4 @@ concurrency: 6
 rate: 100
 duration: 4s
 faults:
-  - {kind: power-cut, at: 2s, for: 500ms}
+  - {kind: power-cut, at: 2s, for: 500ms, parameters: {state: nothing}}

@@ -22,4 +22,4 @@ workloads: [{kind: kafka}]
 rate: 100
 duration: 10s
 faults:
-  - {kind: power-cut, target: all, at: 7s, for: 1s}
+  - {kind: power-cut, target: all, at: 7s, for: 1s, parameters: {state: nothing}}

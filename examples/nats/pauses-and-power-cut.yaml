@@ -11,5 +11,5 @@ rate: 100
 duration: 40s
 faults:
   - {kind: partition, target: "n1,n2", at: 2s, for: 15s}
-  - {kind: power-cut, target: n3, at: 15s, for: 2s}
+  - {kind: power-cut, target: n3, at: 15s, for: 2s, parameters: {state: nothing}}
   - {kind: pause, target: "n4,n5", at: 16s, for: 20s}

@@ -9,4 +9,4 @@ concurrency: 6
 rate: 100
 duration: 9s
 faults:
-  - {kind: power-cut, target: all, at: 6s, for: 1s}
+  - {kind: power-cut, target: all, at: 6s, for: 1s, parameters: {state: nothing}}

@@ -28,7 +28,7 @@ class ValkeyTest {
                 cluster: {target: valkey, nodes: 1, flags: {appendfsync: always}}
                 workloads: [{kind: set}]
                 duration: 3s
-                faults: [{kind: power-cut, target: n1, at: 1s, for: 200ms}]
+                faults: [{kind: power-cut, target: n1, at: 1s, for: 200ms, parameters: {state: nothing}}]
                 """);
 
         assertThat(directory.resolve("run/nodes/n1.log")).content().doesNotContain("port=6379", "port=26379");
