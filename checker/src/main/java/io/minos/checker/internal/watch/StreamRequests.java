@@ -65,6 +65,7 @@ final class StreamRequests {
     private final class Shared {
         private final List<WatchStream> watches;
         private final WatchStream first;
+        private final long lastResponseNanos;
         /** The highest revision that the stream had reported by each index. */
         private final NavigableMap<Long, Long> revisions = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
         /** When each creation and cancellation was answered, by when it was sent. */
@@ -73,6 +74,8 @@ final class StreamRequests {
         Shared(List<WatchStream> watches) {
             this.watches = watches;
             first = watches.get(0);
+            lastResponseNanos = watches.stream().flatMap(watch -> watch.responses().stream())
+                    .mapToLong(Response::timeNanos).max().orElse(0);
             watches.forEach(watch -> watch.responses().stream().filter(one -> one.created() || one.canceled())
                     .forEach(one -> answeredNanos.merge(one.created() ? watch.request().invokedNanos()
                             : cancelSentNanos(watch), one.timeNanos(), Math::max)));
@@ -173,7 +176,8 @@ final class StreamRequests {
 
         private long clockNanos(long index) {
             Map.Entry<Long, Long> written = writtenNanos.floorEntry(revisions.lowerEntry(index).getValue());
-            return written == null ? 0 : written.getValue();
+            // Members that have diverged give one revision to different writes, so the clock could run ahead.
+            return written == null ? 0 : Math.min(written.getValue(), lastResponseNanos);
         }
 
         /** After a fault, TCP may wait as long as the fault lasted before it sends the client's requests again. */
