@@ -93,7 +93,8 @@ final class CutHistory {
     private static Map<String, List<Evidence>> inject(FaultJournal journal, ClusterCrash crash, Path commands)
             throws IOException {
         Map<String, List<Evidence>> faults = new LinkedHashMap<>();
-        for (FaultKind kind : List.of(FaultKind.POWER_CUT, FaultKind.KILL)) {
+        // A report names the last fault before a violation, which should be the power cut.
+        for (FaultKind kind : List.of(FaultKind.KILL, FaultKind.POWER_CUT)) {
             boolean cutsPower = kind == FaultKind.POWER_CUT;
             String id = cutsPower ? "crash" : "stop";
             List<String> nodes = crash.disks().keySet().stream()
