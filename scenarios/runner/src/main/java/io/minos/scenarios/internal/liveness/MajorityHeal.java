@@ -85,7 +85,7 @@ public final class MajorityHeal {
         return false;
     }
 
-    /** Returns the node that has been away for longest, or else the one that came back last; empty if none was away. */
+    /** Returns the node that has been under a fault for longest, or else the one that was healed last, if any. */
     static String mostStale(List<RecordedFault> faults) {
         return faults.stream()
                 .filter(fault -> fault.mayHave(FaultTrait.ENDS_PROCESS, FaultTrait.STALLS, FaultTrait.CUTS_LINKS,
@@ -111,7 +111,7 @@ public final class MajorityHeal {
         return kept;
     }
 
-    /** A node that was away while the members changed may rightly not know its new majority. */
+    /** A node that was unreachable while the members changed may rightly not know its new majority. */
     private boolean missedMemberChange() {
         List<RecordedFault> faults = monitor.faults();
         return faults.stream().filter(MajorityHeal::changesMembers).anyMatch(change -> faults.stream()
