@@ -7,12 +7,17 @@ import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Violations;
+import io.minos.reports.internal.finding.RunFinding;
+import io.minos.reports.internal.finding.RunFindings;
+import io.minos.reports.internal.finding.Triage;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Violations that most likely have one cause, and the smallest of them to show.
@@ -61,5 +66,34 @@ public record Exhibit(CheckResult check, Fingerprint fingerprint, long count, An
     Optional<Call> culprit() {
         Impossible impossible = anomaly.impossible();
         return impossible == null ? Optional.empty() : anomaly.calls().stream().filter(call -> call.index() == impossible.operation()).findFirst();
+    }
+
+    /** Returns one for each fingerprint, and one for each finding that none of those shows. */
+    static List<Exhibit> ofAllFindings(Judgement judgement) {
+        List<Exhibit> exhibits = new ArrayList<>(of(judgement));
+        for (RunFinding finding : RunFindings.of(judgement)) {
+            if (exhibits.stream().noneMatch(exhibit -> exhibit.shows(finding))) {
+                RunFindings.examples(judgement, finding).stream().limit(1).forEach(example ->
+                        exhibits.add(new Exhibit(example.check(), example.fingerprint(), 1, example.anomaly())));
+            }
+        }
+        return exhibits;
+    }
+
+    /** Returns the most telling exhibit of each of these findings. */
+    static List<Exhibit> leading(List<Exhibit> exhibits, List<Triage.Item> findings) {
+        return findings.stream().flatMap(item -> exhibits.stream().filter(each -> each.shows(item.finding())).limit(1))
+                .distinct().toList();
+    }
+
+    /** Returns the exhibit with which reports begin, which is of a new finding if there is one. */
+    static Optional<Exhibit> first(Judgement judgement) {
+        List<Exhibit> exhibits = ofAllFindings(judgement);
+        return Stream.concat(leading(exhibits, Triage.of(judgement).all()).stream(), exhibits.stream()).findFirst();
+    }
+
+    boolean shows(RunFinding finding) {
+        return finding.symptoms().stream().anyMatch(sign -> sign.fingerprint().equals(fingerprint.toString())
+                && sign.summary().equals(anomaly.summary()));
     }
 }

@@ -49,7 +49,7 @@ public record Headline(Verdict verdict, String sentence) {
     }
 
     private static String happened(Judgement judgement) {
-        return Exhibit.of(judgement).stream().findFirst().map(first -> ViolationHeadline.of(first.check(), first.anomaly()).sentence() + " ").orElse("");
+        return Exhibit.first(judgement).map(first -> ViolationHeadline.of(first.check(), first.anomaly()).sentence() + " ").orElse("");
     }
 
     /** Returns sentences, with a space before them, about the failures of Minos in a run that is INVALID all the same. */

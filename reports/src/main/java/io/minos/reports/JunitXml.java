@@ -7,6 +7,9 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.AnomalyText;
@@ -38,10 +41,15 @@ public final class JunitXml {
 
     static String of(Judgement judgement) {
         String suite = "minos." + new RunFacts(judgement.run(), "").text("scenario", "run").replaceAll("\\s+", "-");
-        List<Case> shown = Stream.of(Stream.ofNullable(judgement.experiment().hypothesis()).map(JunitXml::hypothesis), judgement.checks().stream().map(JunitXml::check),
+        Triage triage = Triage.of(judgement);
+        Verdict verdict = triage.baseline().verdict(judgement);
+        List<Case> shown = Stream.of(Stream.ofNullable(judgement.experiment().hypothesis()).map(JunitXml::hypothesis)
+                        .map(each -> each.verdict() == Verdict.INVALID && verdict != Verdict.INVALID ? accepted(each) : each),
+                judgement.checks().stream().map(check -> triage.baseline().given() && triage.knows(check)
+                        ? accepted(check(check, triage)) : check(check, triage)),
                 judgement.faults().stream().filter(fault -> !fault.missed()).map(JunitXml::fault)).flatMap(each -> each).toList();
-        List<Case> cases = Stream.concat(shown.stream(), unshown(judgement, shown).stream()).toList();
-        return of(suite, judgement.run(), cases, judgement.skipped());
+        List<Case> cases = Stream.concat(shown.stream(), unshown(judgement, verdict, shown).stream()).toList();
+        return of(suite, Baseline.NONE.recordIn(judgement).run(), cases, judgement.skipped());
     }
 
     /** @param properties of the suite, in this order */
@@ -79,9 +87,15 @@ public final class JunitXml {
         return new Case("experiment", stated.text(), 0, stated.outcome(), stated.why(), stated.why());
     }
 
-    private static Case check(CheckResult check) {
+    private static Case accepted(Case failed) {
+        return new Case(failed.group(), failed.name(), failed.millis(), Verdict.VALID, "", "",
+                "The baseline accepts this violation.\n" + failed.detail());
+    }
+
+    private static Case check(CheckResult check, Triage triage) {
         String anomalies = Exhibit.of(check).stream().map(JunitXml::exhibit).collect(Collectors.joining("\n\n"));
-        String detail = "Guarantee: " + check.promise() + "\n" + check.reason() + (anomalies.isEmpty() ? "" : "\n\n" + anomalies);
+        String detail = (check.verdict() == Verdict.INVALID ? "Findings of the run: " + triage.sentence() + "\n" : "")
+                + "Guarantee: " + check.promise() + "\n" + check.reason() + (anomalies.isEmpty() ? "" : "\n\n" + anomalies);
         String lost = check.lostWriteCount() == 0 ? "" : "\nLost writes:\n  - " + String.join("\n  - ", Caveats.lostWrites(check, Integer.MAX_VALUE));
         return new Case("checks", check.check(), check.millis(), check.verdict(), check.reason(), detail, check.passedAndReason() + lost);
     }
@@ -95,7 +109,7 @@ public final class JunitXml {
 
     private static String anomaly(Anomaly anomaly) {
         String head = anomaly.kind() + (anomaly.key() == null ? "" : " on key " + anomaly.key()) + ": " + anomaly.summary()
-                + (anomaly.looksLike() == null ? "" : "\n" + anomaly.looksLike().sentence() + " " + anomaly.looksLike().link());
+                + (anomaly.looksLike() == null ? "" : "\n" + anomaly.looksLike().sentence() + " " + TriageText.link(anomaly.looksLike()).orElse(""));
         List<String> text = AnomalyText.of(anomaly, AnomalyText.WIDTH);
         if (!text.isEmpty()) {
             return head + "\n\n" + String.join("\n", text);
@@ -112,12 +126,13 @@ public final class JunitXml {
         return new Case("faults", name, millis, fault.effective() ? Verdict.VALID : Verdict.UNKNOWN, "the fault had no observed effect", detail);
     }
 
-    private static Optional<Case> unshown(Judgement judgement, List<Case> shown) {
+    private static Optional<Case> unshown(Judgement judgement, Verdict verdict, List<Case> shown) {
         Verdict worst = shown.stream().map(Case::verdict).reduce(Verdict.VALID, Verdict::and);
-        if (worst == judgement.verdict() || worst == Verdict.INVALID) {
+        if (worst == verdict || worst == Verdict.INVALID) {
             return Optional.empty();
         }
-        return Optional.of(new Case("judgement", "verdict", 0, judgement.verdict(), judgement.reason(), judgement.reason()));
+        String reason = TriageText.outcome(judgement).orElse(judgement.reason());
+        return Optional.of(new Case("judgement", "verdict", 0, verdict, reason, reason));
     }
 
     private static long count(List<Case> cases, Verdict verdict) {

@@ -4,6 +4,8 @@ import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Segment;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Spark;
 import io.minos.reports.plot.Units;
@@ -68,7 +70,8 @@ final class LongRunPage {
         page.open("header", "class", VerdictMark.css(verdict));
         page.open("p", "class", "eyebrow").text("Minos report").leaf("span", facts.subject()).close();
         page.open("h1").leaf("span", VerdictMark.glyph(verdict), "class", "glyph", "aria-hidden", "true").text(verdict).close();
-        page.leaf("p", Headline.of(judgement).sentence(), "class", "lead");
+        TriageText.html(page, Triage.of(judgement), name -> "");
+        page.leaf("p", TriageText.outcome(judgement).orElse(Headline.of(judgement).sentence()), "class", "lead");
         page.leaf("p", Units.count(judgement.counts().operations(), "operation") + " in " + checkedSegments()
                 + ", all on the same cluster.", "class", "seen");
         segments.stream().filter(segment -> segment.verdict() == Verdict.INVALID).findFirst().ifPresent(first -> page.open("p")

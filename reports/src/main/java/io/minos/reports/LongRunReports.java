@@ -69,4 +69,8 @@ public final class LongRunReports {
         Reports.replace(run.resolve(Reports.JUNIT), JunitXml.of(judgement));
         Reports.replace(run.resolve(Reports.HTML), new LongRunPage(judgement, segments, run).html());
     }
+
+    static void restate(Path run, Judgement judgement) throws IOException {
+        write(run, judgement, List.of(new ObjectMapper().readValue(run.resolve(FIGURES).toFile(), Segment[].class)));
+    }
 }

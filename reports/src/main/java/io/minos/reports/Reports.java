@@ -2,6 +2,7 @@ package io.minos.reports;
 
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
 import io.minos.reports.timeline.TimelineData;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -77,6 +78,25 @@ public final class Reports {
         }
         replace(files.html(), HtmlReport.of(report, noTimeline));
         return files;
+    }
+
+    /**
+     * Writes the reports of a run again for a judgement that differs only in its facts, such as its baseline. The
+     * timeline stays as it is.
+     */
+    public static void restate(Path runDirectory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs) throws IOException {
+        if (LongRunReports.isLongRun(runDirectory)) {
+            LongRunReports.restate(runDirectory, judgement);
+            return;
+        }
+        replace(runDirectory.resolve(RESULT), JudgementFile.toJson(judgement));
+        replace(runDirectory.resolve(SUMMARY), Summary.markdown(judgement));
+        replace(runDirectory.resolve(JUNIT), JunitXml.of(judgement));
+        if (judgement.verdict() == Verdict.INVALID) {
+            RunReport report = RunReport.of(judgement, runDirectory.toString(), new HistoryFile(history(runDirectory)), logs, (event, line) -> {});
+            replace(runDirectory.resolve(HTML), HtmlReport.of(report, Optional.of(TIMELINE + " could not be written.")
+                    .filter(why -> java.nio.file.Files.notExists(runDirectory.resolve(TIMELINE)))));
+        }
     }
 
     /** Writes a file whole or not at all, in place of an older one. */

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 record RunReport(Judgement judgement, String directory, Optional<String> historyFlaw, Series series, List<Exhibit> exhibits, HistoryLines lines, Optional<NodeWords> words) {
     /** Reads the history once, and gives each event with its line to {@code also}. */
     static RunReport of(Judgement judgement, String directory, HistoryFile file, Map<String, Supplier<Stream<String>>> logs, BiConsumer<Event, ByteBuffer> also) {
-        List<Exhibit> exhibits = Exhibit.of(judgement);
+        List<Exhibit> exhibits = Exhibit.ofAllFindings(judgement);
         HistoryLines lines = new HistoryLines(exhibits);
         SeriesCollector series = new SeriesCollector();
         Pairing calls = new Pairing(series::call);

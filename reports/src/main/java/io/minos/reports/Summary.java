@@ -6,6 +6,9 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Hypothesis;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
+import io.minos.reports.internal.MarkdownText;
+import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.AnomalyText;
@@ -35,9 +38,11 @@ public final class Summary {
         Headline headline = Headline.of(judgement);
         line("# " + headline.verdict());
         line("");
-        line("**" + escaped(headline.sentence()) + "**");
+        Triage triage = Triage.of(judgement);
+        out.append(TriageText.markdown(triage));
+        line("**" + escaped(TriageText.outcome(judgement).orElse(headline.sentence())) + "**");
         line("");
-        if (!judgement.reason().isBlank() && !headline.sentence().contains(judgement.reason().strip())) {
+        if (triage.known().isEmpty() && !judgement.reason().isBlank() && !headline.sentence().contains(judgement.reason().strip())) {
             line(escaped(judgement.reason()));
             line("");
         }
@@ -49,7 +54,7 @@ public final class Summary {
         facts.again().ifPresent(command -> line("- Run it again: " + code(command)));
         checks();
         lostWrites();
-        counterexamples();
+        counterexamples(triage);
         faults();
         coverage();
         recoveries();
@@ -88,20 +93,31 @@ public final class Summary {
         }
     }
 
-    /** The first anomaly of each broken check. */
-    private void counterexamples() {
-        List<CheckResult> broken = judgement.checks().stream().filter(check -> !check.anomalies().isEmpty()).toList();
-        if (broken.isEmpty()) {
+    /** Shows one example of each finding. */
+    private void counterexamples(Triage triage) {
+        List<Exhibit> all = Exhibit.ofAllFindings(judgement);
+        if (all.isEmpty()) {
             return;
         }
         heading("Counterexamples");
-        for (CheckResult check : broken) {
+        counterexamples(Exhibit.leading(all, triage.fresh()));
+        if (!triage.known().isEmpty()) {
+            line("<details><summary>Examples of the known findings</summary>\n");
+            counterexamples(Exhibit.leading(all, triage.known()));
+            line("</details>\n");
+        }
+        out.setLength(out.length() - 1);
+    }
+
+    private void counterexamples(List<Exhibit> shown) {
+        for (Exhibit exhibit : shown) {
+            CheckResult check = exhibit.check();
             List<Exhibit> exhibits = Exhibit.of(check);
-            Anomaly anomaly = exhibits.get(0).anomaly();
+            Anomaly anomaly = exhibit.anomaly();
             line("**" + escaped(check.check()) + "**: " + escaped(anomaly.kind()) + (anomaly.key() == null ? "" : " on key " + escaped(anomaly.key())) + ". " + escaped(anomaly.summary()));
             line("");
             if (anomaly.looksLike() != null) {
-                line(escaped(anomaly.looksLike().sentence()) + " <" + anomaly.looksLike().link() + ">");
+                line(escaped(anomaly.looksLike().sentence()) + TriageText.link(anomaly.looksLike()).map(url -> " <" + url + ">").orElse(""));
                 line("");
             }
             line("Violations by fingerprint: " + exhibits.stream().map(each -> escaped(each.fingerprint().toString()) + " " + Units.count(each.count())).collect(Collectors.joining(", ")) + ".");
@@ -131,7 +147,6 @@ public final class Summary {
                 line("");
             }
         }
-        out.setLength(out.length() - 1);
     }
 
     private void faults() {
@@ -213,6 +228,6 @@ public final class Summary {
 
     /** Keeps a text a text: nothing in it is taken for Markdown or HTML, and it stays on its line. */
     public static String escaped(String text) {
-        return Markup.visible(text).replaceAll("([\\\\`*_\\[\\]<>|~#])", "\\\\$1").replaceAll("\\R", " ");
+        return MarkdownText.escaped(text);
     }
 }

@@ -6,6 +6,8 @@ import io.minos.checker.verdict.Experiment.Hypothesis;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.internal.ViolationHeadline;
+import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.text.Demand;
 import io.minos.reports.text.Sighting;
@@ -18,9 +20,15 @@ record VerdictHeader(Markup page, RunReport report) {
         page.open("header", "class", VerdictMark.css(verdict));
         page.open("p", "class", "eyebrow").text("Minos report").leaf("span", report.facts().subject()).close();
         page.open("h1").leaf("span", VerdictMark.glyph(verdict), "class", "glyph", "aria-hidden", "true").text(verdict).close();
+        TriageText.html(page, Triage.of(report.judgement()), run -> "");
         hypothesis(report.judgement().experiment().hypothesis());
         if (verdict == Verdict.INVALID && !report.exhibits().isEmpty()) {
-            happened(report.exhibits().get(0));
+            Triage triage = Triage.of(report.judgement());
+            if (triage.fresh().isEmpty() && triage.foldsKnown()) {
+                page.leaf("p", TriageText.outcome(report.judgement()).orElse(""), "class", "lead");
+            } else {
+                happened(Exhibit.first(report.judgement()).orElseThrow());
+            }
         } else {
             why();
         }

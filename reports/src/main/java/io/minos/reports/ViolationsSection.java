@@ -5,13 +5,15 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Prelude;
 import io.minos.reports.internal.ViolationHeadline;
+import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.AnomalyText;
 import io.minos.reports.text.Sighting;
 import java.util.List;
 
-/** What was broken: a card for each fingerprint, the one that the head of the page tells of first. */
+/** What was broken: a card for each new finding. Consequences and known findings are folded away. */
 record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
     private static final int CARDS_MAX = 12;
     /** What a node logged longer before does not belong to it. */
@@ -23,16 +25,37 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         if (exhibits.isEmpty()) {
             page.leaf("p", "The checks gave no counterexample; their reasons are below.", "class", "none");
         }
-        exhibits.stream().limit(CARDS_MAX).forEach(this::card);
+        Triage triage = Triage.of(report.judgement());
+        List<Triage.Item> open = triage.foldsKnown() ? triage.fresh() : triage.all();
+        List<Exhibit> leading = Exhibit.leading(exhibits, open);
+        List<Exhibit> known = Exhibit.leading(exhibits, triage.known()).stream()
+                .filter(exhibit -> !leading.contains(exhibit)).toList();
+        cards(leading, true);
+        folded("known finding", known);
+        folded("further symptom", exhibits.stream()
+                .filter(exhibit -> !leading.contains(exhibit) && !known.contains(exhibit)).toList());
+    }
+
+    private void folded(String noun, List<Exhibit> exhibits) {
+        if (!exhibits.isEmpty()) {
+            page.open("details").leaf("summary", Units.count(exhibits.size(), noun));
+            cards(exhibits, false);
+            page.close();
+        }
+    }
+
+    /** @param lead whether the head of the page describes the first of them */
+    private void cards(List<Exhibit> exhibits, boolean lead) {
+        exhibits.stream().limit(CARDS_MAX).forEach(exhibit -> card(exhibit, lead && exhibit.equals(exhibits.get(0))));
         if (exhibits.size() > CARDS_MAX) {
             page.open("p", "class", "muted").text(Units.count(exhibits.size() - CARDS_MAX, "more kind") + " of violation in ").leaf("code", Reports.RESULT).text(".").close();
         }
     }
 
-    private void card(Exhibit exhibit) {
+    private void card(Exhibit exhibit, boolean isFirst) {
         Anomaly anomaly = exhibit.anomaly();
         page.open("article");
-        if (!exhibit.equals(report.exhibits().get(0))) {
+        if (!isFirst) {
             page.leaf("h3", ViolationHeadline.of(exhibit.check(), anomaly).sentence()).leaf("p", Sighting.of(anomaly), "class", "summary");
         }
         if (!anomaly.cycle().isEmpty()) {
@@ -46,9 +69,11 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
             page.open("p").leaf("a", "Open this violation in the timeline →", "href", view, "class", "explore").close();
         }
         if (anomaly.looksLike() != null) {
-            page.open("p").text(anomaly.looksLike().sentence() + " ").leaf("a", anomaly.looksLike().link(), "href", anomaly.looksLike().link()).close();
+            page.open("p").text(anomaly.looksLike().sentence() + " ");
+            TriageText.link(anomaly.looksLike()).ifPresent(url -> page.leaf("a", url, "href", url));
+            page.close();
         }
-        prelude(exhibit);
+        prelude(exhibit, isFirst);
         steps(exhibit);
         logged(exhibit);
         page.open("p", "class", "muted").text((exhibit.count() == 1 ? "Seen once" : "The smallest of " + Units.count(exhibit.count())) + "; fingerprint ")
@@ -57,12 +82,12 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
     }
 
     /** Unfolded on the first card. */
-    private void prelude(Exhibit exhibit) {
+    private void prelude(Exhibit exhibit, boolean isFirst) {
         Prelude prelude = exhibit.anomaly().prelude();
         if (prelude == null || prelude.events().isEmpty()) {
             return;
         }
-        if (exhibit.equals(report.exhibits().get(0))) {
+        if (isFirst) {
             page.open("details", "open", "");
         } else {
             page.open("details");

@@ -52,6 +52,7 @@ public final class Ruling {
     private final History history;
     private final List<Anomaly> anomalies = new ArrayList<>();
     private final Map<Fingerprint, Alike> alike = new LinkedHashMap<>();
+    private final VariedExamples varied = new VariedExamples();
     private final Set<String> doubts = new LinkedHashSet<>();
     private final Map<String, Object> facts = new LinkedHashMap<>();
     private final Set<Long> lostWrites = new TreeSet<>();
@@ -91,6 +92,7 @@ public final class Ruling {
             unexcused = new UnexcusedExamples(history);
         }
         unexcused.offer(known);
+        varied.offer(known);
         int at = anomalies.size();
         while (at > 0 && !known.onProbeKey() && anomalies.get(at - 1).onProbeKey()) at--;
         anomalies.add(at, known);
@@ -205,11 +207,13 @@ public final class Ruling {
         return String.join("; ", doubts.stream().limit(DOUBTS_SHOWN_MAX).toList()) + more;
     }
 
-    /** Sees to it that the smallest of each fingerprint and the {@link UnexcusedExamples} are listed, in place of the last anomalies. */
+    /** Sees to it that the smallest of each fingerprint, the {@link UnexcusedExamples} and some {@link VariedExamples} are listed, in place of the last anomalies. */
     private List<Violations> violations() {
         List<Violations> violations = new ArrayList<>();
-        List<Anomaly> needed = Stream.concat(alike.values().stream().map(each -> Objects.requireNonNull(each.smallest)),
+        List<Anomaly> required = Stream.concat(alike.values().stream().map(each -> Objects.requireNonNull(each.smallest)),
                 Objects.requireNonNull(unexcused).examples().stream()).distinct().toList();
+        List<Anomaly> needed = Stream.of(required, anomalies.subList(0, 1), varied.examples()).flatMap(List::stream).distinct()
+                .limit(Math.max(ANOMALIES_MAX, required.size())).toList();
         List<Anomaly> missing = needed.stream().filter(each -> !anomalies.contains(each)).toList();
         for (int i = anomalies.size() - 1; i > 0 && anomalies.size() + missing.size() > ANOMALIES_MAX; i--) {
             if (!needed.contains(anomalies.get(i))) anomalies.remove(i);

@@ -16,11 +16,13 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** The results of one check in the segments of a long run. It keeps one example for each fingerprint. */
 final class SegmentedCheck {
     private static final int EXCUSED_MAX = 1_000;
     private static final int LOGGED_MAX = 20;
+    private static final int DISTINCT_MAX = 100;
     private static final int LOST_WRITES_MAX = 100;
 
     private final List<Anomaly> anomalies = new ArrayList<>();
@@ -76,6 +78,12 @@ final class SegmentedCheck {
                         .limit(Math.max(0, LOGGED_MAX - anomalies.size())).forEach(anomalies::add);
             }
         }
+        // A bug that first shows in a later segment may share its fingerprint with an earlier one.
+        for (Anomaly anomaly : result.anomalies()) {
+            if (anomalies.size() < DISTINCT_MAX && anomalies.stream().noneMatch(listed -> isSameBug(listed, anomaly))) {
+                anomalies.add(anomaly);
+            }
+        }
         if (result.facts().get(Excuse.FACT) instanceof Collection<?> granted) {
             granted.stream().filter(Map.class::isInstance).limit(EXCUSED_MAX - excuses.size()).forEach(excuse -> {
                 Map<Object, Object> fields = new LinkedHashMap<>((Map<?, ?>) excuse);
@@ -87,6 +95,13 @@ final class SegmentedCheck {
             crashes.stream().limit(EXCUSED_MAX - excusedCrashes.size())
                     .forEach(crash -> excusedCrashes.add("segment " + segment + ": " + crash));
         }
+    }
+
+    private static boolean isSameBug(Anomaly one, Anomaly other) {
+        return one.kind().equals(other.kind()) && Objects.equals(one.shape(), other.shape())
+                && Objects.equals(one.looksLike(), other.looksLike())
+                && (!one.operations().isEmpty() || one.kind().equals(NodeLogs.STACK_TRACE)
+                        || NodeLogs.withoutNumbers(one.summary()).equals(NodeLogs.withoutNumbers(other.summary())));
     }
 
     private void add(Violations group, Anomaly example) {

@@ -4,6 +4,7 @@ import io.minos.scenarios.cli.internal.bench.BenchCommand;
 import io.minos.scenarios.cli.internal.check.CheckCommand;
 import io.minos.scenarios.cli.internal.check.LevelsCommand;
 import io.minos.scenarios.cli.internal.maelstrom.MaelstromCommand;
+import io.minos.scenarios.cli.internal.results.AcceptCommand;
 import io.minos.scenarios.cli.internal.results.CompareCommand;
 import io.minos.scenarios.cli.internal.results.GateCommand;
 import io.minos.scenarios.cli.internal.results.ServeCommand;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "minos",
         mixinStandardHelpOptions = true,
         versionProvider = Main.MinosVersion.class,
-        subcommands = {RunCommand.class, CampaignCommand.class, HuntCommand.class, SweepCommand.class, SimCommand.class, ScenariosCommand.class, FaultsCommand.class, TargetsCommand.class, InitCommand.class, DoctorCommand.class, MergeCommand.class, RecheckCommand.class, ShrinkRunCommand.class, CheckCommand.class, LevelsCommand.class, MaelstromCommand.class, CompareCommand.class, GateCommand.class, ServeCommand.class, BenchCommand.class, CommandLine.HelpCommand.class},
+        subcommands = {RunCommand.class, CampaignCommand.class, HuntCommand.class, SweepCommand.class, SimCommand.class, ScenariosCommand.class, FaultsCommand.class, TargetsCommand.class, InitCommand.class, DoctorCommand.class, MergeCommand.class, RecheckCommand.class, ShrinkRunCommand.class, CheckCommand.class, LevelsCommand.class, MaelstromCommand.class, CompareCommand.class, AcceptCommand.class, GateCommand.class, ServeCommand.class, BenchCommand.class, CommandLine.HelpCommand.class},
         synopsisSubcommandLabel = "COMMAND",
         description = "Runs a workload against a cluster, injects faults, and checks the recorded history for "
                 + "consistency violations.",

@@ -1,5 +1,6 @@
 package io.minos.scenarios.cli.internal;
 
+import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.internal.run.RunEnvironment;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
@@ -7,8 +8,9 @@ import io.minos.scenarios.store.reference.ReferenceNode;
 import java.nio.file.Path;
 
 /** The environment of the runs that a command starts. */
-public enum CommandLineEnvironment implements RunEnvironment {
-    INSTANCE;
+public record CommandLineEnvironment(Baseline baseline) implements RunEnvironment {
+
+    public static final CommandLineEnvironment INSTANCE = new CommandLineEnvironment(Baseline.NONE);
 
     @Override
     public boolean ownsProcess() {

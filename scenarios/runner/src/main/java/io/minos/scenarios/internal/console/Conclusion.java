@@ -12,6 +12,9 @@ import io.minos.reports.CoverageText;
 import io.minos.reports.FaultGroups;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.RunFindings;
+import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.text.AnomalyText;
 import io.minos.reports.text.PreludeText;
 import java.io.PrintWriter;
@@ -25,6 +28,8 @@ import java.util.Optional;
 /** The judgement on the terminal. */
 public final class Conclusion {
     private static final double MUCH = 0.8;
+    /** How many symptoms of one finding are drawn. */
+    private static final int EXAMPLES_MAX = 3;
 
     private Conclusion() {}
 
@@ -36,10 +41,14 @@ public final class Conclusion {
     public static void print(PrintWriter out, Judgement judgement) {
         String headline = Headline.of(judgement).line();
         Repetitions said = new Repetitions(headline);
+        Triage triage = Triage.of(judgement);
+        List<Anomaly> examples = (triage.foldsKnown() ? triage.fresh() : triage.all()).stream()
+                .flatMap(item -> RunFindings.examples(judgement, item.finding()).stream().limit(EXAMPLES_MAX))
+                .map(RunFindings.Example::anomaly).toList();
         out.println();
         for (CheckResult check : judgement.checks()) {
             out.printf(Locale.ROOT, "  %-8s %-22s %s%n", check.verdict(), check.check(), PlainText.line(check.verdict() == Verdict.VALID ? check.passedAndReason() : said.once(check.reason(), check.check())));
-            check.anomalies().stream().limit(1).forEach(anomaly -> print(out, anomaly, check, said));
+            examples.stream().filter(check.anomalies()::contains).limit(1).forEach(anomaly -> print(out, anomaly, check, said));
         }
         judgement.skipped().forEach(check -> out.printf(Locale.ROOT, "  %-8s %-22s %s%n", "skipped", check.check(), PlainText.line(check.reason())));
         FaultGroups groups = FaultGroups.of(judgement.faults());
@@ -58,7 +67,8 @@ public final class Conclusion {
         }
         Caveats.of(judgement).forEach(caveat -> out.printf(Locale.ROOT, "  %-8s %-22s %s%n", "note", caveat.topic(), PlainText.line(caveat.sentence())));
         out.println();
-        out.println(PlainText.line(headline));
+        TriageText.console(triage).forEach(line -> out.println(PlainText.line(line)));
+        out.println(PlainText.line(TriageText.outcome(judgement).map(text -> judgement.verdict() + ": " + text).orElse(headline)));
     }
 
     /** What was stated before, and whatever kept the load from what was asked for: then less was tried. */

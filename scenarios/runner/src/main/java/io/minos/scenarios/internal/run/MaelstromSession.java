@@ -3,6 +3,7 @@ package io.minos.scenarios.internal.run;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.verdict.Judgement;
+import io.minos.scenarios.internal.baseline.BaselineReports;
 import io.minos.scenarios.internal.console.Conclusion;
 import io.minos.scenarios.internal.console.FailureLog;
 import io.minos.scenarios.internal.console.Interruption;
@@ -71,6 +72,7 @@ public record MaelstromSession(RunEnvironment environment, MaelstromScenario sce
         } catch (Exception | Error e) {
             throw FailureLog.written(e, directory);
         }
+        judgement = BaselineReports.apply(environment.baseline(), judgement, directory, terminal);
         Conclusion.print(terminal, judgement, directory);
         printFigures(judgement, directory, terminal);
         terminal.println("seed " + seed);

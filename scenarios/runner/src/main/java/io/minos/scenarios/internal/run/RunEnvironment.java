@@ -1,6 +1,7 @@
 package io.minos.scenarios.internal.run;
 
 import io.minos.checker.verdict.Judgement;
+import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.internal.console.RunLine;
 import io.minos.scenarios.scenario.Endpoints;
@@ -24,6 +25,11 @@ public interface RunEnvironment {
     /** Returns whether Minos has this JVM to itself, so that a signal ends a run and the JVM can be started again. */
     default boolean ownsProcess() {
         return false;
+    }
+
+    /** Returns the findings that a run's reports call known. */
+    default Baseline baseline() {
+        return Baseline.NONE;
     }
 
     /** Returns the bug that is planted in the reference node. */

@@ -4,8 +4,14 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.RunFinding;
+import io.minos.reports.internal.finding.RunFindings;
+import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.scenarios.internal.console.ExitCodes;
 import io.minos.scenarios.internal.console.FailureLog;
+import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
 import io.minos.scenarios.suite.Suite;
@@ -17,6 +23,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,9 +66,10 @@ public final class RunSeries {
 
     /**
      * @param verdict null: Minos itself failed
+     * @param exitCode without the findings that the baseline accepts
      * @param checks the names of those that kept it from being VALID
      */
-    private record Ended(@Nullable Verdict verdict, Path directory, String checks) {}
+    private record Ended(@Nullable Verdict verdict, int exitCode, Path directory, String checks) {}
 
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("EEE HH:mm", Locale.ROOT);
@@ -75,6 +83,8 @@ public final class RunSeries {
     private int skipped;
     private final PrintWriter terminal;
     private final List<Ended> ended = new ArrayList<>();
+    private final Map<String, List<RunFinding>> findings = new LinkedHashMap<>();
+    private Baseline baseline = Baseline.NONE;
     private final long startNanos = System.nanoTime();
     private Duration foreseen = Duration.ZERO;
 
@@ -88,7 +98,7 @@ public final class RunSeries {
 
     /** @param yes whether the first INVALID ends the series */
     public RunSeries failFast(boolean yes) {
-        endsSeries = run -> yes && run.verdict() == Verdict.INVALID;
+        endsSeries = run -> yes && run.exitCode() == Verdict.INVALID.exitCode();
         endedBy = "by --fail-fast";
         return this;
     }
@@ -107,7 +117,8 @@ public final class RunSeries {
      */
     public static int run(List<? extends Part> runs, @Nullable Path out, Optional<Duration> budget, boolean failFast, PrintWriter terminal) {
         if (runs.size() == 1) {
-            return runs.get(0).perform(directory(runs.get(0).name(), out), terminal).exitCode();
+            Judgement judgement = runs.get(0).perform(directory(runs.get(0).name(), out), terminal);
+            return Baseline.recordedIn(judgement).exitCode(judgement);
         }
         Path parent = out != null ? out : Path.of("runs", stamp());
         return new RunSeries(runs, name -> Destination.fresh(parent, name), budget, terminal).failFast(failFast).perform().conclude().exitCode();
@@ -169,25 +180,24 @@ public final class RunSeries {
                 endsSeries = any -> true;
                 endedBy = "because the existing cluster may still have a fault";
             }
-            return new Ended(judgement.failed() ? null : judgement.verdict(), directory, judgement.checks().stream()
+            baseline = Baseline.recordedIn(judgement);
+            findings.put(String.valueOf(directory.getFileName()), RunFindings.of(judgement));
+            return new Ended(judgement.failed() ? null : judgement.verdict(), baseline.exitCode(judgement), directory, judgement.checks().stream()
                     .filter(check -> check.verdict() == judgement.verdict() && check.verdict() != Verdict.VALID).map(CheckResult::check).collect(Collectors.joining(", ")));
         } catch (ScenarioException e) {
             throw e;
         } catch (RuntimeException e) {
             terminal.println("minos: " + FailureLog.complaint(e));
-            return new Ended(null, directory, "");
+            return new Ended(null, ExitCodes.HARNESS_FAILED, directory, "");
         }
     }
 
     /** The exit code: an INVALID counts before a failure of ours, since it stands whatever became of the others. */
     public int exitCode() {
-        if (ended.stream().anyMatch(run -> run.verdict() == Verdict.INVALID)) {
+        if (ended.stream().anyMatch(run -> run.exitCode() == Verdict.INVALID.exitCode())) {
             return Verdict.INVALID.exitCode();
         }
-        if (hasFailed()) {
-            return ExitCodes.HARNESS_FAILED;
-        }
-        return ended.stream().map(Ended::verdict).reduce(ended.isEmpty() ? Verdict.UNKNOWN : Verdict.VALID, Verdict::and).exitCode();
+        return ended.stream().mapToInt(Ended::exitCode).max().orElse(Verdict.UNKNOWN.exitCode());
     }
 
     /** Returns whether Minos failed in one of the runs. */
@@ -202,7 +212,9 @@ public final class RunSeries {
         for (Ended run : ended) {
             terminal.printf(Locale.ROOT, "%-8s %s%s%n", run.verdict() == null ? "FAILED" : run.verdict(), run.directory(), run.checks().isEmpty() ? "" : "  " + run.checks());
         }
-        terminal.printf(Locale.ROOT, "%n%s: %d valid, %d invalid, %d unknown", Quantity.of(ended.size(), "run"),
+        terminal.println();
+        TriageText.console(Triage.of(findings, baseline)).forEach(line -> terminal.println(PlainText.line(line)));
+        terminal.printf(Locale.ROOT, "%s: %d valid, %d invalid, %d unknown", Quantity.of(ended.size(), "run"),
                 counts.getOrDefault(Verdict.VALID, 0), counts.getOrDefault(Verdict.INVALID, 0), counts.getOrDefault(Verdict.UNKNOWN, 0));
         long failed = ended.stream().filter(run -> run.verdict() == null).count();
         int late = runs.size() - ended.size() - skipped;

@@ -2,6 +2,7 @@ package io.minos.scenarios.internal.run;
 
 import io.minos.checker.history.Quantity;
 import io.minos.checker.verdict.Judgement;
+import io.minos.scenarios.internal.baseline.BaselineReports;
 import io.minos.scenarios.internal.console.Conclusion;
 import io.minos.scenarios.internal.console.FailureLog;
 import io.minos.scenarios.runner.Options;
@@ -38,7 +39,8 @@ final class ToldRun {
             terminal.println(leftOut);
         }
         try {
-            Judgement judgement = deed.perform(options);
+            Judgement judgement =
+                    BaselineReports.apply(environment.baseline(), deed.perform(options), options.directory(), terminal);
             Conclusion.print(terminal, judgement, options.directory());
             terminal.println("seed " + options.seed());
             return judgement;

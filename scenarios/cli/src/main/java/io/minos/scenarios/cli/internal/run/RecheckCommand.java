@@ -8,10 +8,13 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.scenarios.cli.internal.BaselineOption;
 import io.minos.scenarios.cli.internal.CheckTimeOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.cli.internal.check.GuaranteeOptions;
 import io.minos.scenarios.cli.internal.check.RunHistory;
+import io.minos.scenarios.internal.baseline.BaselineReports;
 import io.minos.scenarios.internal.console.Conclusion;
 import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.internal.run.Destination;
@@ -53,6 +56,9 @@ public final class RecheckCommand extends StoreCommand {
     @Mixin
     private GuaranteeOptions guarantees;
 
+    @Mixin
+    private BaselineOption accepted;
+
     @Option(names = "--out", paramLabel = "DIR", description = "Write the reports to this new or empty directory.")
     private @Nullable Path out;
 
@@ -63,6 +69,7 @@ public final class RecheckCommand extends StoreCommand {
 
     @Override
     protected int perform() throws Exception {
+        Baseline baseline = accepted.read();
         boolean isLong = LongRunReports.isLongRun(directory);
         if (!isLong && !Files.isRegularFile(Reports.history(directory))) {
             throw new ScenarioException("there is no run in " + directory + ": it has no " + Reports.HISTORY);
@@ -79,25 +86,26 @@ public final class RecheckCommand extends StoreCommand {
                 if (isLong) {
                     throw new ScenarioException("--out and other guarantees do not apply to a long run; give the directory of one of its segments");
                 }
-                return checkBeside(workloads);
+                return checkBeside(workloads, baseline);
             }
             Judgement judgement = isLong ? checkSegments() : Run.judge(directory, RunLogs.in(directory), checkTime.time(), workloads);
+            judgement = BaselineReports.apply(baseline, judgement, directory, terminal());
             Conclusion.print(terminal(), judgement, directory);
             if (LongRunReports.isSegment(judgement)) {
                 terminal().println("This is one segment. The reports of its long run change only if you recheck that run.");
             }
-            return judgement.exitCode();
+            return baseline.exitCode(judgement);
         } catch (HarnessFailure e) {
             throw new ScenarioException(e.getMessage()); // the file is wrong, and Minos is not
         }
     }
 
     /** A gate reads the run's result, which must stay that of the guarantees that the run stated. */
-    private int checkBeside(List<WorkloadDefinition> workloads) throws IOException {
+    private int checkBeside(List<WorkloadDefinition> workloads, Baseline baseline) throws IOException {
         RunHistory run = new RunHistory(directory, guarantees);
         Judge judge = new Judge(ForkJoinPool.commonPool(), checkTime.time()).growing().withWorkloads(workloads);
         Path reports = out == null ? null : Destination.empty(out);
-        Judgement judgement = run.judge(judge);
+        Judgement judgement = baseline.recordIn(run.judge(judge));
         if (reports == null) {
             Conclusion.print(terminal(), judgement);
             terminal().println("The run's own result and reports are unchanged. To keep this result, add --out DIR.");
@@ -105,7 +113,7 @@ public final class RecheckCommand extends StoreCommand {
             run.report(reports, judgement);
             Conclusion.print(terminal(), judgement, reports);
         }
-        return judgement.exitCode();
+        return baseline.exitCode(judgement);
     }
 
     private Judgement checkSegments() throws IOException {

@@ -1,7 +1,9 @@
 package io.minos.scenarios.cli.internal.run;
 
 import io.minos.scenarios.cli.internal.AttachOptions;
+import io.minos.scenarios.cli.internal.BaselineOption;
 import io.minos.scenarios.cli.internal.CheckTimeOption;
+import io.minos.scenarios.cli.internal.CommandLineEnvironment;
 import io.minos.scenarios.cli.internal.RateConverter;
 import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
@@ -122,6 +124,9 @@ public final class RunCommand extends StoreCommand {
     @Mixin
     private SetOption set = new SetOption();
 
+    @Mixin
+    private BaselineOption baseline = new BaselineOption();
+
     @Option(names = "--avoid-known-bugs",
             description = "Skip requests that trigger a known bug in this version of the store.")
     private boolean avoidKnownBugs;
@@ -188,7 +193,7 @@ public final class RunCommand extends StoreCommand {
     }
 
     RunRequest request() {
-        return new RunRequest(ENVIRONMENT).attachment(attach).target(target).upgrades(upgrades)
+        return new RunRequest(new CommandLineEnvironment(baseline.read())).attachment(attach).target(target).upgrades(upgrades)
                 .nodes(nodes).hosts(hosts).gateway(gateway).tls(tls).timeLimit(timeLimit).workloads(workloads)
                 .avoidKnownBugs(avoidKnownBugs).rate(rate).concurrency(concurrency).keep(keep).failFast(failFast)
                 .toxiproxy(toxiproxy).segment(segment).checkTime(checkTime.text()).dryRun(dryRun).set(set.values());
