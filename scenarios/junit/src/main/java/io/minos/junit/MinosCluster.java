@@ -82,6 +82,11 @@ public final class MinosCluster implements BeforeAllCallback, BeforeEachCallback
         return new MinosCluster(plan.planted(name), unknownAllowed);
     }
 
+    /** The findings that this file accepts do not fail the test. {@code minos accept} writes such a file. */
+    public MinosCluster baseline(String file) {
+        return new MinosCluster(plan.withBaseline(file), unknownAllowed);
+    }
+
     /** UNKNOWN skips the test instead of failing it. */
     public MinosCluster allowUnknown() {
         return new MinosCluster(plan, true);
@@ -250,8 +255,8 @@ public final class MinosCluster implements BeforeAllCallback, BeforeEachCallback
 
     /** @param failed the test has already failed; then only a broken promise is worth a second word */
     private static void demand(Verdict verdict, boolean failed) {
-        if (!failed || verdict.isInvalid()) {
-            VerdictAssert.assertThat(verdict).isValid();
+        if (!failed || verdict.withoutAccepted() == Judged.Outcome.INVALID) {
+            VerdictAssert.assertThat(verdict).hasNothingNew();
         }
     }
 

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * A test that begins with a run of Minos: a cluster is started, loaded, broken and judged. Then the method is called, with the
- * {@link Verdict} if it has such a parameter; without one, the test passes only if the verdict is VALID.
+ * {@link Verdict} if it has such a parameter; without one, the test passes only if the verdict is VALID,
+ * apart from the findings that its {@link #baseline} accepts.
  *
  * <p>It stands alone, in place of {@code @Test}, or beside {@code @RepeatedTest} or {@code @ParameterizedTest}, whose arguments can
  * take the place of what is said here: see {@link Vary}. What is not said here is as the scenario says.
@@ -55,7 +56,7 @@ public @interface MinosTest {
     String[] set() default {};
 
     /**
-     * Hunts for this long, such as {@code 10m}, in place of one run, and ends after the first finding has been shrunk.
+     * Hunts for this long, such as {@code 10m}, in place of one run, and ends after the first new finding is shrunk.
      * The scenario describes the store, {@link #seed} is the first seed, and {@link #seeds} above 1 limits the runs.
      */
     String hunt() default "";
@@ -65,6 +66,12 @@ public @interface MinosTest {
 
     /** A bug for the reference node, by its name in the manual: shows that the test can fail. */
     String mutant() default "";
+
+    /**
+     * The file of the accepted findings, as {@code minos accept} writes it. They do not fail a test that has no
+     * {@link Verdict} parameter or asserts {@link VerdictAssert#hasNothingNew}. A simulation takes no baseline.
+     */
+    String baseline() default "";
 
     /** UNKNOWN skips the test instead of failing it. It never passes. */
     boolean allowUnknown() default false;

@@ -110,7 +110,7 @@ final class MinosTestExtension implements TestTemplateInvocationContextProvider,
         verdict.settle(run(plan(call, context), test(context).simulated(), context));
         invocation.proceed();
         if (Arrays.stream(call.getExecutable().getParameterTypes()).noneMatch(Verdict.class::equals)) {
-            VerdictAssert.assertThat(verdict).isValid();
+            VerdictAssert.assertThat(verdict).hasNothingNew();
         }
     }
 

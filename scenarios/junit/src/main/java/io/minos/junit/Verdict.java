@@ -42,6 +42,10 @@ public final class Verdict {
         return judged().outcome() == Judged.Outcome.UNKNOWN;
     }
 
+    Judged.Outcome withoutAccepted() {
+        return judged().withoutAccepted();
+    }
+
     boolean unknownAllowed() {
         return unknownAllowed;
     }

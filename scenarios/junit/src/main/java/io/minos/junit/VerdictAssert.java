@@ -1,5 +1,6 @@
 package io.minos.junit;
 
+import io.minos.junit.port.Judged;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
@@ -24,6 +25,15 @@ public final class VerdictAssert {
      */
     public VerdictAssert isValid() {
         if (verdict.isInvalid()) {
+            throw new AssertionFailedError(verdict + (verdict.withoutAccepted() == Judged.Outcome.INVALID ? ""
+                    : "\n\nisValid() ignores the baseline; assert hasNothingNew() to apply it."));
+        }
+        return decided();
+    }
+
+    /** As {@link #isValid}, but the findings that the test's baseline accepts do not count. */
+    public VerdictAssert hasNothingNew() {
+        if (verdict.withoutAccepted() == Judged.Outcome.INVALID) {
             throw new AssertionFailedError(verdict.toString());
         }
         return decided();
@@ -38,7 +48,7 @@ public final class VerdictAssert {
     }
 
     private VerdictAssert decided() {
-        if (verdict.isUnknown()) {
+        if (verdict.withoutAccepted() == Judged.Outcome.UNKNOWN) {
             throw verdict.unknownAllowed() ? new TestAbortedException(verdict.toString()) : new UndecidedException(verdict.toString());
         }
         return this;

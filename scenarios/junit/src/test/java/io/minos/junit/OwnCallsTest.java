@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(180)
 class OwnCallsTest {
     @RegisterExtension
-    final MinosCluster cluster = MinosCluster.of(1);
+    final MinosCluster cluster = MinosCluster.of(1).baseline("src/test/resources/baseline.yaml");
 
     /** A client whose writes return nothing, and which never forgets what it has read. */
     private record CachingClient(StoreClient store, Map<String, Optional<String>> cache) {
@@ -51,7 +51,8 @@ class OwnCallsTest {
         }
 
         Verdict verdict = cluster.verdict();
-        assertThatThrownBy(() -> VerdictAssert.assertThat(verdict).isValid())
-                .hasMessageStartingWith("INVALID").hasMessageContaining("(pause of n1), still in force");
+        assertThatThrownBy(() -> VerdictAssert.assertThat(verdict).hasNothingNew())
+                .hasMessageStartingWith("INVALID: 1 new, 0 known. New: stale-read.")
+                .hasMessageContaining("did not occur: lost-write").hasMessageContaining("(pause of n1), still in force");
     }
 }

@@ -34,4 +34,21 @@ class VerdictAssertTest {
         assertThatThrownBy(() -> assertThat(verdict(Outcome.UNKNOWN, false)).isInvalid()).isInstanceOf(UndecidedException.class);
         assertThatThrownBy(() -> assertThat(verdict(Outcome.UNKNOWN, true)).isValid()).isInstanceOf(TestAbortedException.class);
     }
+
+    @Test
+    void an_accepted_finding_is_nothing_new_and_hides_no_doubt() {
+        assertThat(invalid(Outcome.VALID)).isInvalid().hasNothingNew();
+
+        assertThatThrownBy(() -> assertThat(invalid(Outcome.VALID)).isValid()).hasMessageContaining("hasNothingNew()");
+        assertThatThrownBy(() -> assertThat(invalid(Outcome.INVALID)).hasNothingNew())
+                .isInstanceOf(AssertionFailedError.class);
+        assertThatThrownBy(() -> assertThat(invalid(Outcome.UNKNOWN)).hasNothingNew())
+                .isInstanceOf(UndecidedException.class);
+    }
+
+    private static Verdict invalid(Outcome withoutAccepted) {
+        var verdict = new Verdict(false);
+        verdict.settle(new Judged(Outcome.INVALID, TEXT, 7, Optional.empty(), withoutAccepted));
+        return verdict;
+    }
 }

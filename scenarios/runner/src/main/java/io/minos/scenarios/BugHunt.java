@@ -2,7 +2,9 @@ package io.minos.scenarios;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.hunt.HuntLimits;
+import io.minos.scenarios.internal.baseline.BaselineFile;
 import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.internal.run.DrawnRuns;
 import io.minos.scenarios.internal.run.RunEnvironment;
@@ -29,7 +31,12 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class BugHunt {
-    private final RunEnvironment environment = new RunEnvironment() {};
+    private final RunEnvironment environment = new RunEnvironment() {
+        @Override
+        public Baseline baseline() {
+            return baseline;
+        }
+    };
     private final Optional<String> file;
     private final List<String> targets;
     private final Map<String, String> parameters = new TreeMap<>();
@@ -39,6 +46,7 @@ public final class BugHunt {
     private @Nullable Long seed;
     private Duration shrink = Duration.ofMinutes(5);
     private boolean keepHistories;
+    private Baseline baseline = Baseline.NONE;
     private PrintWriter output = new PrintWriter(Writer.nullWriter());
 
     private BugHunt(Optional<String> file, List<String> targets) {
@@ -98,6 +106,16 @@ public final class BugHunt {
         return this;
     }
 
+    /**
+     * Accepts the findings that this file lists, as {@code --baseline} does.
+     *
+     * @throws ScenarioException if the file is missing or is no baseline
+     */
+    public BugHunt baseline(Path accepted) {
+        baseline = BaselineFile.read(accepted);
+        return this;
+    }
+
     /** Prints there what the command line prints. By default nothing is printed. */
     public BugHunt printingTo(PrintWriter out) {
         output = PlainText.on(out);
@@ -108,7 +126,7 @@ public final class BugHunt {
      * Begins or resumes the hunt. The limits count all that was done in the directory.
      *
      * @param directory new, empty, or that of the hunt to resume; it gets the runs, the findings and their page
-     * @return INVALID if a violation was found, and UNKNOWN if too few runs were conclusive
+     * @return INVALID for a finding that no {@link #baseline} accepts, and UNKNOWN if too few runs were conclusive
      * @throws ScenarioException if the hunt is refused; nothing was started
      * @throws HarnessFailure if Minos itself failed
      */
@@ -116,6 +134,7 @@ public final class BugHunt {
         HuntLimits limits = DrawnRuns.limits(environment, seed, time, runs, shrink, false)
                 .withKeepHistories(keepHistories);
         return DrawnRuns.of(environment, file, targets, Overrides.none().on(hosts).setting(parameters), false, false)
-                .verdict(directory, seed == null ? OptionalLong.empty() : OptionalLong.of(seed), limits, output);
+                .verdict(directory, seed == null ? OptionalLong.empty() : OptionalLong.of(seed), limits, output)
+                .withoutAccepted();
     }
 }

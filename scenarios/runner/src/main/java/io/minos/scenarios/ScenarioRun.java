@@ -1,6 +1,10 @@
 package io.minos.scenarios;
 
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.Triage;
+import io.minos.scenarios.internal.baseline.BaselineFile;
 import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.internal.run.RunEnvironment;
 import io.minos.scenarios.internal.run.RunRequest;
@@ -25,10 +29,16 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class ScenarioRun {
-    private final RunRequest request = new RunRequest(new RunEnvironment() {});
+    private final RunRequest request = new RunRequest(new RunEnvironment() {
+        @Override
+        public Baseline baseline() {
+            return baseline;
+        }
+    });
     private final String scenario;
     private final Map<String, String> parameters = new TreeMap<>();
     private @Nullable Long seed;
+    private Baseline baseline = Baseline.NONE;
     private PrintWriter output = new PrintWriter(Writer.nullWriter());
 
     private ScenarioRun(String scenario) {
@@ -81,6 +91,16 @@ public final class ScenarioRun {
         return this;
     }
 
+    /**
+     * Accepts the findings that this file lists, as {@code --baseline} does.
+     *
+     * @throws ScenarioException if the file is missing or is no baseline
+     */
+    public ScenarioRun baseline(Path accepted) {
+        baseline = BaselineFile.read(accepted);
+        return this;
+    }
+
     /** Prints there what the command line prints. By default nothing is printed. */
     public ScenarioRun printingTo(PrintWriter out) {
         output = PlainText.on(out);
@@ -98,5 +118,15 @@ public final class ScenarioRun {
     public Judgement run(Path directory) throws IOException, InterruptedException {
         request.set(parameters);
         return request.perform(scenario, seed != null ? seed : request.defaultSeed(scenario), directory, output);
+    }
+
+    /** Returns the verdict of a run without the findings that its {@link #baseline} accepts. */
+    public static Verdict withoutAccepted(Judgement judgement) {
+        return Baseline.recordedIn(judgement).verdict(judgement);
+    }
+
+    /** Returns the names of the findings that a run's baseline does not accept, or without one, of no known bug. */
+    public static List<String> newFindings(Judgement judgement) {
+        return Triage.of(judgement).fresh().stream().map(Triage.Item::id).toList();
     }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.scenarios.internal.baseline.BaselineFile;
 import io.minos.scenarios.internal.run.CampaignRuns;
 import io.minos.scenarios.internal.run.RunSeries;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -45,6 +47,7 @@ class CampaignCommandTest {
     private final Map<String, Optional<Verdict>> endings = new HashMap<>();
     private final Set<String> failing = new HashSet<>();
     private Suite suite;
+    private Baseline baseline = Baseline.NONE;
     private int clock;
 
     @BeforeEach
@@ -100,7 +103,8 @@ class CampaignCommandTest {
     }
 
     private int campaign(Shard shard, String name) {
-        return CampaignRuns.perform(suite, shard, directory.resolve(name), Optional.empty(), this::fake, new PrintWriter(out, true));
+        return CampaignRuns.perform(suite, shard, directory.resolve(name), Optional.empty(), baseline, this::fake,
+                new PrintWriter(out, true));
     }
 
     private int merge(String... arguments) {
@@ -147,6 +151,8 @@ class CampaignCommandTest {
 
         assertThat(file("two/summary.md")).contains("# INVALID", "| invalid | [5-smoke-reference-2](runs/5-smoke-reference-2/report.html) | ", "| unknown | [2-smoke-etcd-1]");
         assertThat(file("two/junit.xml")).contains("errors=\"1\"", "failures=\"1\"", "<failure message=", "<error message=");
+        assertThat(file("two/junit.xml")).as("GitLab shows only the text")
+                .contains("type=\"INVALID\">1 new, 0 known. New: ", "type=\"UNKNOWN\">No violation was found");
     }
 
     @Test
@@ -165,7 +171,8 @@ class CampaignCommandTest {
 
     @Test
     void what_does_not_fit_into_the_time_is_missing() {
-        assertThat(CampaignRuns.perform(suite, Shard.WHOLE, directory.resolve("out"), Optional.of(Duration.ofSeconds(30)), this::fake, new PrintWriter(out, true))).isEqualTo(2);
+        assertThat(CampaignRuns.perform(suite, Shard.WHOLE, directory.resolve("out"), Optional.of(Duration.ofSeconds(30)),
+                baseline, this::fake, new PrintWriter(out, true))).isEqualTo(2);
         assertThat(performed).isEmpty();
         assertThat(out.toString()).contains("MISSING: 8 runs: 8 missing");
     }
@@ -232,5 +239,27 @@ class CampaignCommandTest {
         assertThatThrownBy(() -> campaign(Shard.WHOLE, "")).isInstanceOf(ScenarioException.class).hasMessageContaining("is not empty");
         assertThat(directory.resolve("letter")).hasContent("mine");
         assertThat(merge("letter", "--out", "merged")).isEqualTo(Main.USAGE);
+    }
+
+    @Test
+    void a_baseline_applies_to_runs_that_ended_before_it_was_written() throws Exception {
+        endings.put("1-smoke-reference-1", Optional.of(Verdict.INVALID));
+        assertThat(campaign(FIRST, "parts/first")).isEqualTo(1);
+        assertThat(file("parts/first/summary.md")).startsWith("# INVALID\n\n**1 new, 0 known. New: judgement/invalid");
+        write(directory.resolve("known.yaml"),
+                "accepted: [{finding: judgement/invalid, reason: old}, {finding: lost-write, reason: old}]");
+        baseline = BaselineFile.read(directory.resolve("known.yaml"));
+
+        assertThat(campaign(FIRST, "parts/first")).isZero();
+        assertThat(performed).hasSize(4);
+        assertThat(merge("parts", "--out", "merged", "--baseline", "known.yaml")).isEqualTo(2);
+        campaign(SECOND, "parts/second");
+        assertThat(out.toString()).as("other runs may need the entry").doesNotContain("did not occur");
+        assertThat(merge("parts", "--out", "merged", "--baseline", "known.yaml")).isZero();
+
+        assertThat(file("merged/summary.md")).startsWith("# INVALID\n\n**0 new, 1 known.")
+                .contains("did not occur: lost-write", "<summary>1 run with only known findings");
+        assertThat(file("merged/campaign.json")).contains("\"exitCode\" : 0", "\"countsAs\" : \"valid\"");
+        assertThat(merge("parts", "--out", "merged")).isEqualTo(1);
     }
 }

@@ -70,6 +70,8 @@ class HuntCommandTest {
             --runs 0                                 | --runs must be from 1 to 10000
             --seed -1                                | --seed must be from 0
             --shrink soon                            | "soon" is not a duration
+            --extend 1h --time-limit 2h              | takes the place of --time-limit
+            --baseline nothing.yaml                  | there is no baseline nothing.yaml
             --shard 3/2                              | --shard must look like
             nothing.yaml                             | there is no scenario nothing
             """)

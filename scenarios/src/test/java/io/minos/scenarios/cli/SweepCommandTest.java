@@ -56,6 +56,10 @@ class SweepCommandTest {
         assertThat(state.resolve("nodes/n1.crashed/table")).exists();
         assertThat(directory.resolve("recording/nodes/n1.log")).exists();
         assertThat(minos("recheck", state)).as(printed).isEqualTo(1);
+        Path baseline = directory.resolve("baseline.yaml");
+        assertThat(minos("accept", directory, "--baseline", baseline, "--reason", "planted")).as(printed).isZero();
+        assertThat(printed).contains(result.at("/triage/new/0/id").textValue());
+        assertThat(minos("recheck", state, "--baseline", baseline)).as(printed).isZero();
     }
 
     @Test
@@ -70,6 +74,12 @@ class SweepCommandTest {
 
         assertThat(directory.resolve("run/result.json")).content().containsPattern("recovered from (\\d+) of \\1 crash");
         assertThat(directory.resolve("run/sweep")).doesNotExist();
+
+        assertThat(minos("recheck", directory.resolve("run"))).as(printed).isZero();
+        assertThat(printed).containsPattern("VALID +sweep");
+        Files.delete(directory.resolve("run/result.json"));
+        assertThat(minos("recheck", directory.resolve("run"))).as(printed).isEqualTo(2);
+        assertThat(minos("recheck", directory.resolve("run"), "--out", directory.resolve("beside"))).isEqualTo(2);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.minos.scenarios.hunt;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
 import io.minos.scenarios.suite.CampaignState;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +32,7 @@ abstract class HuntFixture {
     final List<String> console = new ArrayList<>();
     Path out;
     String build = "one";
+    Baseline baseline = Baseline.NONE;
     Shard shard = Shard.WHOLE;
     OptionalLong firstSeed = OptionalLong.empty();
     long freshSeed = 1;
@@ -49,11 +52,19 @@ abstract class HuntFixture {
         return new HuntLimits(Optional.of(Duration.ofMinutes(time)), 1000, Duration.ofMinutes(shrink), false);
     }
 
-    Hunt open(HuntLimits limits) throws IOException {
-        var subject = new HuntSubject("etcd", "etcd", build, Map.of("the store's build", build), POSSIBLE,
+    void accept(String... findings) {
+        baseline = new Baseline("baseline.yaml", "2030-01-01", Stream.of(findings)
+                .map(id -> new Baseline.Accepted(id, "", List.of(id + " without a fault"), "reported", "")).toList());
+    }
+
+    HuntSubject subject() {
+        return new HuntSubject("etcd", "etcd", build, Map.of("the store's build", build), POSSIBLE,
                 List.of(new UnsupportedFeature(new Feature("fault", "clock"), "libfaketime is not installed")));
-        var directory = HuntDirectory.open(out, subject, CampaignState.ofHunt(build, shard), firstSeed,
-                () -> freshSeed);
+    }
+
+    Hunt open(HuntLimits limits) throws IOException {
+        var directory = HuntDirectory.open(out, subject(), CampaignState.ofHunt(build, shard), firstSeed,
+                () -> freshSeed, baseline);
         return new Hunt(directory, runner, limits, console::add,
                 new Hunt.Timing(runner.nanos::get, expected -> deadline, grace));
     }

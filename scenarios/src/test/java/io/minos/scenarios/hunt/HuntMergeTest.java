@@ -40,6 +40,10 @@ class HuntMergeTest extends HuntFixture {
         assertThat(json().path("spentMillis").asLong()).isEqualTo(4 * 20_000 + 60_000);
         assertThat(out.resolve("runs").toFile().list())
                 .containsExactlyInAnyOrder("hunt-1", "hunt-2", "hunt-4", "hunt-5");
+        assertThat(root.resolve("shards/2/summary.md")).content().contains("New: watch/gap", "shard: 2/3");
+
+        accept("watch/gap");
+        assertThat(merge(root.resolve("shards")).exitCode()).as("a shard is missing").isEqualTo(2);
     }
 
     @Test
@@ -79,6 +83,6 @@ class HuntMergeTest extends HuntFixture {
     }
 
     private HuntResult merge(Path hunts) throws IOException {
-        return HuntMerge.complete(out, Merge.into(out, List.of(hunts)), List.of(hunts));
+        return HuntMerge.complete(out, Merge.into(out, List.of(hunts)), List.of(hunts), baseline);
     }
 }

@@ -104,23 +104,24 @@ class HuntTest extends HuntFixture {
     }
 
     @Test
-    void fingerprints_that_always_come_together_are_one_finding_and_known_bugs_are_apart() throws Exception {
+    void a_finding_includes_its_consequences_and_known_bugs_are_apart() throws Exception {
         runner.behaviours.put(1L, violating(KNOWN));
-        runner.behaviours.put(2L, violating("gap", "stale", "twice", KNOWN));
-        runner.behaviours.put(3L, violating("gap", "stale"));
+        runner.behaviours.put(2L, violating("reliable", "atomic", KNOWN));
+        runner.behaviours.put(3L, violating("reliable"));
 
         assertThat(hunt(new HuntLimits(Optional.empty(), 4, Duration.ofMinutes(1), false))).isEqualTo(1);
 
         JsonNode findings = json().path("findings");
         assertThat(findings.findValues("fingerprints")).map(JsonNode::toString)
-                .containsExactly("[\"watch/none/gap\",\"watch/none/stale\"]", "[\"watch/none/twice\"]");
+                .containsExactly("[\"watch/none/reliable\",\"watch/none/atomic\"]");
         assertThat(findings.at("/0/foundAfterMillis").asLong()).isEqualTo(40_000);
         assertThat(json().at("/knownBugs/0/runs")).hasSize(2);
         assertThat(runner.shrinkBudgets).hasSize(1);
         String draft = "findings/" + findings.at("/0/name").asText() + "/draft.md";
-        assertThat(out.resolve(draft)).hasContent("watch/none/gap");
+        assertThat(out.resolve(draft)).hasContent("watch/none/reliable");
         assertThat(out.resolve("hunt.html")).content().contains("href=\"" + draft + "\"", "issue 1");
-        assertThat(printed()).containsOnlyOnce("NEW FINDING").contains("2 findings and 1 known bug in 3 of 4 runs");
+        assertThat(printed()).containsOnlyOnce("NEW FINDING")
+                .contains("INVALID: 1 new, 1 known. New: lost-watch-event. Known: issue 1. 3 of 4 runs");
     }
 
     @Test
@@ -145,18 +146,7 @@ class HuntTest extends HuntFixture {
         assertThat(json().path("findings")).map(finding -> finding.path("summary").asText())
                 .containsExactly("n1 logged: panic: lease 1 is missing", "n1 logged: panic: index out of range");
         assertThat(out.resolve("findings").resolve(json().at("/findings/1/name").asText()).resolve("draft.md"))
-                .hasContent("node-logs/none/panic panic: index out of range");
-    }
-
-    @Test
-    void panics_that_always_come_together_are_one_finding_that_shows_them_all() throws Exception {
-        runner.behaviours.put(1L, (run, seed) -> LostWriteRun.crashing(run, "lease 1 is missing", "index out of range"));
-
-        hunt(runs(1));
-
-        assertThat(printed()).containsOnlyOnce("NEW FINDING").contains("and n1 logged: panic: index out of range");
-        assertThat(printed()).as("the closing lines tell crashes apart").contains("  logged: panic: lease # is missing");
-        assertThat(json().at("/findings/0/otherCrashes")).hasSize(1);
+                .content().startsWith("node-logs/none/panic ").endsWith("index out of range");
         assertThat(out.resolve("hunt.html")).content().contains("lease 1 is missing", "index out of range");
     }
 
@@ -183,7 +173,7 @@ class HuntTest extends HuntFixture {
         runner.behaviours.put(3L, violating("gap"));
 
         assertThat(hunt(runs(1))).isEqualTo(1);
-        assertThat(printed()).contains("and nothing new");
+        assertThat(printed()).contains("0 new, 1 known");
         runner.behaviours.put(2L, violating(KNOWN));
         hunt(new HuntLimits(Optional.empty(), 9, Duration.ZERO, true));
 
@@ -395,5 +385,40 @@ class HuntTest extends HuntFixture {
         assertThat(printed()).contains(sentence).containsOnlyOnce("excused violations");
         assertThat(out.resolve("hunt.html")).content().contains(sentence);
         assertThat(json().path("excused")).map(JsonNode::asText).containsExactly("runs/hunt-2");
+    }
+
+    @Test
+    void a_finding_that_an_older_hunt_has_shrunk_keeps_its_directory() throws Exception {
+        runner.behaviours.put(1L, violating("reliable", "atomic", "gap"));
+        hunt(runs(1));
+        Path older = Files.createDirectories(out.resolve("findings/watch-none-atomic-0a1b2c"));
+        Files.writeString(older.resolve("finding.json"),
+                "{\"seed\":1,\"millis\":5,\"outcome\":\"Small.\",\"files\":{\"draft\":\"draft.md\"}}");
+
+        hunt(new HuntLimits(Optional.empty(), 1, Duration.ofMinutes(1), false));
+
+        assertThat(printed()).containsOnlyOnce("Shrinking").contains("Shrinking watch/gap");
+        assertThat(json().at("/findings/0/name").asText()).isEqualTo("watch-none-atomic-0a1b2c");
+        assertThat(out.resolve("hunt.html")).content().contains("findings/watch-none-atomic-0a1b2c/draft.md");
+    }
+
+    @Test
+    void an_extended_hunt_counts_from_now_and_moves_the_hunt_of_another_build_aside() throws Exception {
+        Path aside = root.resolve("previous");
+        hunt(minutes(1, 0));
+        assertThat(Hunt.makeRoom(out, subject(), aside)).isEmpty();
+        try (Hunt hunt = open(minutes(1, 0))) {
+            hunt.extend();
+            hunt.perform();
+            build = "other";
+            assertThatThrownBy(() -> Hunt.makeRoom(out, subject(), aside)).hasMessageContaining("is running");
+        }
+        Path letter = Files.writeString(root.resolve("letter"), "mine");
+        assertThatThrownBy(() -> Hunt.makeRoom(out, subject(), letter)).hasMessageContaining("cannot be moved");
+
+        assertThat(Hunt.makeRoom(out, subject(), aside).orElseThrow()).contains("differs in the store's build");
+
+        assertThat(aside.resolve("runs").toFile().list()).hasSize(6);
+        assertThat(hunt(runs(1))).isZero();
     }
 }

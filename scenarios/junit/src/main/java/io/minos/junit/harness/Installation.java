@@ -2,6 +2,8 @@ package io.minos.junit.harness;
 
 import io.minos.node.mutant.Mutant;
 import io.minos.reports.RunFacts;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.scenarios.internal.baseline.BaselineFile;
 import io.minos.scenarios.internal.console.RunLine;
 import io.minos.scenarios.internal.run.RunEnvironment;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -14,16 +16,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The unpacked Minos, whose launcher starts the reference nodes, and does runs again for people. */
-record Installation(Path home, Optional<String> mutant) implements RunEnvironment {
+record Installation(Path home, Optional<String> mutant, Baseline baseline) implements RunEnvironment {
     private static final String REFERENCE = "reference";
 
     Installation(Path home) {
-        this(home, Optional.empty());
+        this(home, Optional.empty(), Baseline.NONE);
     }
 
     /** Returns this installation with a bug in its reference node, or without one. */
     Installation planting(Optional<String> bug) {
-        return new Installation(home, bug);
+        return new Installation(home, bug, baseline);
+    }
+
+    /** Returns this installation with the baseline in a file, or without one. */
+    Installation accepting(Optional<String> file) {
+        return new Installation(home, mutant, file.map(Path::of).map(BaselineFile::read).orElse(Baseline.NONE));
     }
 
     private String launcher() {

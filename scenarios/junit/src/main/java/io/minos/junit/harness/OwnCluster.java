@@ -15,9 +15,11 @@ import io.minos.junit.port.OpenCall;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.installation.Version;
+import io.minos.scenarios.internal.baseline.BaselineReports;
 import io.minos.scenarios.internal.run.Interrupts;
 import io.minos.scenarios.internal.run.RunRequest;
 import io.minos.scenarios.logs.RunLogs;
@@ -30,6 +32,8 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,9 +67,11 @@ final class OwnCluster implements DrivenCluster {
     private final OwnNemesis nemesis;
     private final long seed;
     private final String again;
+    private final Baseline baseline;
 
     OwnCluster(Installation installation, ClusterPlan plan, Path directory) throws IOException {
         this.directory = directory;
+        baseline = installation.accepting(plan.baseline()).baseline();
         seed = plan.seed().orElseGet(RunRequest::freshSeed);
         again = plan.name() + " with seed(" + seed + ")";
         var random = new SplittableRandom(seed);
@@ -161,6 +167,7 @@ final class OwnCluster implements DrivenCluster {
     public Judged judge() throws IOException, InterruptedException {
         callers.end();
         Judgement judgement = run.end(nemesis::healAll, TIMEOUT, keys.prefixes(), RunRequest.TIME_PER_CHECK);
+        judgement = BaselineReports.apply(baseline, judgement, directory, new PrintWriter(Writer.nullWriter()));
         return VerdictText.of(judgement, directory, "again   " + again);
     }
 

@@ -1,6 +1,5 @@
 package io.minos.junit.harness;
 
-import io.minos.checker.verdict.Verdict;
 import io.minos.junit.port.Judged;
 import io.minos.scenarios.hunt.HuntLimits;
 import io.minos.scenarios.internal.run.DrawnRuns;
@@ -16,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** A hunt that ends at its first finding, as {@code minos hunt --fail-fast} does. */
+/** A hunt that ends at its first new finding, as {@code minos hunt --fail-fast} does. */
 record RealHunt(Installation installation, Wishes wishes) {
     private static final Duration SHRINK_TIME = Duration.ofMinutes(5);
 
@@ -27,16 +26,17 @@ record RealHunt(Installation installation, Wishes wishes) {
                         + " A hunt takes the nodes and your own workloads from the scenario file");
             }
         }
-        Installation environment = installation.planting(wishes.mutant());
+        Installation environment = installation.planting(wishes.mutant()).accepting(wishes.plan().of("baseline"));
         long seed = wishes.seed().orElseGet(RunRequest::freshSeed);
         HuntLimits limits = DrawnRuns.limits(environment, seed, wishes.plan().of("hunt").map(Overrides::duration),
                 wishes.seeds() > 1 ? wishes.seeds() : null, SHRINK_TIME, true);
         Overrides given = wishes.overrides();
         var printed = new StringWriter();
-        Verdict verdict =
+        DrawnRuns.HuntVerdict ended =
                 DrawnRuns.of(environment, wishes.scenario(), given.target().stream().toList(), given, false, true)
                 .verdict(directory, OptionalLong.of(seed), limits, new PrintWriter(printed));
-        return new Judged(Judged.Outcome.valueOf(verdict.name()),
-                verdict + ": the hunt from seed " + seed + "\n\n" + printed, seed, Optional.of(directory));
+        return new Judged(Judged.Outcome.valueOf(ended.verdict().name()),
+                ended.headline() + "\n\n" + printed, seed, Optional.of(directory),
+                Judged.Outcome.valueOf(ended.withoutAccepted().name()));
     }
 }

@@ -16,7 +16,7 @@ final class RealRun {
     private final Wishes wishes;
 
     RealRun(Installation installation, RunPlan plan) {
-        this.installation = installation;
+        this.installation = installation.accepting(plan.of("baseline"));
         this.wishes = new Wishes(plan);
     }
 

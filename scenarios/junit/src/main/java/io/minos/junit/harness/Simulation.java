@@ -35,6 +35,9 @@ final class Simulation {
     Simulation(Installation installation, RunPlan plan) {
         this.installation = installation;
         this.wishes = new Wishes(plan);
+        if (plan.of("baseline").isPresent()) {
+            throw new ScenarioException("baseline does not apply to a simulation, which ends at any violation; remove it");
+        }
         for (String real : List.of("target", "workloads", "hosts")) {
             if (plan.of(real).isPresent()) {
                 throw new ScenarioException(real + " is for real runs; a simulation takes it from the scenario, and runs the reference node");

@@ -2,11 +2,14 @@ package io.minos.junit.harness;
 
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
 import io.minos.junit.port.Judged;
 import io.minos.reports.Caveats;
-import io.minos.reports.Exhibit;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.RunFindings;
+import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.text.AnomalyText;
 import io.minos.reports.text.Demand;
@@ -22,9 +25,16 @@ final class VerdictText {
 
     /** @param again a line that says how to do it again */
     static Judged of(Judgement judgement, Path directory, String again) {
-        String headline = line(Headline.of(judgement).line());
+        Triage triage = Triage.of(judgement);
+        String headline = line(triage.all().isEmpty() ? Headline.of(judgement).line()
+                : judgement.verdict() + ": " + triage.sentence());
         List<String> lines = new ArrayList<>(List.of(headline));
-        Exhibit.of(judgement).stream().findFirst().ifPresent(exhibit -> {
+        TriageText.console(triage).stream().skip(triage.all().isEmpty() ? 0 : 1).forEach(text -> lines.add(line(text)));
+        Verdict rest = triage.baseline().verdict(judgement);
+        TriageText.outcome(judgement).ifPresent(text -> lines.add(line(text)));
+        Optional<RunFindings.Example> example = triage.all().stream().filter(any -> rest == Verdict.INVALID)
+                .flatMap(item -> RunFindings.examples(judgement, item.finding()).stream()).findFirst();
+        example.ifPresent(exhibit -> {
             lines.add("");
             lines.add("Expected: " + Demand.of(exhibit.check(), exhibit.anomaly()));
             lines.addAll(counterexample(exhibit.anomaly(), headline));
@@ -35,7 +45,8 @@ final class VerdictText {
         lines.add("seed    " + seed);
         lines.add(again);
         lines.add("report  " + directory.resolve(Reports.HTML).toAbsolutePath());
-        return new Judged(Judged.Outcome.valueOf(judgement.verdict().name()), String.join("\n", lines), seed, Optional.of(directory));
+        return new Judged(Judged.Outcome.valueOf(judgement.verdict().name()), String.join("\n", lines), seed,
+                Optional.of(directory), Judged.Outcome.valueOf(rest.name()));
     }
 
     private static List<String> counterexample(Anomaly anomaly, String headline) {

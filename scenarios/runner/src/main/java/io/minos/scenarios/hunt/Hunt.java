@@ -1,6 +1,7 @@
 package io.minos.scenarios.hunt;
 
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
@@ -55,11 +56,11 @@ public final class Hunt implements AutoCloseable {
 
     private final HuntDirectory directory;
     private final HuntRunner runner;
-    private final HuntLimits limits;
     private final Consumer<String> console;
     private final Timing timing;
     /** Guards the directory and the fields below. {@link #perform} holds it except while it waits for a step. */
     private final ReentrantLock lock = new ReentrantLock();
+    private HuntLimits limits;
     private volatile boolean stopped;
     private volatile String status = "";
     private @Nullable DeadlineThread<?> step;
@@ -83,9 +84,27 @@ public final class Hunt implements AutoCloseable {
      */
     public static Hunt open(Path directory, HuntSubject subject, Shard shard, OptionalLong seed, LongSupplier freshSeed,
             HuntRunner runner, HuntLimits limits, Consumer<String> console) throws IOException {
+        return open(directory, subject, shard, seed, freshSeed, runner, limits, Baseline.NONE, console);
+    }
+
+    /** Does the same with a baseline, which also applies to the runs that have ended already. */
+    public static Hunt open(Path directory, HuntSubject subject, Shard shard, OptionalLong seed, LongSupplier freshSeed,
+            HuntRunner runner, HuntLimits limits, Baseline baseline, Consumer<String> console) throws IOException {
         CampaignState planned = CampaignState.ofHunt(subject.sha256(), shard);
-        return new Hunt(HuntDirectory.open(directory, subject, planned, seed, freshSeed), runner, limits, console,
+        return new Hunt(HuntDirectory.open(directory, subject, planned, seed, freshSeed, baseline), runner, limits, console,
                 Timing.REAL);
+    }
+
+    /** Moves a hunt that this subject cannot resume out of the way, and returns a sentence if there was one. */
+    public static Optional<String> makeRoom(Path directory, HuntSubject subject, Path aside) {
+        Optional<String> closed = HuntDirectory.whyClosed(directory, subject);
+        closed.ifPresent(why -> CampaignDirectory.move(directory, aside));
+        return closed.map(why -> "The hunt in " + directory + " " + why + ", so it was moved to " + aside + ".");
+    }
+
+    /** Lets the time limit count from now. Call it before {@link #perform}, on the same thread. */
+    public void extend() {
+        limits = limits.longerBy(directory.state().spent());
     }
 
     /** Returns the seeds of a shard. Those of different shards are disjoint, whichever first seed each has. */
@@ -111,14 +130,13 @@ public final class Hunt implements AutoCloseable {
             if (stopped || directory.isJudged(PREPARATION_SEED)) {
                 return;
             }
-            HuntState before = directory.state();
             Path place = directory.begin(PREPARATION_SEED);
             Files.move(run, place, StandardCopyOption.REPLACE_EXISTING);
             Path scenario = place.resolve(HuntDirectory.SCENARIO);
             Files.copy(scenario, Files.createDirectories(run).resolve(HuntDirectory.SCENARIO));
             DrawnScenario prepared = stored(PREPARATION_SEED, Optional.empty());
             HuntedRun adopted = directory.end(PREPARATION_SEED, Optional.of(prepared), took, limits.keepHistories());
-            HuntText.ofRun(adopted, before, directory.state(), directory.path()).forEach(console);
+            HuntText.ofRun(adopted, directory.state(), directory.path()).forEach(console);
         } finally {
             lock.unlock();
         }
@@ -161,11 +179,10 @@ public final class Hunt implements AutoCloseable {
                 return over.orElse("The hunt has done its runs.");
             }
             tried.add(seed.getAsLong());
-            HuntState before = directory.state();
             Optional<HuntedRun> run = run(seed.getAsLong());
             if (run.isPresent()) {
                 HuntState after = directory.state();
-                HuntText.ofRun(run.get(), before, after, directory.path()).forEach(console);
+                HuntText.ofRun(run.get(), after, directory.path()).forEach(console);
                 status = HuntText.status(after, limits);
                 if (after.runs().size() % HuntText.RUNS_PER_STATUS == 0) {
                     console.accept(status);

@@ -3,12 +3,15 @@ package io.minos.scenarios.hunt;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.Triage;
 import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignRun;
 import io.minos.scenarios.suite.CampaignState;
+import io.minos.scenarios.suite.Suite;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,9 +55,9 @@ final class HuntDirectory implements AutoCloseable {
      * @throws ScenarioException one line, if the directory holds something else or is in use
      */
     static HuntDirectory open(Path directory, HuntSubject subject, CampaignState planned, OptionalLong seed,
-            LongSupplier freshSeed) throws IOException {
+            LongSupplier freshSeed, Baseline baseline) throws IOException {
         requireSameSubject(directory, subject);
-        var campaign = CampaignDirectory.open(directory, planned);
+        var campaign = CampaignDirectory.open(directory, planned, baseline);
         try {
             long first = Files.exists(directory.resolve(HuntJson.FILE)) ? HuntJson.origin(directory).firstSeed()
                     : seed.orElseGet(freshSeed);
@@ -80,6 +83,19 @@ final class HuntDirectory implements AutoCloseable {
         }
     }
 
+    /** Returns why the directory has a hunt to which no run of this subject can be added. */
+    static Optional<String> whyClosed(Path directory, HuntSubject subject) {
+        if (!Files.exists(directory.resolve(HuntJson.FILE))) {
+            return Optional.empty();
+        }
+        HuntJson.Origin earlier = HuntJson.origin(directory);
+        if (!earlier.subject().sha256().equals(subject.sha256())) {
+            List<String> differences = subject.differences(earlier.subject());
+            return Optional.of("differs in " + (differences.isEmpty() ? "its store" : String.join(" and ", differences)));
+        }
+        return earlier.runs() < Suite.RUNS_MAX ? Optional.empty() : Optional.of("has as many runs as a hunt can have");
+    }
+
     private void load() throws IOException {
         campaign.campaign().runs().forEach(run -> runs.put(run.name(), read(run)));
         for (Path finding : findingsIn(directory)) {
@@ -103,8 +119,9 @@ final class HuntDirectory implements AutoCloseable {
     private HuntedRun read(CampaignRun run) {
         Path file = campaign.place(run.name()).resolve(RunFeatures.FILE);
         RunFeatures features = Files.exists(file) ? HuntJson.read(file, RunFeatures.class) : RunFeatures.NONE;
-        return judgement(run.seed()).map(judgement -> HuntedRun.judged(run.seed(), judgement, features))
-                .orElseGet(() -> HuntedRun.unjudged(run, failure(run), features));
+        Triage triage = campaign.triage(run);
+        return judgement(run.seed()).map(judgement -> HuntedRun.judged(run, triage, judgement, features))
+                .orElseGet(() -> HuntedRun.unjudged(run, triage, failure(run), features));
     }
 
     private String failure(CampaignRun run) {
@@ -133,8 +150,8 @@ final class HuntDirectory implements AutoCloseable {
     }
 
     HuntState state() {
-        return new HuntState(subject, firstSeed, campaign.campaign(), List.copyOf(runs.values()), Map.copyOf(shrunk),
-                campaign.coverage());
+        return new HuntState(subject, firstSeed, campaign.campaign(), List.copyOf(runs.values()), campaign.triage(),
+                Map.copyOf(shrunk), campaign.coverage());
     }
 
     /** Returns the seeds of runs that were judged just before the process was killed, and so lack their features. */

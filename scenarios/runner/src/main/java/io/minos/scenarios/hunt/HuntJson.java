@@ -1,6 +1,7 @@
 package io.minos.scenarios.hunt;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -9,10 +10,13 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.judge.BoundedJson;
 import io.minos.reports.FileProblem;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.TriageJson;
 import io.minos.scenarios.draw.Feature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Writes {@value #FILE}, and reads and writes the small records that it is derived from. */
 final class HuntJson {
@@ -22,8 +26,12 @@ final class HuntJson {
     private static final ObjectMapper JSON = new ObjectMapper(BoundedJson.factory())
             .enable(SerializationFeature.INDENT_OUTPUT).disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
-    /** The fields that cannot be derived from the runs, and so are read back. */
-    record Origin(int formatVersion, long firstSeed, HuntSubject subject) {}
+    /** The fields that are read back. */
+    record Origin(int formatVersion, long firstSeed, HuntSubject subject, @Nullable JsonNode counts) {
+        long runs() {
+            return counts == null ? 0 : counts.properties().stream().mapToLong(each -> each.getValue().asLong()).sum();
+        }
+    }
 
     private HuntJson() {}
 
@@ -51,17 +59,15 @@ final class HuntJson {
 
     static ObjectNode of(HuntState hunt) {
         ObjectNode json = JSON.createObjectNode().put("formatVersion", FORMAT_VERSION)
-                .put("ending", hunt.campaign().ending().text()).put("sentence", HuntText.verdict(hunt))
+                .put("ending", hunt.campaign().ending().text()).put("exitCode", hunt.campaign().outcome().exitCode())
+                .putPOJO("triage", TriageJson.of(hunt.triage())).put("sentence", HuntText.verdict(hunt))
                 .put("shard", hunt.campaign().shard().toString()).put("firstSeed", hunt.firstSeed())
                 .put("spentMillis", hunt.spent().toMillis()).put("shrinkingMillis", hunt.spentShrinking().toMillis())
                 .put("runsPerHour", hunt.runsPerHour()).putPOJO("counts", hunt.campaign().counts());
         ArrayNode findings = json.putArray("findings");
-        for (HuntFinding finding : hunt.findings()) {
-            ObjectNode entry = findings.addObject().put("name", finding.name()).put("summary", finding.summary())
-                    .putPOJO("fingerprints", finding.fingerprints()).putPOJO("otherCrashes", finding.otherCrashes())
-                    .put("foundAfterMillis", hunt.timeUntil(finding).toMillis()).putPOJO("runs", paths(finding.runs()));
-            hunt.shrunk(finding).ifPresent(shrunk -> entry.putPOJO("shrunk", shrunk));
-        }
+        hunt.fresh().forEach(finding -> findings.add(finding(hunt, finding)));
+        hunt.known().stream().filter(finding -> finding.item().finding().knownBug() == null)
+                .forEach(finding -> findings.add(finding(hunt, finding)));
         ArrayNode known = json.putArray("knownBugs");
         hunt.knownBugs().forEach((bug, runs) -> known.addObject().putPOJO("bug", bug).putPOJO("runs", paths(runs)));
         ObjectNode unknown = json.putObject("unknown");
@@ -69,6 +75,16 @@ final class HuntJson {
         json.putPOJO("excused", paths(hunt.excused()));
         coverage(json, hunt.coverage());
         return json.putPOJO("subject", hunt.subject());
+    }
+
+    private static ObjectNode finding(HuntState hunt, HuntFinding finding) {
+        Optional<String> directory = hunt.directories(finding).stream().findFirst();
+        ObjectNode entry = JSON.createObjectNode().put("id", finding.id()).put("name", directory.orElse(finding.name()))
+                .put("summary", finding.summary()).putPOJO("fingerprints", finding.fingerprints())
+                .putPOJO("otherCrashes", finding.otherCrashes())
+                .put("foundAfterMillis", hunt.timeUntil(finding).toMillis()).putPOJO("runs", paths(finding.runs()));
+        directory.ifPresent(name -> entry.putPOJO("shrunk", hunt.shrunk().get(name)));
+        return entry;
     }
 
     private static void coverage(ObjectNode json, FeatureCoverage coverage) {

@@ -27,6 +27,10 @@ public record HuntLimits(Optional<Duration> time, int runs, Duration shrink, boo
         return new HuntLimits(time, runs, shrink, failFast, keep);
     }
 
+    HuntLimits longerBy(Duration more) {
+        return new HuntLimits(time.map(more::plus), runs, shrink, failFast, keepHistories);
+    }
+
     boolean isTimeUp(HuntState hunt) {
         return time.filter(limit -> hunt.spent().compareTo(limit) >= 0).isPresent();
     }

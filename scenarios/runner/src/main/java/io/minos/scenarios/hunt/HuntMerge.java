@@ -1,6 +1,7 @@
 package io.minos.scenarios.hunt;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.hunt.HuntJson.Origin;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -53,6 +54,12 @@ public final class HuntMerge {
     }
 
     public static HuntResult complete(Path out, CampaignState joined, List<Path> directories) throws IOException {
+        return complete(out, joined, directories, Baseline.NONE);
+    }
+
+    /** @param baseline applies to all runs, whichever baseline their own hunts had */
+    public static HuntResult complete(Path out, CampaignState joined, List<Path> directories, Baseline baseline)
+            throws IOException {
         Map<Path, Origin> hunts = new LinkedHashMap<>();
         for (Path hunt : huntsBelow(directories)) {
             Origin origin = HuntJson.origin(hunt);
@@ -65,7 +72,8 @@ public final class HuntMerge {
         for (Path hunt : hunts.keySet()) {
             copyFindings(hunt, out);
         }
-        try (var directory = HuntDirectory.open(out, first.subject(), joined, OptionalLong.empty(), first::firstSeed)) {
+        try (var directory = HuntDirectory.open(out, first.subject(), joined, OptionalLong.empty(), first::firstSeed,
+                baseline)) {
             return HuntResult.of(directory.state(), out, "The hunts are joined.");
         }
     }

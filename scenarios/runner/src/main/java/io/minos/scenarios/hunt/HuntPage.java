@@ -6,6 +6,8 @@ import io.minos.reports.CoverageSection;
 import io.minos.reports.PageHead;
 import io.minos.reports.Reports;
 import io.minos.reports.VerdictMark;
+import io.minos.reports.internal.finding.RunFinding;
+import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.serve.page.Links;
@@ -42,7 +44,6 @@ final class HuntPage {
         page.open("main");
         tiles();
         findings();
-        knownBugs();
         new FeatureSections(page, hunt.subject(), coverage).write();
         unjudged();
         if (!hunt.apiCoverage().isEmpty()) {
@@ -77,8 +78,8 @@ final class HuntPage {
         tile("Runs", Units.count(hunt.runs().size()), hunt.campaign().sentence().replaceFirst("^[^:]*(: |$)", ""));
         tile("Time", HuntText.time(hunt.spent()), hunt.runsPerHour() + " runs an hour"
                 + (hunt.shrunk().isEmpty() ? "" : "; " + HuntText.time(hunt.spentShrinking()) + " shrinking"));
-        tile("Findings", Units.count(hunt.findings().size()),
-                "and " + Units.count(hunt.knownBugs().size(), "known bug"));
+        tile("New findings", Units.count(hunt.triage().fresh().size()),
+                "and " + Units.count(hunt.triage().known().size()) + " known");
         tile("Features reached", coverage.reached().size() + " of " + coverage.possible().size(),
                 "in runs with a verdict");
         if (coverage.pairsPossible() > 0) {
@@ -93,57 +94,53 @@ final class HuntPage {
     }
 
     private void findings() {
-        List<HuntFinding> findings = hunt.findings();
-        if (findings.isEmpty()) {
+        Triage triage = hunt.triage();
+        if (triage.all().isEmpty() && triage.notes().isEmpty()) {
             return;
         }
-        page.open("section", "id", "findings").leaf("h2", "Findings");
-        findings.forEach(this::finding);
+        page.open("section", "id", "findings").leaf("h2", "Findings: " + triage.counts());
+        hunt.fresh().forEach(this::finding);
+        if (!triage.known().isEmpty()) {
+            page.open("details", "id", "known").leaf("summary",
+                    triage.known().stream().map(triage::name).collect(Collectors.joining(", ", "Known: ", "")));
+            hunt.known().forEach(this::finding);
+            page.close();
+        }
+        triage.notes().forEach(note -> page.leaf("p", note, "class", "muted"));
         page.close();
     }
 
     private void finding(HuntFinding finding) {
         HuntedRun first = finding.firstRun();
-        page.open("div", "class", "entry invalid").leaf("h3", finding.fingerprint()).leaf("p", finding.summary());
-        page.open("dl");
-        if (finding.violations().size() > 1) {
-            page.leaf("dt", "Always with").leaf("dd", finding.violations().stream().skip(1)
-                    .map(other -> other.symptom().toString()).collect(Collectors.joining("; ")));
+        page.open("div", "class", "entry invalid").leaf("h3", finding.id()).leaf("p", finding.summary()).open("dl");
+        KnownBug bug = finding.item().finding().knownBug();
+        if (bug != null) {
+            page.leaf("dt", "Known bug").open("dd").text(bug.sentence() + " ");
+            if (String.valueOf(bug.link()).startsWith("https://")) {
+                page.leaf("a", bug.link(), "href", bug.link());
+            }
+            page.close();
         }
-        if (finding.runs().stream().noneMatch(run -> run.knownBugs().isEmpty())) {
-            page.leaf("dt", "Known bugs")
-                    .leaf("dd", "Each of its runs also shows a known bug, which may be the cause.");
+        if (!finding.item().note().isEmpty()) {
+            page.leaf("dt", "Baseline").leaf("dd", finding.item().note());
+        }
+        List<String> consequences = finding.symptoms().map(RunFinding.Sign::cause).distinct()
+                .filter(cause -> !cause.equals(finding.id())).toList();
+        if (!consequences.isEmpty()) {
+            page.leaf("dt", "Seen with").leaf("dd", String.join(", ", consequences));
         }
         page.leaf("dt", "First seen").open("dd").text("After " + HuntText.time(hunt.timeUntil(finding)) + ", with seed "
                 + first.seed() + ". ");
         link("report", first.path() + "/" + Reports.HTML);
         link("scenario", first.path() + "/" + HuntDirectory.SCENARIO);
         page.close();
-        hunt.shrunk(finding).ifPresent(shrunk -> {
+        for (String name : hunt.directories(finding)) {
+            ShrunkFinding shrunk = hunt.shrunk().get(name);
             page.leaf("dt", "Shrunk").open("dd").text(shrunk.outcome() + " ");
-            shrunk.files().forEach((title, file) ->
-                    link(title, HuntDirectory.FINDINGS + "/" + finding.name() + "/" + file));
+            shrunk.files().forEach((title, file) -> link(title, HuntDirectory.FINDINGS + "/" + name + "/" + file));
             page.close();
-        });
+        }
         runs(finding.runs());
-        page.close().close();
-    }
-
-    private void knownBugs() {
-        if (hunt.knownBugs().isEmpty()) {
-            return;
-        }
-        page.open("section", "id", "known").leaf("h2", "Known bugs");
-        hunt.knownBugs().forEach(this::knownBug);
-        page.close();
-    }
-
-    private void knownBug(KnownBug bug, List<HuntedRun> runs) {
-        page.open("div", "class", "entry invalid").leaf("h3", bug.name()).leaf("p", bug.sentence()).open("dl");
-        if (String.valueOf(bug.link()).startsWith("https://")) {
-            page.leaf("dt", "Discussion").open("dd").leaf("a", bug.link(), "href", bug.link()).close();
-        }
-        runs(runs);
         page.close().close();
     }
 

@@ -1,5 +1,6 @@
 package io.minos.scenarios.hunt;
 
+import io.minos.scenarios.suite.Ending;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -7,9 +8,17 @@ import java.util.List;
  * How a hunt ended.
  *
  * @param lines for the console; they may hold a store's text
+ * @param violated whether a run is INVALID, also if the baseline accepts its findings
+ * @param headline the one of those lines that has the verdict
  */
-public record HuntResult(int exitCode, List<String> lines) {
+public record HuntResult(int exitCode, List<String> lines, boolean violated, String headline) {
+    /** Creates the result of a hunt without a baseline. */
+    public HuntResult(int exitCode, List<String> lines) {
+        this(exitCode, lines, exitCode == Ending.INVALID.exitCode(), "");
+    }
+
     static HuntResult of(HuntState hunt, Path directory, String whyOver) {
-        return new HuntResult(hunt.campaign().ending().exitCode(), HuntText.closing(hunt, directory, whyOver));
+        return new HuntResult(hunt.campaign().outcome().exitCode(), HuntText.closing(hunt, directory, whyOver),
+                hunt.campaign().ending() == Ending.INVALID, HuntText.headline(hunt));
     }
 }

@@ -2,23 +2,26 @@ package io.minos.scenarios.hunt;
 
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.KnownBug;
+import io.minos.reports.internal.finding.Triage;
 import io.minos.scenarios.suite.CampaignState;
 import io.minos.scenarios.suite.Ending;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * All that a hunt has done so far. It is derived from the directories of its runs and findings.
  *
  * @param runs in the order in which they began
- * @param shrunk by the names of the findings
+ * @param shrunk by the names of their directories
  */
-record HuntState(HuntSubject subject, long firstSeed, CampaignState campaign, List<HuntedRun> runs,
+record HuntState(HuntSubject subject, long firstSeed, CampaignState campaign, List<HuntedRun> runs, Triage triage,
         Map<String, ShrunkFinding> shrunk, ApiCoverage apiCoverage) {
     Duration spent() {
         return spentRunning().plus(spentShrinking());
@@ -53,26 +56,48 @@ record HuntState(HuntSubject subject, long firstSeed, CampaignState campaign, Li
         return runs.stream().filter(HuntedRun::excused).toList();
     }
 
-    List<HuntFinding> findings() {
-        return HuntFinding.in(runs);
+    List<HuntFinding> fresh() {
+        return withRuns(triage.fresh());
     }
 
-    Optional<ShrunkFinding> shrunk(HuntFinding finding) {
-        return Optional.ofNullable(shrunk.get(finding.name()));
+    List<HuntFinding> known() {
+        return withRuns(triage.known());
     }
 
-    /** Returns the findings that wait to be shrunk. One that split off from another shares that one's result. */
+    private List<HuntFinding> withRuns(List<Triage.Item> items) {
+        Map<String, HuntedRun> byName = runs.stream().collect(Collectors.toMap(HuntedRun::name, run -> run));
+        return items.stream().map(item -> new HuntFinding(item, item.runs().stream().map(byName::get).toList()))
+                .toList();
+    }
+
+    /** Returns the directories in which a finding was shrunk. An older hunt may have shrunk several of its symptoms. */
+    List<String> directories(HuntFinding finding) {
+        return shrunk.keySet().stream().sorted()
+                .filter(name -> name.equals(finding.name()) || inherits(finding, name)).toList();
+    }
+
+    /** Crashes share a fingerprint. An older hunt shrank the first one that was new in the run. */
+    private boolean inherits(HuntFinding finding, String name) {
+        long seed = shrunk.get(name).seed();
+        return finding.hadName(name, seed) && withRuns(triage.all()).stream().filter(each -> each.hadName(name, seed))
+                .min(Comparator.comparing((HuntFinding each) -> each.firstRun().seed() != seed)
+                        .thenComparing(each -> each.item().finding().knownBug() != null))
+                .orElseThrow().id().equals(finding.id());
+    }
+
+    /** Returns the new findings that wait to be shrunk. */
     List<HuntFinding> unshrunk() {
-        return findings().stream().filter(finding -> shrunk(finding).isEmpty()
-                && shrunk.values().stream().noneMatch(done -> done.seed() == finding.firstRun().seed())).toList();
+        return fresh().stream().filter(finding -> directories(finding).isEmpty()).toList();
     }
 
     Map<KnownBug, List<HuntedRun>> knownBugs() {
-        return grouped(runs, HuntedRun::knownBugs);
+        return grouped(runs, run -> run.triage().all().stream().map(item -> item.finding().knownBug())
+                .filter(Objects::nonNull).toList());
     }
 
     Map<String, List<HuntedRun>> unknownByCause() {
-        return grouped(runs(Ending.UNKNOWN), run -> List.of(run.cause()));
+        return grouped(runs.stream().filter(run -> run.outcome() == Ending.UNKNOWN).toList(),
+                run -> List.of(run.cause()));
     }
 
     FeatureCoverage coverage() {

@@ -14,13 +14,21 @@ import java.util.TreeMap;
  * @param digests of the things that {@code sha256} covers, by what people call them
  * @param possible the features that a seed can draw
  * @param impossible those that this store or machine does not support
+ * @param set the values of {@code --set}, for people
  */
 public record HuntSubject(String title, String target, String sha256, Map<String, String> digests, List<Feature> possible,
-        List<UnsupportedFeature> impossible) {
+        List<UnsupportedFeature> impossible, String set) {
     public HuntSubject {
         digests = digests == null ? Map.of() : new TreeMap<>(digests);
         possible = List.copyOf(possible);
         impossible = List.copyOf(impossible);
+        set = set == null ? "" : set;
+    }
+
+    /** Creates a subject whose parameters have their defaults. */
+    public HuntSubject(String title, String target, String sha256, Map<String, String> digests, List<Feature> possible,
+            List<UnsupportedFeature> impossible) {
+        this(title, target, sha256, digests, possible, impossible, "");
     }
 
     /** Names the things in which another subject is known to differ. */

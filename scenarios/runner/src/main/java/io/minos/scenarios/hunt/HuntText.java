@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
-import io.minos.checker.verdict.KnownBug;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Units;
 import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
@@ -45,7 +45,7 @@ final class HuntText {
         return time(hunt.spent()) + limits.time().map(limit -> " of " + time(limit)).orElse("") + ": "
                 + Units.count(hunt.runs().size(), "run") + ", " + hunt.runsPerHour() + " an hour, "
                 + coverage.reached().size() + "/" + coverage.possible().size() + " features, "
-                + Units.count(hunt.findings().size(), "finding");
+                + hunt.triage().counts();
     }
 
     /** Returns {@code 45s}, {@code 12m05s} or {@code 2h30m}. */
@@ -58,11 +58,11 @@ final class HuntText {
     }
 
     static List<HuntFinding> newFindings(HuntedRun run, HuntState hunt) {
-        return hunt.findings().stream().filter(finding -> finding.firstRun().seed() == run.seed()).toList();
+        return hunt.fresh().stream().filter(finding -> finding.firstRun().seed() == run.seed()).toList();
     }
 
     /** Returns the run's own line, followed by what is new in it. */
-    static List<String> ofRun(HuntedRun run, HuntState before, HuntState after, Path directory) {
+    static List<String> ofRun(HuntedRun run, HuntState after, Path directory) {
         // Of a run with a verdict, only the faults that took effect are listed.
         List<Feature> features = run.features().met().isEmpty() ? run.features().drawn() : run.features().met();
         List<String> lines = new ArrayList<>();
@@ -72,13 +72,11 @@ final class HuntText {
                 column(RunFeatures.values(features, Feature.WORKLOAD), ""),
                 column(RunFeatures.values(features, Feature.FAULT), withoutFaults(run)), remark(run, after)).strip());
         for (HuntFinding finding : newFindings(run, after)) {
-            lines.add(INDENT + "NEW FINDING " + String.join(", ", finding.fingerprints()));
-            lines.add(INDENT + finding.summary());
+            lines.add(INDENT + "NEW FINDING " + finding.id());
+            lines.add(INDENT + (finding.summary() + " " + finding.item().note()).strip());
             finding.otherCrashes().forEach(summary -> lines.add(INDENT + "and " + summary));
             lines.add(INDENT + "report " + directory.resolve(run.path()).resolve(Reports.HTML));
         }
-        run.knownBugs().stream().filter(bug -> !before.knownBugs().containsKey(bug))
-                .forEach(bug -> lines.add(INDENT + bug.sentence()));
         if (run.ending() == Ending.FAILED) {
             lines.add(INDENT + "Minos failed in " + directory.resolve(run.path()) + ": " + run.reason());
         }
@@ -106,15 +104,15 @@ final class HuntText {
     private static String remark(HuntedRun run, HuntState hunt) {
         if (run.ending() == Ending.UNKNOWN) {
             return "  " + run.cause();
-        } else if (!run.unexplained().isEmpty()) {
-            return newFindings(run, hunt).isEmpty() ? "  again " + run.unexplained().get(0).fingerprint() : "";
+        } else if (!run.triage().fresh().isEmpty()) {
+            return newFindings(run, hunt).isEmpty() ? "  again " + run.triage().fresh().get(0).id() : "";
         }
-        return run.knownBugs().stream().map(KnownBug::name).map(name -> "  " + name).collect(joining())
+        return run.triage().known().stream().map(item -> "  known " + item.id()).collect(joining())
                 + (run.excused() ? "  excused violations" : "");
     }
 
     static String shrinking(HuntFinding finding, Duration budget) {
-        return INDENT + "Shrinking " + finding.fingerprint() + " for up to " + time(budget) + ".";
+        return INDENT + "Shrinking " + finding.id() + " for up to " + time(budget) + ".";
     }
 
     static List<String> ofShrinking(ShrinkOutput output) {
@@ -126,26 +124,22 @@ final class HuntText {
     static List<String> closing(HuntState hunt, Path directory, String whyOver) {
         List<String> lines = new ArrayList<>(List.of("", whyOver + " " + effort(hunt)));
         hunt.campaign().unusable().forEach(each -> lines.add("not counted: " + each));
-        for (HuntFinding finding : hunt.findings()) {
-            lines.add("  finding    " + finding.fingerprint() + ", in "
-                    + Units.count(finding.runs().size(), "run") + ": "
-                    + directory.resolve(hunt.shrunk(finding).isPresent()
-                            ? HuntDirectory.FINDINGS + "/" + finding.name() : finding.firstRun().path()));
-            if (!finding.symptom().message().isEmpty()) {
-                lines.add("             logged: " + finding.symptom().message());
-            }
-        }
-        hunt.knownBugs().forEach((bug, runs) ->
-                lines.add("  known bug  " + bug.name() + ", in " + Units.count(runs.size(), "run")));
+        lines.addAll(TriageText.console(hunt.triage()));
+        hunt.fresh().forEach(finding -> hunt.directories(finding).forEach(name ->
+                lines.add("Shrunk: " + directory.resolve(HuntDirectory.FINDINGS).resolve(name))));
         hunt.unknownByCause().forEach((cause, runs) ->
-                lines.add("  unknown    " + cause + ", in " + Units.count(runs.size(), "run")));
+                lines.add("Undecided: " + cause + ", in " + Units.count(runs.size(), "run")));
         lines.add(notShown(hunt.coverage()));
         if (!hunt.coverage().assertions().isEmpty()) {
             lines.add(assertions(hunt.coverage()));
         }
-        lines.add(hunt.campaign().ending() + ": " + verdict(hunt));
+        lines.add(headline(hunt));
         lines.add("page " + directory.resolve(HuntDirectory.PAGE));
         return lines;
+    }
+
+    static String headline(HuntState hunt) {
+        return hunt.campaign().ending() + ": " + verdict(hunt);
     }
 
     private static String effort(HuntState hunt) {
@@ -183,9 +177,8 @@ final class HuntText {
         String runs = Units.count(hunt.runs().size(), "run");
         int valid = hunt.runs(Ending.VALID).size();
         return switch (hunt.campaign().ending()) {
-            case INVALID -> violations(hunt) + " in " + Units.count(hunt.runs(Ending.INVALID).size()) + " of " + runs
-                    + (hunt.findings().isEmpty() ? ", and nothing new. --avoid-known-bugs skips the triggers of"
-                            + " some known bugs, but not of all." : ".");
+            case INVALID -> hunt.triage().sentence() + " " + Units.count(hunt.runs(Ending.INVALID).size()) + " of "
+                    + runs + " had a violation." + advice(hunt);
             case FAILED -> "Minos itself failed in " + hunt.runs(Ending.FAILED).size() + " of " + runs
                     + ". No run showed a violation.";
             case MISSING -> "No run showed a violation, but the hunt lacks " + (hunt.runs(Ending.MISSING).isEmpty()
@@ -199,14 +192,8 @@ final class HuntText {
         };
     }
 
-    private static String violations(HuntState hunt) {
-        List<String> parts = new ArrayList<>();
-        if (!hunt.findings().isEmpty()) {
-            parts.add(Units.count(hunt.findings().size(), "finding"));
-        }
-        if (!hunt.knownBugs().isEmpty()) {
-            parts.add(Units.count(hunt.knownBugs().size(), "known bug"));
-        }
-        return "The hunt has " + String.join(" and ", parts);
+    private static String advice(HuntState hunt) {
+        return hunt.campaign().acceptance().map(" "::concat).orElse(hunt.triage().fresh().isEmpty()
+                ? " Known bugs fail a hunt until a baseline accepts them; see 'minos accept'." : "");
     }
 }

@@ -3,10 +3,10 @@ package io.minos.scenarios.hunt;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.reports.PageHead;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.plot.Markup;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.internal.composer.CommandLauncher;
-import io.minos.scenarios.shrink.Symptom;
 import io.minos.scenarios.suite.Ending;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Deletes what a hunt does not need of a run, so that a long hunt does not fill the disk. */
 final class RunPruning {
-    /** So many runs with the same violation, or UNKNOWN for the same cause, keep their histories and logs. */
+    /** So many runs with the same finding, or UNKNOWN for the same cause, keep their histories and logs. */
     static final int EXAMPLES_MAX = 10;
 
     private static final String NODES = "nodes";
@@ -55,13 +55,22 @@ final class RunPruning {
     }
 
     private static boolean isExample(HuntedRun run, List<HuntedRun> others) {
-        if (run.ending() == Ending.INVALID) {
-            return hasNewFinding(run, others) || run.violations().stream().anyMatch(violation -> isRare(others,
-                    other -> other.violations().stream()
-                            .anyMatch(seen -> seen.symptom().equals(violation.symptom()))));
+        Triage triage = run.triage();
+        List<Triage.Item> unaccepted = triage.baseline().given() ? triage.fresh() : triage.all();
+        if (hasNewSymptom(run, others) || unaccepted.stream()
+                .anyMatch(item -> isRare(others, other -> !other.symptoms(item.id()).isEmpty()))) {
+            return true;
         }
-        return run.ending() != Ending.VALID
-                && isRare(others, other -> other.ending() == run.ending() && other.cause().equals(run.cause()));
+        return run.outcome() != Ending.VALID && run.outcome() != Ending.INVALID
+                && isRare(others, other -> other.outcome() == run.outcome() && other.cause().equals(run.cause()));
+    }
+
+    /** Such a run can still be shrunk if a later baseline no longer accepts the symptom. */
+    private static boolean hasNewSymptom(HuntedRun run, List<HuntedRun> others) {
+        return run.triage().all().stream().anyMatch(item -> item.finding().symptoms().stream().anyMatch(sign ->
+                others.stream().flatMap(other -> other.symptoms(item.id()).stream())
+                        .noneMatch(seen -> seen.cause().equals(sign.cause())
+                                && seen.withoutFault() == sign.withoutFault())));
     }
 
     private static boolean isRare(List<HuntedRun> others, Predicate<HuntedRun> alike) {
@@ -69,8 +78,7 @@ final class RunPruning {
     }
 
     private static boolean hasNewFinding(HuntedRun run, List<HuntedRun> others) {
-        List<Symptom> seen = others.stream().flatMap(other -> other.unexplained().stream())
-                .map(HuntedRun.SeenViolation::symptom).toList();
-        return run.unexplained().stream().anyMatch(violation -> !seen.contains(violation.symptom()));
+        return run.triage().fresh().stream()
+                .anyMatch(item -> others.stream().allMatch(other -> other.symptoms(item.id()).isEmpty()));
     }
 }

@@ -6,6 +6,8 @@ import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.FileProblem;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.Triage;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +40,7 @@ public final class CampaignDirectory implements AutoCloseable {
     public static final String FAILURE = "failure.log";
 
     private static final String LOCK = ".lock";
+    private static final String FIRST_ATTEMPT = "unknown-1.html";
     private static final int DEPTH_MAX = 8;
 
     private final Path directory;
@@ -44,12 +48,16 @@ public final class CampaignDirectory implements AutoCloseable {
     /** By target, the sum of the coverage tables of the runs that {@link #inCoverage} names. */
     private final Map<String, ApiCoverage> coverage = new TreeMap<>();
     private final Set<String> inCoverage = new HashSet<>();
+    private final CampaignFindings findings;
+    /** The runs that were repeated after an undecided attempt. */
+    private final Set<String> retried = new TreeSet<>();
     private CampaignState campaign;
 
-    private CampaignDirectory(Path directory, FileChannel lock, CampaignState campaign) {
+    private CampaignDirectory(Path directory, FileChannel lock, CampaignState campaign, Baseline baseline) {
         this.directory = directory;
         this.lock = lock;
         this.campaign = campaign;
+        this.findings = new CampaignFindings(baseline);
     }
 
     /**
@@ -57,11 +65,16 @@ public final class CampaignDirectory implements AutoCloseable {
      * @throws ScenarioException one line: it is none of these, or another process is at work there
      */
     public static CampaignDirectory open(Path directory, CampaignState planned) {
+        return open(directory, planned, Baseline.NONE);
+    }
+
+    /** Does the same with a baseline, which also applies to the runs that have ended already. */
+    public static CampaignDirectory open(Path directory, CampaignState planned, Baseline baseline) {
         try {
             if (!Files.isDirectory(directory)) {
                 Files.createDirectories(directory); // which refuses a link to a directory
             }
-            var opened = new CampaignDirectory(directory, lock(directory), planned);
+            var opened = new CampaignDirectory(directory, lock(directory), planned, baseline);
             try {
                 opened.takeUp();
                 return opened;
@@ -96,6 +109,25 @@ public final class CampaignDirectory implements AutoCloseable {
             }
         }
         return found;
+    }
+
+    /**
+     * Moves a campaign to a place that does not exist yet, or in place of an older campaign.
+     *
+     * @throws ScenarioException if one of them is running, or something else is in that place
+     */
+    public static void move(Path directory, Path place) {
+        try (FileChannel moved = lock(directory)) {
+            if (Files.exists(place.resolve(CampaignState.FILE))) {
+                lock(place).close();
+                FileTrees.delete(place);
+            }
+            Files.createDirectories(place.toAbsolutePath().getParent());
+            Files.move(directory, place);
+        } catch (IOException e) {
+            throw new ScenarioException(directory + " cannot be moved to " + place + " ("
+                    + FileProblem.in(e).orElse(e.toString()) + "); give another directory");
+        }
     }
 
     private static FileChannel lock(Path directory) throws IOException {
@@ -156,7 +188,12 @@ public final class CampaignDirectory implements AutoCloseable {
             if (!judgement.coverage().isEmpty() && inCoverage.add(run.name())) {
                 coverage.merge(run.target(), judgement.coverage(), (sum, one) -> ApiCoverage.merge(List.of(sum, one)));
             }
-            return run.judged(judgement);
+            if (Files.exists(place.resolve(FIRST_ATTEMPT))) {
+                retried.add(run.name());
+            }
+            return findings.judged(run, judgement);
+        } else if (run.ending() == Ending.INVALID) {
+            return findings.deleted(run);
         }
         return Files.exists(place.resolve(FAILURE)) ? run.ended(Ending.FAILED, "Minos failed: see " + FAILURE + " in its directory.") : run;
     }
@@ -168,6 +205,16 @@ public final class CampaignDirectory implements AutoCloseable {
 
     public CampaignState campaign() {
         return campaign;
+    }
+
+    /** Returns the new and the known findings of all runs. */
+    public Triage triage() {
+        return findings.of(campaign);
+    }
+
+    /** Returns those of one run. */
+    public Triage triage(CampaignRun run) {
+        return findings.of(run);
     }
 
     /** The names of this campaign's runs that have no judgement yet. */
@@ -232,10 +279,12 @@ public final class CampaignDirectory implements AutoCloseable {
     }
 
     private void write() {
+        Triage triage = triage();
         try {
-            Reports.replace(directory.resolve(CampaignState.FILE), campaign.toJson());
-            Reports.replace(directory.resolve(Reports.SUMMARY), CampaignSummary.markdown(campaign, coverage));
-            Reports.replace(directory.resolve(Reports.JUNIT), CampaignJunit.xml(campaign));
+            Reports.replace(directory.resolve(CampaignState.FILE), campaign.toJson(triage));
+            Reports.replace(directory.resolve(Reports.SUMMARY),
+                    CampaignSummary.markdown(campaign, triage, retried, coverage));
+            Reports.replace(directory.resolve(Reports.JUNIT), CampaignJunit.xml(campaign, findings));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -19,10 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param loadMillis how long clients were at work
  * @param fingerprints of its violations
  * @param skippedFaults the kinds of its scenario's faults that the target cannot have, separated by commas
+ * @param countsAs how it ends without its findings, if the baseline accepts them all; otherwise null
+ * @param doubt why such a run is still no pass
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record CampaignRun(String name, String scenario, String target, long seed, int shard, Ending ending, String sentence, String started, long loadMillis, List<String> fingerprints,
-        String skippedFaults) {
+        String skippedFaults, @Nullable Ending countsAs, String doubt) {
     private static final String NOT_YET = "It has not been run, or its record is lost.";
 
     public CampaignRun {
@@ -30,6 +32,14 @@ public record CampaignRun(String name, String scenario, String target, long seed
         started = given(started);
         fingerprints = fingerprints == null ? List.of() : List.copyOf(fingerprints);
         skippedFaults = given(skippedFaults);
+        doubt = given(doubt);
+    }
+
+    /** Creates a run that no baseline accepts. */
+    public CampaignRun(String name, String scenario, String target, long seed, int shard, Ending ending,
+            String sentence, String started, long loadMillis, List<String> fingerprints, String skippedFaults) {
+        this(name, scenario, target, seed, shard, ending, sentence, started, loadMillis, fingerprints, skippedFaults,
+                null, "");
     }
 
     /** Creates a run in which no fault was skipped. */
@@ -60,6 +70,21 @@ public record CampaignRun(String name, String scenario, String target, long seed
         long millis = judgement.run().get("durationMillis") instanceof Number number ? number.longValue() : 0;
         return new CampaignRun(name, scenario, target, seed, shard, Ending.of(judgement), Headline.of(judgement).sentence(),
                 String.valueOf(judgement.run().getOrDefault("started", "")), millis, broken, new Provenance(judgement.run()).skippedFaults());
+    }
+
+    /** Returns the ending that counts for the exit code. */
+    public Ending outcome() {
+        return countsAs == null ? ending : countsAs;
+    }
+
+    /** Returns why the run has its outcome. */
+    String reason() {
+        return doubt.isEmpty() ? sentence : "The baseline accepts its findings, but the run is no pass: " + doubt;
+    }
+
+    CampaignRun countedAs(@Nullable Ending other, String why) {
+        return new CampaignRun(name, scenario, target, seed, shard, ending, sentence, started, loadMillis, fingerprints,
+                skippedFaults, other, why);
     }
 
     /** Without a judgement. */

@@ -8,17 +8,23 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.Quantity;
 import io.minos.checker.judge.BoundedJson;
 import io.minos.reports.FileProblem;
+import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,11 +76,34 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
     /** The worst of its runs. A hunt tolerates a few UNKNOWN ones, since some drawn runs test too little. */
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public Ending ending() {
-        Ending worst = Stream.concat(runs.stream().map(CampaignRun::ending), missingShards().stream().map(any -> Ending.MISSING))
+        return worst(runs.stream().map(CampaignRun::ending).toList());
+    }
+
+    /** Returns the ending without the findings that the baseline accepts, which decides the exit code. */
+    public Ending outcome() {
+        return worst(runs.stream().map(CampaignRun::outcome).toList());
+    }
+
+    private Ending worst(List<Ending> endings) {
+        Ending worst = Stream.concat(endings.stream(), missingShards().stream().map(any -> Ending.MISSING))
                 .max(Comparator.naturalOrder()).orElse(isHunt() ? Ending.UNKNOWN : Ending.ELSEWHERE);
         boolean fewAreUnknown = isHunt() && !runs.isEmpty()
-                && counts().getOrDefault(Ending.UNKNOWN, 0L) * HUNT_RUNS_PER_UNKNOWN <= runs.size();
+                && Collections.frequency(endings, Ending.UNKNOWN) * HUNT_RUNS_PER_UNKNOWN <= runs.size();
         return worst == Ending.UNKNOWN && fewAreUnknown ? Ending.VALID : worst;
+    }
+
+    /** Returns a sentence that explains the exit code, if the baseline has changed it. */
+    public Optional<String> acceptance() {
+        Ending outcome = outcome();
+        long count = runs.stream().filter(run -> run.outcome() == outcome).count();
+        String objection = switch (outcome) {
+            case UNKNOWN -> ", but " + Quantity.of(count, "run") + " stayed undecided";
+            case MISSING -> ", but runs are missing";
+            case FAILED -> ", but Minos itself failed in " + Quantity.of(count, "run");
+            default -> "";
+        };
+        return outcome == ending() ? Optional.empty() : Optional.of("The baseline accepts every finding" + objection
+                + ", so the exit code is " + outcome.exitCode() + ".");
     }
 
     /** Returns the shards that a merged hunt lacks. Its runs do not show that, since a hunt does not plan them. */
@@ -123,12 +152,17 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
     private boolean isWhole() {
         return suiteSha256 != null && shard != null && (isHunt() || !runs.isEmpty()) && runs.stream().allMatch(run ->
                 run.name() != null && run.name().indexOf('\0') < 0 && run.target() != null && run.ending() != null
+                        && run.fingerprints().stream().allMatch(text -> text.split("/", -1).length > 2)
                         && (!isHunt() || run.name().equals(CampaignRun.drawnName(run.seed()))));
     }
 
-    String toJson() {
+    String toJson(Triage triage) {
+        ObjectNode json = JSON.createObjectNode().put("formatVersion", formatVersion).put("ending", ending().text())
+                .put("exitCode", outcome().exitCode());
+        json.set("triage", TriageJson.of(triage));
+        json.setAll(JSON.<ObjectNode>valueToTree(this));
         try {
-            return JSON.writeValueAsString(this) + "\n";
+            return JSON.writeValueAsString(json) + "\n";
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,18 +1,23 @@
 package io.minos.scenarios.suite;
 
+import io.minos.checker.history.Quantity;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.reports.CoverageText;
 import io.minos.reports.Summary;
+import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageText;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** {@code summary.md} of a campaign: the runs by scenario and target, then each that is not valid, the worst first. */
+/** {@code summary.md} of a campaign: the findings, the runs by scenario and target, and those that are not valid. */
 final class CampaignSummary {
     /** More than anybody reads; {@value Campaign#FILE} has all. */
     private static final int ROWS_MAX = 100;
@@ -25,14 +30,17 @@ final class CampaignSummary {
     }
 
     /** @param coverage by target, of all its runs together */
-    static String markdown(CampaignState campaign, Map<String, ApiCoverage> coverage) {
-        return new CampaignSummary(campaign).write(coverage);
+    static String markdown(CampaignState campaign, Triage triage, Set<String> retried,
+            Map<String, ApiCoverage> coverage) {
+        return new CampaignSummary(campaign).write(triage, retried, coverage);
     }
 
-    private String write(Map<String, ApiCoverage> coverage) {
+    private String write(Triage triage, Set<String> retried, Map<String, ApiCoverage> coverage) {
         List<CampaignRun> runs = campaign.runs().stream().filter(run -> run.ending() != Ending.ELSEWHERE).toList();
         line("# " + campaign.ending().text().toUpperCase(Locale.ROOT));
         line("");
+        out.append(TriageText.markdown(triage));
+        campaign.acceptance().ifPresent(sentence -> line(sentence + "\n"));
         line("**" + campaign.sentence() + ".** Suite: " + escaped(campaign.suite()) + (campaign.shard().equals(Shard.WHOLE) ? "" : "; shard: " + campaign.shard()));
         if (campaign.isHunt()) {
             line("");
@@ -40,8 +48,10 @@ final class CampaignSummary {
         }
         table(runs);
         skippedFaults(runs);
-        violations(runs);
-        notValid(runs.stream().filter(run -> run.ending() != Ending.VALID).sorted(Comparator.comparing(CampaignRun::ending).reversed()).toList());
+        if (!retried.isEmpty()) {
+            line("\nRepeated after an undecided attempt: " + escaped(String.join(", ", retried)) + ".");
+        }
+        notValid(runs, triage);
         coverage.forEach((target, table) -> {
             heading("Coverage of all runs on " + escaped(target));
             new CoverageText(table).markdown().forEach(this::line);
@@ -77,30 +87,36 @@ final class CampaignSummary {
                 .map(each -> each.getValue().size() + " " + (each.getKey() == Ending.VALID ? "valid" : "**" + each.getKey().text() + "**")).collect(Collectors.joining(", "));
     }
 
-    /** Runs that broke a promise in the same way most likely have one cause. */
-    private void violations(List<CampaignRun> runs) {
-        Map<String, CampaignRun> first = new LinkedHashMap<>();
-        Map<String, Integer> counts = new LinkedHashMap<>();
-        runs.forEach(run -> run.fingerprints().forEach(fingerprint -> {
-            first.putIfAbsent(fingerprint, run);
-            counts.merge(fingerprint, 1, Integer::sum);
-        }));
-        if (!first.isEmpty()) {
-            heading("Violations");
-            row("Fingerprint", List.of("Runs", "First"));
-            row("---", List.of("--:", "---"));
-            first.forEach((fingerprint, run) -> row(escaped(fingerprint), List.of(counts.get(fingerprint).toString(), link(run))));
+    private void notValid(List<CampaignRun> runs, Triage triage) {
+        Map<String, String> fresh = namesByRun(triage.fresh());
+        Map<String, String> known = namesByRun(triage.known());
+        Map<Boolean, List<CampaignRun>> byFolded = runs.stream().filter(run -> run.ending() != Ending.VALID)
+                .sorted(Comparator.comparing(CampaignRun::outcome).reversed()).collect(Collectors.partitioningBy(
+                        run -> known.containsKey(run.name()) && !fresh.containsKey(run.name()) && run.doubt().isEmpty()));
+        if (!byFolded.get(false).isEmpty()) {
+            heading("Not valid");
+            rows(byFolded.get(false),
+                    run -> fresh.containsKey(run.name()) ? "New: " + fresh.get(run.name()) + "." : run.reason());
+        }
+        if (!byFolded.get(true).isEmpty()) {
+            line("\n<details><summary>" + Quantity.of(byFolded.get(true).size(), "run")
+                    + " with only known findings</summary>\n");
+            rows(byFolded.get(true), run -> known.get(run.name()));
+            line("\n</details>");
         }
     }
 
-    private void notValid(List<CampaignRun> runs) {
-        if (runs.isEmpty()) {
-            return;
-        }
-        heading("Not valid");
+    private static Map<String, String> namesByRun(List<Triage.Item> items) {
+        Map<String, String> names = new HashMap<>();
+        items.forEach(item -> item.runs().forEach(run -> names.merge(run, item.id(), (all, id) -> all + ", " + id)));
+        return names;
+    }
+
+    private void rows(List<CampaignRun> runs, Function<CampaignRun, String> why) {
         row("Ending", List.of("Run", "Why"));
         row("---", List.of("---", "---"));
-        runs.stream().limit(ROWS_MAX).forEach(run -> row(run.ending().text(), List.of(link(run), escaped(run.sentence()))));
+        runs.stream().limit(ROWS_MAX)
+                .forEach(run -> row(run.ending().text(), List.of(link(run), escaped(why.apply(run)))));
         if (runs.size() > ROWS_MAX) {
             line("");
             line((runs.size() - ROWS_MAX) + " more are in " + CampaignState.FILE + ".");

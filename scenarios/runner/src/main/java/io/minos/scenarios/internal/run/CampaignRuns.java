@@ -1,5 +1,7 @@
 package io.minos.scenarios.internal.run;
 
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.scenarios.internal.console.Interruption;
 import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.scenario.YamlText;
@@ -42,8 +44,9 @@ public final class CampaignRuns {
      * @param planned how a run is done; what is wrong with one is found out here, before anything starts
      * @return the exit code, for all runs of the shard
      */
-    public static int perform(Suite suite, Shard shard, Path directory, Optional<Duration> timeLimit, Function<SuiteRun, RunSeries.Part> planned, PrintWriter terminal) {
-        try (var campaign = CampaignDirectory.open(directory, suite.campaign(shard))) {
+    public static int perform(Suite suite, Shard shard, Path directory, Optional<Duration> timeLimit, Baseline baseline,
+            Function<SuiteRun, RunSeries.Part> planned, PrintWriter terminal) {
+        try (var campaign = CampaignDirectory.open(directory, suite.campaign(shard), baseline)) {
             Set<String> names = campaign.left();
             List<RunSeries.Renamed> left = suite.runs().stream().filter(run -> names.contains(run.name()))
                     .map(run -> new RunSeries.Renamed(run.name(), planned.apply(run), () -> campaign.end(run.name())))
@@ -52,15 +55,18 @@ public final class CampaignRuns {
             try (var interruption = new Interruption(terminal, () -> "the same command resumes where it stopped: " + campaign.campaign().sentence())) {
                 new RunSeries(left, campaign::begin, timeLimit, terminal).perform();
             }
-            return concluded(campaign.campaign(), directory, terminal);
+            return concluded(campaign, directory, terminal);
         }
     }
 
-    public static int concluded(CampaignState campaign, Path directory, PrintWriter terminal) {
+    public static int concluded(CampaignDirectory results, Path directory, PrintWriter terminal) {
+        CampaignState campaign = results.campaign();
         terminal.println();
         campaign.unusable().forEach(each -> terminal.println("not counted: " + PlainText.line(each)));
-        terminal.println(campaign.ending().name() + ": " + campaign.sentence());
+        TriageText.console(results.triage()).forEach(line -> terminal.println(PlainText.line(line)));
+        terminal.println(campaign.ending().name() + ": " + campaign.sentence()
+                + campaign.acceptance().map(". "::concat).orElse(""));
         terminal.println("summary " + directory.resolve("summary.md"));
-        return campaign.ending().exitCode();
+        return campaign.outcome().exitCode();
     }
 }

@@ -33,6 +33,7 @@ import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
 import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -57,6 +58,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,16 +84,21 @@ public final class DrawnRuns implements HuntRunner {
     private final List<Integer> nodeCounts;
     private final List<String> otherVersions;
     private final boolean failFast;
+    private final String set;
     private final MachineSpeed speed = new MachineSpeed(MachineSpeed::freeProcessors);
     private volatile ScenarioDraw draw;
+    private Optional<Path> previous = Optional.empty();
 
     private DrawnRuns(RunEnvironment environment, Scenario subject, List<Integer> nodeCounts,
-            List<String> otherVersions, boolean failFast) {
+            List<String> otherVersions, Map<String, String> set, boolean failFast) {
         this.nodeCounts = nodeCounts;
         this.environment = environment;
         this.subject = subject;
         this.otherVersions = otherVersions;
-        this.failFast = failFast;
+        // A run that ended at an accepted violation would never reach a new one.
+        this.failFast = failFast && !environment.baseline().given();
+        this.set = new TreeMap<>(set).entrySet().stream().map(each -> Passwords.masked(each.toString()))
+                .collect(Collectors.joining(", "));
         this.draw = ScenarioDraw.of(subject, nodeCounts, otherVersions);
     }
 
@@ -112,7 +119,7 @@ public final class DrawnRuns implements HuntRunner {
         List<Integer> nodeCounts = source(file, targets)
                 .map(source -> ScenarioFile.nodeCounts(ScenarioFile.withParameters(source, Catalogue.text(source), set)))
                 .orElse(List.of());
-        return new DrawnRuns(environment, subject, nodeCounts, targets.stream().skip(1).toList(), failFast);
+        return new DrawnRuns(environment, subject, nodeCounts, targets.stream().skip(1).toList(), set, failFast);
     }
 
     /** A target that names a file stands for that file. */
@@ -176,7 +183,7 @@ public final class DrawnRuns implements HuntRunner {
         parts.replaceAll((name, text) -> Sha256.ofText(text));
         return new HuntSubject(title, target, identity, parts, List.copyOf(draw.possible()),
                 draw.impossible().entrySet().stream()
-                        .map(each -> new UnsupportedFeature(each.getKey(), each.getValue())).toList());
+                        .map(each -> new UnsupportedFeature(each.getKey(), each.getValue())).toList(), set);
     }
 
     /** An executable that is named by its path is left out, since the store's commands may be what builds it. */
@@ -281,30 +288,53 @@ public final class DrawnRuns implements HuntRunner {
     }
 
     /**
+     * Lets the time limit count from the hunt's resumption.
+     *
+     * @param aside takes a hunt that cannot be resumed, so that a new one can begin
+     */
+    public void extend(Path aside) {
+        previous = Optional.of(aside);
+    }
+
+    /**
      * Begins or resumes the hunt in a directory, and returns its exit code.
      *
      * @param resumption tells a person who interrupts the hunt how to resume it
      */
     public int hunt(Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption,
             PrintWriter terminal) throws IOException, InterruptedException {
+        return perform(directory, shard, seed, limits, resumption, terminal).exitCode();
+    }
+
+    private HuntResult perform(Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption,
+            PrintWriter terminal) throws IOException, InterruptedException {
         Optional<HuntResult> result;
         HuntSubject store = described();
+        previous.flatMap(aside -> Hunt.makeRoom(directory, store, aside)).ifPresent(line -> print(line, terminal));
         try (var hunt = Hunt.open(directory, store, shard, seed, RunRequest::freshSeed, this, limits,
-                        line -> print(line, terminal));
+                        environment.baseline(), line -> print(line, terminal));
                 var interruption = new Interruption(terminal, () -> stopped(hunt) + resumption);
                 var status = ProgressLine.exclusive(hunt::status)) {
+            if (previous.isPresent()) {
+                hunt.extend();
+            }
             learnIoPoints(hunt, store, directory, line -> print(line, terminal));
             result = hunt.perform();
         }
-        return result.map(ended -> concluded(ended, terminal)).orElse(ExitCodes.HARNESS_FAILED);
+        result.ifPresent(ended -> concluded(ended, terminal));
+        return result.orElse(new HuntResult(ExitCodes.HARNESS_FAILED, List.of()));
     }
 
+    /** The verdict of a hunt, with and without the findings that its baseline accepts. */
+    public record HuntVerdict(Verdict verdict, Verdict withoutAccepted, String headline) {}
+
     /** Begins or resumes a whole hunt for a Java program, and returns its verdict. */
-    public Verdict verdict(Path directory, OptionalLong seed, HuntLimits limits, PrintWriter terminal)
+    public HuntVerdict verdict(Path directory, OptionalLong seed, HuntLimits limits, PrintWriter terminal)
             throws IOException, InterruptedException {
-        int code = hunt(directory, Shard.WHOLE, seed, limits, "the hunt resumes in " + directory, terminal);
-        return Stream.of(Verdict.values()).filter(verdict -> verdict.exitCode() == code).findFirst()
+        HuntResult result = perform(directory, Shard.WHOLE, seed, limits, "the hunt resumes in " + directory, terminal);
+        Verdict rest = Stream.of(Verdict.values()).filter(each -> each.exitCode() == result.exitCode()).findFirst()
                 .orElseThrow(() -> new HarnessFailure("The hunt's runs failed; their reasons are in " + directory + "."));
+        return new HuntVerdict(result.violated() ? Verdict.INVALID : rest, rest, result.headline());
     }
 
     /**

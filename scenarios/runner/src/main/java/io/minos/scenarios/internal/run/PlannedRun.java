@@ -113,7 +113,8 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
         }
         var sweep = new RecoverySweep(plan,
                 new Options(plan.scenario(), seed, again, recording(options), keep, failFast, checkTime, written),
-                new RecoverySweep.Limits(plan.scenario().sweep(), RecoverySweep.STATES_MAX, true, false), terminal);
+                new RecoverySweep.Limits(plan.scenario().sweep(), RecoverySweep.STATES_MAX, true, false),
+                environment.baseline(), terminal);
         return BypassRestart.perform(spec.withPowerCuts(), terminal::println, cluster -> environment.supervise(() -> {
             sweep.perform(cluster);
             cluster.close();

@@ -67,8 +67,8 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
         }
         try (var interruption = new Interruption(terminal, () -> "the states so far are in " + directory)) {
             SavedScenario.write(Files.createDirectories(recording), plan.scenario(), seed);
-            return perform(RootlessRun.inherited(spec), new RecoverySweep(plan, options, limits, terminal), options,
-                    terminal);
+            return perform(RootlessRun.inherited(spec),
+                    new RecoverySweep(plan, options, limits, environment.baseline(), terminal), options, terminal);
         } catch (ScenarioException e) {
             throw e;
         } catch (Exception e) {

@@ -14,6 +14,7 @@ import io.minos.nemesis.internal.crash.RecordedDisk;
 import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.internal.console.Conclusion;
@@ -43,6 +44,8 @@ public final class RecoverySweep {
     /** An earlier crash leaves the checks nothing to judge. */
     private static final int OPERATIONS_MIN = 30;
     private static final String STATES = "states";
+    private static final String NOT_SWEPT = "No crash state was tried, because the recorded run has a violation of its"
+            + " own. Another seed or other workloads may avoid it.";
     private static final String SAVED_LOGS = "recording-logs";
 
     /**
@@ -54,21 +57,27 @@ public final class RecoverySweep {
     private final Plan plan;
     private final Options options;
     private final Limits limits;
+    private final Baseline baseline;
     private final Path directory;
     private final PrintWriter terminal;
     private long originNanos;
     private Optional<SweepResult> ended = Optional.empty();
 
     /** @param options of the recorded run, whose directory is {@link #RECORDING} in the sweep's */
-    public RecoverySweep(Plan plan, Options options, Limits limits, PrintWriter terminal) {
+    public RecoverySweep(Plan plan, Options options, Limits limits, Baseline baseline, PrintWriter terminal) {
         this.plan = plan;
         this.options = options;
         this.limits = limits;
+        this.baseline = baseline;
         this.terminal = terminal;
         directory = options.directory().resolveSibling("");
     }
 
-    /** @param cluster has recorded disks and is not started yet */
+    /**
+     * Returns the verdict without the findings that the baseline accepts.
+     *
+     * @param cluster has recorded disks and is not started yet
+     */
     public Verdict perform(ManagedCluster cluster) throws IOException, InterruptedException {
         List<RecordedDisk> disks = cluster.capabilities().get(RecordedDisks.class).all();
         disks.forEach(RecordedDisk::beginJournal);
@@ -76,7 +85,9 @@ public final class RecoverySweep {
         cluster.stopRecording();
         cluster.killAll();
         if (recorded.verdict() == Verdict.INVALID) {
-            return Verdict.INVALID;
+            Judgement unswept = baseline.recordIn(SweepCheck.add(recorded, Verdict.UNKNOWN, NOT_SWEPT, 0));
+            Run.report(options.directory(), unswept, RunLogs.in(options.directory()));
+            return baseline.verdict(unswept);
         }
         List<DiskJournal> journals = new ArrayList<>();
         for (RecordedDisk disk : disks) {
@@ -107,8 +118,7 @@ public final class RecoverySweep {
         }
         Conclusion.print(terminal, JudgementFile.read(options.directory().resolve(Reports.RESULT)),
                 options.directory());
-        print("No crash state was tried, because the recorded run has a violation of its own. Another seed or"
-                + " other workloads may avoid it.");
+        print(NOT_SWEPT);
     }
 
     /**
@@ -124,8 +134,7 @@ public final class RecoverySweep {
         }
         FileTrees.delete(directory);
         Judgement moved = JudgementFile.read(run.resolve(Reports.RESULT));
-        Judgement judgement = ended.filter(any -> moved.verdict() == Verdict.VALID)
-                .map(result -> result.addedTo(moved)).orElse(moved);
+        Judgement judgement = ended.map(result -> result.addedTo(moved)).orElse(moved);
         Run.report(run, judgement, RunLogs.in(run));
         return judgement;
     }
@@ -164,7 +173,7 @@ public final class RecoverySweep {
         } else if (recorded.verdict() != Verdict.VALID) {
             doubts.add("The recorded run is " + Headline.of(recorded).line());
         }
-        var result = new SweepResult(options.command(), points.count(), notes(journals, toNanos), doubts);
+        var result = new SweepResult(options.command(), points.count(), notes(journals, toNanos), doubts, baseline);
         print("The recorded run has " + Quantity.of(points.count(), "crash point") + ".");
         long endNanos = System.nanoTime() + limits.time().toNanos();
         while (result.size() < limits.states() && System.nanoTime() - endNanos < 0
@@ -180,18 +189,18 @@ public final class RecoverySweep {
                 journals.forEach(journal -> journal.writeBackAt(nanosOf(Phase.LOAD, history)));
             }
         }
-        if (result.verdict() != Verdict.INVALID && points.next().isPresent()) {
+        if (result.outcome() != Verdict.INVALID && points.next().isPresent()) {
             result.note("States are left. Each point has up to eight kinds, and a bug may show in only one of them.");
         }
         result.write(directory, true);
         ended = Optional.of(result);
-        return result.verdict();
+        return result.outcome();
     }
 
     private void tryState(RecoveryTrial trial, ClusterCrash crash, Optional<String> inexact, SweepResult result)
             throws IOException, InterruptedException {
         String name = STATES + "/" + (result.size() + 1);
-        Judgement judgement = trial.perform(crash, directory.resolve(name));
+        Judgement judgement = baseline.recordIn(SweepCheck.withoutLoad(trial.perform(crash, directory.resolve(name))));
         if (judgement.failed()) {
             throw new IOException(String.join(" ", judgement.harnessFailures()));
         }

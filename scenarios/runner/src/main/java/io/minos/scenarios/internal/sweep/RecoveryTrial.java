@@ -3,9 +3,6 @@ package io.minos.scenarios.internal.sweep;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.assertion.AssertionCheck;
-import io.minos.checker.internal.evidence.EnoughEvidence;
-import io.minos.checker.internal.evidence.FaultsEffective;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
@@ -57,16 +54,10 @@ final class RecoveryTrial {
         this.nodes = nodes;
     }
 
-    /**
-     * Returns the checks that keep a state from passing. The load ends at the crash and does not resume, so a
-     * lack of evidence or of reached assertions does not count; the recorded run has to have those.
-     */
+    /** Returns the checks that keep a state from passing. */
     static List<CheckResult> objections(Judgement judgement) {
-        List<String> ofLoad = List.of(new EnoughEvidence().name(), new FaultsEffective().name(),
-                new AssertionCheck().name());
         return judgement.checks().stream()
-                .filter(check -> check.verdict() == Verdict.INVALID
-                        || (check.verdict() == Verdict.UNKNOWN && !ofLoad.contains(check.check())))
+                .filter(check -> check.verdict() != Verdict.VALID && !SweepCheck.lacksLoad(check))
                 .sorted(Comparator.comparing(check -> check.verdict() != Verdict.INVALID)).toList();
     }
 

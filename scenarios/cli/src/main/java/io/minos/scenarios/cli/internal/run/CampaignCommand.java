@@ -1,5 +1,7 @@
 package io.minos.scenarios.cli.internal.run;
 
+import io.minos.scenarios.cli.internal.BaselineOption;
+import io.minos.scenarios.cli.internal.CommandLineEnvironment;
 import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.internal.run.CampaignRuns;
@@ -51,12 +53,16 @@ public final class CampaignCommand extends StoreCommand {
                     + "it is not started (default: no limit).")
     private @Nullable String timeLimit;
 
+    @Mixin
+    private BaselineOption baseline = new BaselineOption();
+
     @Override
     protected int perform() throws Exception {
         Suite read = SuiteFile.read(suite, set.values());
         Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
+        var environment = new CommandLineEnvironment(baseline.read());
         return CampaignRuns.perform(read, part, CampaignRuns.directory(out, part),
-                Optional.ofNullable(timeLimit).map(Overrides::duration),
-                CampaignRuns.planner(ENVIRONMENT), terminal());
+                Optional.ofNullable(timeLimit).map(Overrides::duration), environment.baseline(),
+                CampaignRuns.planner(environment), terminal());
     }
 }

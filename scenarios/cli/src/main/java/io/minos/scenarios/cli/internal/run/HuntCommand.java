@@ -1,6 +1,8 @@
 package io.minos.scenarios.cli.internal.run;
 
 import io.minos.reports.RunFacts;
+import io.minos.scenarios.cli.internal.BaselineOption;
+import io.minos.scenarios.cli.internal.CommandLineEnvironment;
 import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.hunt.Hunt;
@@ -53,6 +55,11 @@ public final class HuntCommand extends StoreCommand {
                     + "with --runs).")
     private @Nullable String timeLimit;
 
+    @Option(names = "--extend", paramLabel = "TIME",
+            description = "Hunt for this much longer in --out, as a nightly job does. A hunt of another build, file or "
+                    + "options is first moved to DIR.previous.")
+    private @Nullable String extend;
+
     @Option(names = "--runs", paramLabel = "N", description = "Stop after this many runs, summed over all invocations.")
     private @Nullable Integer runs;
 
@@ -77,12 +84,16 @@ public final class HuntCommand extends StoreCommand {
     @Mixin
     private SetOption set = new SetOption();
 
+    @Mixin
+    private BaselineOption baseline = new BaselineOption();
+
     @Option(names = "--avoid-known-bugs",
             description = "Skip requests that trigger a known bug in this version of the store.")
     private boolean avoidKnownBugs;
 
     @Option(names = "--fail-fast",
-            description = "Stop each run at its first violation, and stop the hunt at the first new finding.")
+            description = "Stop the hunt at the first new finding. Without --baseline, also stop each run at its first "
+                    + "violation.")
     private boolean failFast;
 
     @Option(names = "--keep-histories",
@@ -103,11 +114,14 @@ public final class HuntCommand extends StoreCommand {
     protected int perform() throws Exception {
         if (attach != null) {
             throw new ScenarioException(DrawnRuns.NO_EXISTING_CLUSTER);
+        } else if (extend != null && (out == null || timeLimit != null)) {
+            throw new ScenarioException("--extend needs --out, and takes the place of --time-limit");
         }
-        HuntLimits limits = DrawnRuns.limits(ENVIRONMENT, seed, Optional.ofNullable(timeLimit).map(Overrides::duration),
+        HuntLimits limits = DrawnRuns.limits(ENVIRONMENT, seed,
+                Optional.ofNullable(extend != null ? extend : timeLimit).map(Overrides::duration),
                 runs, Overrides.durationOrZero(shrink), failFast).withKeepHistories(keepHistories);
         Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
-        var drawn = DrawnRuns.of(ENVIRONMENT, Optional.ofNullable(file), targets,
+        var drawn = DrawnRuns.of(new CommandLineEnvironment(baseline.read()), Optional.ofNullable(file), targets,
                 Overrides.none().setting(set.values())
                         .on(Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text))),
                 avoidKnownBugs, failFast);
@@ -118,6 +132,9 @@ public final class HuntCommand extends StoreCommand {
             return 0;
         }
         Path given = out != null ? out : RunSeries.directory("hunt", null);
+        if (extend != null) {
+            drawn.extend(CampaignRuns.directory(Path.of(given.toAbsolutePath().normalize() + ".previous"), part));
+        }
         String resumption = (out != null ? "" : "with --out " + RunFacts.quoted(given.toString()) + ", ")
                 + "the same command resumes where it stopped";
         return drawn.hunt(CampaignRuns.directory(given, part), part,

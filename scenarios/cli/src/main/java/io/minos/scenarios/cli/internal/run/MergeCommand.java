@@ -1,15 +1,19 @@
 package io.minos.scenarios.cli.internal.run;
 
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.scenarios.cli.internal.BaselineOption;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.hunt.HuntMerge;
 import io.minos.scenarios.internal.run.CampaignRuns;
 import io.minos.scenarios.internal.run.DrawnRuns;
+import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignState;
 import io.minos.scenarios.suite.Merge;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -34,11 +38,19 @@ public final class MergeCommand extends Subcommand {
             description = "Directory for the merged result: new, empty, or that of an earlier merge.")
     private Path out;
 
+    @Mixin
+    private BaselineOption baseline = new BaselineOption();
+
     @Override
     public Integer call() throws IOException {
+        Baseline accepted = baseline.read();
         HuntMerge.requireMergeable(directories);
         CampaignState joined = Merge.into(out, directories);
-        return joined.isHunt() ? DrawnRuns.concluded(HuntMerge.complete(out, joined, directories), terminal())
-                : CampaignRuns.concluded(joined, out, terminal());
+        if (joined.isHunt()) {
+            return DrawnRuns.concluded(HuntMerge.complete(out, joined, directories, accepted), terminal());
+        }
+        try (var campaign = CampaignDirectory.open(out, joined, accepted)) {
+            return CampaignRuns.concluded(campaign, out, terminal());
+        }
     }
 }

@@ -18,6 +18,7 @@ import io.minos.scenarios.internal.baseline.BaselineReports;
 import io.minos.scenarios.internal.console.Conclusion;
 import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.internal.run.Destination;
+import io.minos.scenarios.internal.sweep.SweepCheck;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -88,7 +89,7 @@ public final class RecheckCommand extends StoreCommand {
                 }
                 return checkBeside(workloads, baseline);
             }
-            Judgement judgement = isLong ? checkSegments() : Run.judge(directory, RunLogs.in(directory), checkTime.time(), workloads);
+            Judgement judgement = isLong ? checkSegments() : checkInPlace(workloads);
             judgement = BaselineReports.apply(baseline, judgement, directory, terminal());
             Conclusion.print(terminal(), judgement, directory);
             if (LongRunReports.isSegment(judgement)) {
@@ -100,12 +101,24 @@ public final class RecheckCommand extends StoreCommand {
         }
     }
 
+    private Judgement checkInPlace(List<WorkloadDefinition> workloads) throws IOException {
+        ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+        try {
+            Judgement judgement = SweepCheck.restore(directory, Run.judge(directory, Reports.history(directory),
+                    RunLogs.in(directory), new Judge(threads, checkTime.time()).growing().withWorkloads(workloads)));
+            Run.report(directory, judgement, RunLogs.in(directory));
+            return judgement;
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
     /** A gate reads the run's result, which must stay that of the guarantees that the run stated. */
     private int checkBeside(List<WorkloadDefinition> workloads, Baseline baseline) throws IOException {
         RunHistory run = new RunHistory(directory, guarantees);
         Judge judge = new Judge(ForkJoinPool.commonPool(), checkTime.time()).growing().withWorkloads(workloads);
         Path reports = out == null ? null : Destination.empty(out);
-        Judgement judgement = baseline.recordIn(run.judge(judge));
+        Judgement judgement = baseline.recordIn(SweepCheck.restore(directory, run.judge(judge)));
         if (reports == null) {
             Conclusion.print(terminal(), judgement);
             terminal().println("The run's own result and reports are unchanged. To keep this result, add --out DIR.");

@@ -1,6 +1,9 @@
 package io.minos.scenarios.cli.internal.run;
 
+import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.cli.internal.BaselineOption;
+import io.minos.scenarios.cli.internal.CommandLineEnvironment;
 import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.internal.console.RunLine;
@@ -58,7 +61,7 @@ public final class SweepCommand extends StoreCommand {
     @Option(names = "--states", paramLabel = "N", description = "Stop after this many states.")
     private @Nullable Integer states;
 
-    @Option(names = "--fail-fast", description = "Stop at the first violation that is no known bug.")
+    @Option(names = "--fail-fast", description = "Stop at the first new finding.")
     private boolean failFast;
 
     @Option(names = "--posix",
@@ -74,6 +77,9 @@ public final class SweepCommand extends StoreCommand {
     @Mixin
     private SetOption set = new SetOption();
 
+    @Mixin
+    private BaselineOption baseline = new BaselineOption();
+
     @Override
     protected int perform() {
         if (states != null && (states < 1 || states > STATES_MAX)) {
@@ -87,12 +93,13 @@ public final class SweepCommand extends StoreCommand {
                 .filter(Catalogue::isFile).orElse("smoke");
         Scenario subject = Catalogue.find(source, new Overrides(store, Optional.ofNullable(nodes), Optional.empty(),
                 Optional.empty(), Optional.empty()).setting(set.values()));
-        PlannedSweep sweep = PlannedSweep.of(ENVIRONMENT, subject);
+        Baseline accepted = baseline.read();
+        PlannedSweep sweep = PlannedSweep.of(new CommandLineEnvironment(accepted), subject);
         long chosen = seed != null ? seed : RunRequest.freshSeed();
         RunLine again = ENVIRONMENT.line("sweep", file).with("--target", target).with("--nodes", nodes)
                 .with("--classpath", ClassPath.option(() -> subject)).with("--seed", chosen)
                 .with("--time-limit", timeLimit).with("--states", states).flag("--fail-fast", failFast)
-                .flag("--posix", posix);
+                .flag("--posix", posix).with("--baseline", accepted.given() ? accepted.file() : null);
         set.values().forEach((name, value) -> again.with("--set", Passwords.masked(name + "=" + value)));
         return sweep.perform(RunSeries.directory("sweep", out), chosen, again.toString(), limits, terminal());
     }

@@ -1,0 +1,2 @@
+accepted:
+  - {finding: lost-write, reason: It must not hide a stale read.}
