@@ -50,6 +50,8 @@ final class CompactionSchedule {
         int kind = random.nextInt(10);
         long target = kind == 0 ? last : kind == 1 ? revision + random.nextInt(10)
                 : atMost(revision - random.nextLong(kind < 5 ? 10 : Math.min(REVISIONS_KEPT, Math.max(1, revision - last))));
+        // A short load may send only one compaction, and its check needs one that succeeds.
+        target = last == 1 ? Math.min(target, revision) : target;
         last = Math.max(last, Math.min(target, revision));
         return new Action.Compact(target, random.nextInt(3) == 0);
     }
