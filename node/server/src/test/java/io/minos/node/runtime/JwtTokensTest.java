@@ -18,6 +18,8 @@ import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.bouncycastle.openssl.jcajce.JcaMiscPEMGenerator;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
@@ -42,6 +44,9 @@ class JwtTokensTest {
             -----END EC PRIVATE KEY-----
             """;
 
+    /** Generating an RSA key takes about a second, so the tests share their keys. */
+    private static final Map<String, KeyPair> PAIRS = new HashMap<>();
+
     @TempDir
     Path directory;
 
@@ -59,7 +64,7 @@ class JwtTokensTest {
         JwtTokens verifying = JwtTokens.of(new AuthOptions.Jwt(method, Optional.of(publicKey), Optional.empty(), TTL));
         assertThat(verifying.claim(token)).isEqualTo(new Claim.Proven(ALICE));
         assertThatThrownBy(() -> verifying.signed(ALICE)).isInstanceOf(RpcException.class).hasMessage("auth: token signing attempted with verify-only key");
-        assertThat(tokens(method, write("o.pem", new JcaPKCS8Generator(pair(kind).getPrivate(), null)), null).claim(token)).isInstanceOf(Claim.Invalid.class);
+        assertThat(tokens(method, write("o.pem", new JcaPKCS8Generator(pair(kind, 2).getPrivate(), null)), null).claim(token)).isInstanceOf(Claim.Invalid.class);
     }
 
     /** What {@code openssl ecparam -genkey} writes: the curve, then the key in SEC1. */
@@ -102,7 +107,7 @@ class JwtTokensTest {
     void keys_that_cannot_be_used_are_told_in_one_line() throws Exception {
         Path rsa = write("rsa.pem", new JcaPKCS8Generator(pair("RSA").getPrivate(), null));
         Path ec = write("ec.pem", new JcaPKCS8Generator(pair("secp256r1").getPrivate(), null));
-        Path otherPublic = write("p.pem", new JcaMiscPEMGenerator(pair("RSA").getPublic()));
+        Path otherPublic = write("p.pem", new JcaMiscPEMGenerator(pair("RSA", 2).getPublic()));
         Path text = Files.writeString(directory.resolve("text"), "no key");
         assertThatThrownBy(() -> tokens("RS256", ec, null)).isInstanceOf(StartException.class).hasMessageContaining("does not fit sign-method RS256").hasMessageContaining("another kind");
         assertThatThrownBy(() -> tokens("ES256", rsa, null)).isInstanceOf(StartException.class).hasMessageContaining("does not fit sign-method ES256");
@@ -117,6 +122,17 @@ class JwtTokensTest {
     }
 
     private static KeyPair pair(String kind) throws GeneralSecurityException {
+        return pair(kind, 1);
+    }
+
+    private static KeyPair pair(String kind, int number) throws GeneralSecurityException {
+        if (!PAIRS.containsKey(kind + number)) {
+            PAIRS.put(kind + number, generated(kind));
+        }
+        return PAIRS.get(kind + number);
+    }
+
+    private static KeyPair generated(String kind) throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(kind.equals("RSA") ? "RSA" : "EC");
         if (kind.equals("RSA")) {
             generator.initialize(2048);
