@@ -8,7 +8,8 @@
 <property name="command" value="./minos run small --target reference --seed 7"/>
 </properties>
 <testcase name="linearizable-register" classname="minos.small.checks" time="0.014">
-<failure message="1 of 2 keys is not linearizable" type="INVALID">Guarantee: Each key behaves as one copy.
+<failure message="1 of 2 keys is not linearizable" type="INVALID">Findings of the run: 1 new, 0 known. New: stale-read.
+Guarantee: Each key behaves as one copy.
 1 of 2 keys is not linearizable
 
 nonlinearizable on key x: A read returned x = 1 after the write of 2 had been acknowledged.

@@ -76,7 +76,9 @@ class LongRunTest {
         FileTrees.delete(run.resolve("segments/0003/nodes"));
         Files.delete(run.resolve("segments/0003/result.json"));
         Files.writeString(run.resolve("nodes/n1.log"), "panic: at the very end\n", StandardOpenOption.APPEND);
-        assertThat(minos("recheck", run)).as(() -> printed).isOne();
+        Path baseline = Files.writeString(run.resolveSibling("baseline.yaml"), "accepted: [{finding: 'crash: at the very end', reason: ours}]");
+        assertThat(minos("recheck", run, "--baseline", baseline)).as(() -> printed).isOne();
+        assertThat(run.resolve("report.html")).content().contains("Known: crash: at the very end");
         assertThat(printed).containsPattern("INVALID +node-logs +In segment 3: .*at the very end");
         assertThat(run.resolve("report.html")).content().contains("segments/0002/report.html");
         assertThat(run.resolve("segments/0002/report.html")).content().contains("never-written-");

@@ -69,10 +69,13 @@ class MaelstromScenarioTest {
 
     @Test
     void a_program_that_forgets_its_state_in_a_kill_is_invalid() throws IOException {
-        assertThat(minos("run", counter("--in-memory", KILL), "--out", directory.resolve("run")))
+        Path baseline = Files.writeString(directory.resolve("baseline.yaml"), "accepted: [{finding: fixed-bug, reason: old}]");
+
+        assertThat(minos("run", counter("--in-memory", KILL), "--baseline", baseline, "--out", directory.resolve("run")))
                 .as(out.toString()).isOne();
 
-        assertThat(out.toString()).containsPattern("where (the sum of all additions is|what was added makes) ");
+        assertThat(out.toString()).containsPattern("where (the sum of all additions is|what was added makes) ").contains(" new, 0 known");
+        assertThat(directory.resolve("run/summary.md")).content().contains("did not occur: fixed-bug");
     }
 
     @ParameterizedTest

@@ -25,7 +25,7 @@ class MainTest {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "run", "campaign", "merge", "sim", "scenarios", "faults", "targets", "init", "doctor", "recheck", "shrink", "check", "compare", "gate", "serve", "bench"})
+    @ValueSource(strings = {"", "run", "campaign", "merge", "sim", "scenarios", "faults", "targets", "init", "doctor", "recheck", "accept", "shrink", "check", "compare", "gate", "serve", "bench"})
     void every_command_helps_with_examples(String command) {
         assertThat(command.isEmpty() ? execute("--help") : execute(command, "--help")).isZero();
         assertThat(out.toString()).contains("Usage: minos").contains("Examples:");
@@ -87,6 +87,14 @@ class MainTest {
                 """);
         assertThat(execute("recheck", directory.toString())).isEqualTo(1);
         assertThat(out.toString()).contains("├─ #1 write x=1 ─┤", "├─ #3 read x → missing ─┤", "A longest linearizable prefix: #1.", "  #3, but read x → missing is impossible: x is 1");
+
+        String baseline = directory.resolve("baseline.yaml").toString();
+        assertThat(execute("accept", directory.toString(), "--baseline", baseline)).isZero();
+        assertThat(execute("recheck", directory.toString(), "--baseline", baseline)).as("nothing was written").isEqualTo(Main.USAGE);
+        assertThat(execute("accept", directory.toString(), "--baseline", baseline, "--reason", "bug 1", "--only", "x")).isEqualTo(Main.USAGE);
+        assertThat(execute("accept", directory.toString(), "--baseline", baseline, "--reason", "bug 1")).isZero();
+        assertThat(execute("recheck", directory.toString(), "--baseline", baseline)).as("four events are too little evidence").isEqualTo(2);
+        assertThat(directory.resolve("summary.md")).content().contains("0 new, 1 known", "Accepted: bug 1");
     }
 
     static Stream<Arguments> mistakes() {

@@ -103,10 +103,14 @@ class ManualCommandsTest {
             "levels runs/mine", "levels DIR/run",
             "^gate (.*)runs", "gate $1DIR/judged",
             "^gate policy\\.yaml", "gate DIR/policy.yaml",
+            "^accept first", "accept DIR/judged",
+            "--baseline baseline\\.yaml", "--baseline DIR/baseline.yaml",
+            "--until 2030", "--until 2999",
             "--out gate", "--out DIR/gate");
 
     private static final Map<String, String> FILES = Map.of(
             "small.yaml", "name: small\nduration: 2s\nseed: 7\nworkloads: [{kind: register}]\nfaults: [{kind: kill, at: 500ms, for: 500ms}]\n",
+            "baseline.yaml", "accepted: []\n",
             "policy.yaml", "scenarios: [small]\n",
             "judged/run/result.json", "{\"formatVersion\": 1, \"verdict\": \"valid\", \"reason\": \"\", \"run\": {\"scenario\": \"small\", "
                     + "\"target\": \"etcd\", \"targetVersion\": \"3.6.17\"}, "
