@@ -89,7 +89,7 @@ class SuiteTest {
     static Stream<Arguments> mistakes() {
         return Stream.of(
                 Arguments.of("scenaros: [smoke]\nseeds: 1",
-                        " line 1, column 1: scenaros is not a field; there are scenarios, targets, seeds, duration, rate, set, avoidKnownBugs (did you mean scenarios?)"),
+                        " line 1, column 1: scenaros is not a field; there are scenarios, targets, seeds, duration, rate, set, avoidKnownBugs, regressions, retries (did you mean scenarios?)"),
                 Arguments.of("seeds: 1", ": scenarios must name at least one"),
                 Arguments.of("scenarios: smoke\nseeds: 1", " line 1, column 1: scenarios must be a list"),
                 Arguments.of("scenarios: [smoke]", ": seeds is missing"),
@@ -103,8 +103,11 @@ class SuiteTest {
                 Arguments.of("scenarios: [smoke]\nseeds: 1\nrate: 0", " line 3, column 1: rate must be positive"),
                 Arguments.of("scenarios: [smoke]\nseeds: 1\nduration: soon", " line 3, column 1: duration must be a duration such as 500ms, 10s or 2m, not \"soon\""),
                 Arguments.of("scenarios: [smoke\nseeds: 1", " line 2, column 6: is not YAML: while parsing a flow sequence, expected ',' or ']', but got :"),
+                Arguments.of("scenarios: [smoke]\nseeds: 1\nretries: 6", " line 3, column 1: retries must be 0 to 5, not 6"),
+                Arguments.of("scenarios: [smoke]\nseeds: 1\nregressions: gone",
+                        " line 3, column 1: regressions must name a readable directory, relative to this file, not gone"),
                 Arguments.of("", ": is empty"),
-                Arguments.of("[smoke]", ": must be a mapping with scenarios, targets, seeds, duration, rate, set, avoidKnownBugs"));
+                Arguments.of("[smoke]", ": must be a mapping with scenarios, targets, seeds, duration, rate, set, avoidKnownBugs, regressions, retries"));
     }
 
     @ParameterizedTest
@@ -119,5 +122,20 @@ class SuiteTest {
 
         assertThatThrownBy(() -> suite("scenarios: [mine.yaml]", "rate: 10", "seeds: 1")).isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith(directory.resolve("mine.yaml") + " line 3, column 1: rate must be a number");
+    }
+
+    @Test
+    void a_regression_keeps_its_seed_and_load_and_is_repeated_on_each_build_of_its_store() throws Exception {
+        Files.writeString(Files.createDirectory(directory.resolve("old")).resolve("lost.yaml"),
+                "{name: lost, repeat: 2, seed: 77, rate: 9, cluster: {target: etcd}, workloads: [{kind: set}]}");
+
+        Suite suite = suite("scenarios: [smoke]", "seeds: 1", "rate: 50", "avoidKnownBugs: true", "regressions: old",
+                "targets: [reference, 'etcd:./fixed']");
+
+        assertThat(suite.runs()).extracting(SuiteRun::name)
+                .containsExactly("1-smoke-reference-1", "2-smoke-etcd-1", "3-lost-etcd-77", "4-lost-etcd-77");
+        assertThat(suite.runs().get(3).target()).isEqualTo("etcd:./fixed");
+        assertThat(suite.runs().get(3).scenario().rate()).isEqualTo(9);
+        assertThat(suite.runs().get(3).scenario().avoidKnownBugs()).isFalse();
     }
 }

@@ -49,12 +49,15 @@ public final class ScenarioFile {
     static final String MAJORITY_FIRST = "majority-first";
     static final String LEAKS = "leaks";
     static final String SWEEP = "sweep";
+    private static final String REPEAT = "repeat";
+    /** The most runs that a scenario file may ask for. */
+    public static final int REPEAT_MAX = 1_000;
     private static final String LIMITS = "limits";
 
     private static final List<String> TOP = Stream.of(List.of("name", "description", "cluster", "workloads", "faults", "duration",
             "rate", "concurrency", "timeout", "compactEvery", "checks", Scenario.AVOID_KNOWN_BUGS, Guarantees.FIELD, LIMITS),
             List.of(HEAL, LEAKS, SWEEP),
-            Experiment.FIELDS, List.of("seed", ScenarioParameters.FIELD, SIMULATION)).flatMap(List::stream).toList();
+            Experiment.FIELDS, List.of("seed", REPEAT, ScenarioParameters.FIELD, SIMULATION)).flatMap(List::stream).toList();
     private static final String ATTACH = "attach";
     private static final String MAELSTROM = "maelstrom";
     private static final List<String> CLUSTER = Stream.of(List.of("target", "nodes", "flags", "disk", Hosts.FIELD, Connections.GATEWAY, Connections.TLS),
@@ -108,6 +111,18 @@ public final class ScenarioFile {
         values.replaceAll(set::getOrDefault);
         return values.isEmpty() ? tree : new ScenarioParameters(values, Template::withValues,
                 (path, what) -> new ScenarioException(file, path, what)).fill(tree);
+    }
+
+    /** Returns how many runs a file asks for. That is no part of a {@link Scenario}, which describes one run. */
+    public static int repeat(String file, String yaml) {
+        return ScenarioException.located(yaml, () -> {
+            Fields top = fields(file, yaml, TOP);
+            int runs = top.integer(REPEAT, 1);
+            if (runs < 1 || runs > REPEAT_MAX) {
+                throw top.complaint(REPEAT, "must be 1 to " + REPEAT_MAX + ", not " + runs);
+            }
+            return runs;
+        });
     }
 
     /** Returns the parameters that a file declares, with their defaults. */

@@ -9,7 +9,9 @@ import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.SeedRange;
 import io.minos.scenarios.scenario.Spelling;
 import io.minos.scenarios.store.Stores;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,13 +24,21 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Reads suites, as strictly as scenarios are read. */
 public final class SuiteFile {
-    private static final List<String> TOP = List.of("scenarios", "targets", "seeds", "duration", "rate", "set", Scenario.AVOID_KNOWN_BUGS);
+    private static final List<String> TOP = List.of("scenarios", "targets", "seeds", "duration", "rate", "set",
+            Scenario.AVOID_KNOWN_BUGS, "regressions", "retries");
+    private static final int RETRIES_MAX = 5;
 
     /** @param overrides one for each target and each combination of values */
-    private record Content(List<String> sources, List<Overrides> overrides, SeedRange seeds, boolean avoidKnownBugs) {}
+    private record Content(List<String> sources, List<Overrides> overrides, SeedRange seeds, boolean avoidKnownBugs,
+            List<Path> regressions, int retries) {
+        List<String> targets() {
+            return overrides.stream().flatMap(each -> each.target().stream()).distinct().toList();
+        }
+    }
 
     private SuiteFile() {}
 
@@ -44,15 +54,28 @@ public final class SuiteFile {
         List<List<Scenario>> scenarios = content.sources.stream()
                 .map(source -> content.overrides.stream().map(changed -> Catalogue.find(source, changed))
                         .map(scenario -> content.avoidKnownBugs ? scenario.avoidingKnownBugs() : scenario).toList()).toList();
-        long count = (content.seeds.last() - content.seeds.first() + 1) * content.sources.size() * content.overrides.size();
+        List<Regression> regressions = content.regressions.stream()
+                .flatMap(regression -> Regression.read(regression, content.targets()).stream()).toList();
+        long count = (content.seeds.last() - content.seeds.first() + 1) * content.sources.size() * content.overrides.size()
+                + regressions.stream().mapToLong(Regression::repeat).sum();
+        if (count > Suite.RUNS_MAX) {
+            throw new ScenarioException(file + " has more than " + Suite.RUNS_MAX + " runs with its regressions");
+        }
         List<SuiteRun> runs = new ArrayList<>();
         for (long seed = content.seeds.first(); seed <= content.seeds.last(); seed++) {
             for (int i = 0; i < scenarios.size(); i++) {
                 for (int j = 0; j < content.overrides.size(); j++) {
                     Scenario scenario = scenarios.get(i).get(j);
                     runs.add(new SuiteRun(name(runs.size() + 1, count, scenario, seed), content.sources.get(i), scenario, seed,
-                            content.overrides.get(j).set()));
+                            content.overrides.get(j).set(), content.retries));
                 }
+            }
+        }
+        for (Regression regression : regressions) {
+            long seed = regression.scenario().seed().orElse(content.seeds.first());
+            for (int i = 0; i < regression.repeat(); i++) {
+                runs.add(new SuiteRun(name(runs.size() + 1, count, regression.scenario(), seed), regression.source(),
+                        regression.scenario(), seed, Map.of(), content.retries));
             }
         }
         return new Suite(file.getFileName().toString().replaceFirst("\\.ya?ml$", ""), runs);
@@ -79,7 +102,28 @@ public final class SuiteFile {
         List<Overrides> overrides = targets.stream().map(target -> new Overrides(target, Optional.empty(), duration, rate, Optional.empty()))
                 .flatMap(each -> combinations(fields, set).stream().map(each::setting)).toList();
         return new Content(sources, overrides, seeds(fields, Suite.RUNS_MAX / (sources.size() * overrides.size())),
-                fields.truth(Scenario.AVOID_KNOWN_BUGS, false));
+                fields.truth(Scenario.AVOID_KNOWN_BUGS, false), regressions(file, fields), retries(fields));
+    }
+
+    /** A missing directory is refused, since a misspelt name would otherwise turn all regressions off. */
+    private static List<Path> regressions(Path suite, Fields fields) {
+        if (!fields.has("regressions")) {
+            return List.of();
+        }
+        String name = fields.text("regressions");
+        try (Stream<Path> files = Files.list(suite.resolveSibling(name))) {
+            return files.filter(file -> file.toString().matches("(?is).*\\.ya?ml")).sorted().toList();
+        } catch (IOException | InvalidPathException e) {
+            throw fields.complaint("regressions", "must name a readable directory, relative to this file, not " + name);
+        }
+    }
+
+    private static int retries(Fields fields) {
+        int retries = fields.integer("retries", 0);
+        if (retries < 0 || retries > RETRIES_MAX) {
+            throw fields.complaint("retries", "must be 0 to " + RETRIES_MAX + ", not " + retries);
+        }
+        return retries;
     }
 
     /** Returns every combination of the values under {@code set}. */

@@ -10,8 +10,15 @@ import java.util.Map;
  * @param name the run's directory within its campaign; it begins with the place in the suite
  * @param source where the scenario comes from, as {@code ./minos run} takes it
  * @param set the values of its parameters and settings
+ * @param retries how often it is repeated if it is UNKNOWN
  */
-public record SuiteRun(String name, String source, Scenario scenario, long seed, Map<String, String> set) {
+public record SuiteRun(String name, String source, Scenario scenario, long seed, Map<String, String> set,
+        int retries) {
+    /** Creates a run that is not repeated. */
+    public SuiteRun(String name, String source, Scenario scenario, long seed, Map<String, String> set) {
+        this(name, source, scenario, seed, set, 0);
+    }
+
     /** Creates a run whose parameters have their defaults. */
     public SuiteRun(String name, String source, Scenario scenario, long seed) {
         this(name, source, scenario, seed, Map.of());

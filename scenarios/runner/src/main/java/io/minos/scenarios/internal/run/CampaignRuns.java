@@ -49,7 +49,8 @@ public final class CampaignRuns {
         try (var campaign = CampaignDirectory.open(directory, suite.campaign(shard), baseline)) {
             Set<String> names = campaign.left();
             List<RunSeries.Renamed> left = suite.runs().stream().filter(run -> names.contains(run.name()))
-                    .map(run -> new RunSeries.Renamed(run.name(), planned.apply(run), () -> campaign.end(run.name())))
+                    .map(run -> new RunSeries.Renamed(run.name(), new RetriedRun(planned.apply(run), run.retries()),
+                            () -> campaign.end(run.name())))
                     .toList();
             terminal.println(campaign.campaign().sentence());
             try (var interruption = new Interruption(terminal, () -> "the same command resumes where it stopped: " + campaign.campaign().sentence())) {

@@ -33,9 +33,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -190,6 +192,13 @@ public final class RunRequest {
     /** Returns the scenario's own seed, or else a random one. */
     public long defaultSeed(String source) {
         return scenario(source).seed().orElseGet(RunRequest::freshSeed);
+    }
+
+    /** Returns a default seed for each run that the scenario's {@code repeat} asks for. */
+    public List<Long> defaultSeeds(String source) {
+        OptionalLong own = scenario(source).seed();
+        return Stream.generate(() -> own.orElseGet(RunRequest::freshSeed))
+                .limit(ScenarioFile.repeat(source, Catalogue.text(source))).toList();
     }
 
     /** Returns the scenario as its file has it, with the values of its parameters. */

@@ -232,7 +232,7 @@ public final class RunCommand extends StoreCommand {
         List<RunSeries.Part> runs = new ArrayList<>();
         for (String name : scenarios) {
             List<Long> all = seeds != null ? RunSeries.seeds(SeedRange.parse(seeds))
-                    : List.of(seed != null ? seed : request.defaultSeed(name));
+                    : seed != null ? List.of(seed) : request.defaultSeeds(name);
             RunPlanner.RunFactory run = request.plan(name, terminal()::println).run();
             all.forEach(used -> runs.add(run.with(used, request.command(name, used))));
         }
