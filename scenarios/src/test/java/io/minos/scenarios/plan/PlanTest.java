@@ -274,4 +274,15 @@ class PlanTest {
         Scenario hosted = Overrides.none().on(Optional.of(Hosts.parse("--hosts", "{n1: env, n2: env}"))).apply(asked);
         assertThat(Plan.of(hosted, EXISTING, false).scenario().cluster().hosts()).isPresent();
     }
+
+    @Test
+    void what_minos_withholds_from_an_existing_cluster_is_not_blamed_on_the_store() {
+        Scenario asked = Overrides.none().on(Optional.of(Hosts.parse("--hosts", "{n1: env, n2: env}")))
+                .apply(scenario("{kind: register}, {kind: api}, {kind: watch, negative: true}", "{kind: partition}"));
+
+        Plan plan = Plan.of(asked, EXISTING, false);
+
+        assertThat(plan.differences()).hasSize(2).allMatch(line -> line.contains("which Minos does not send"));
+        assertThat(plan.scenario().workloads(Workload.Watch.class)).noneMatch(Workload.Watch::negative);
+    }
 }

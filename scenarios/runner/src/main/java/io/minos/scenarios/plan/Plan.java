@@ -64,6 +64,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         Map<String, String> skippedFaults, Map<String, String> skippedChecks, boolean retargeted,
         List<String> storeLimits) {
 
+    private static final String WITHHELD = "Minos does not send to a cluster that others may use";
+
     /** What a cluster of one node allows. */
     public static final Offer SINGLE_NODE = new Offer() {
         @Override
@@ -197,7 +199,16 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
 
     /** Plans a run on an existing cluster, as {@link #of(Scenario, StoreProgram, boolean)} does. */
     public static Plan of(Scenario asked, Endpoints existing, boolean askHosts) {
-        return ofExisting(asked, existing, new Offer() {}, askHosts);
+        Plan plan = ofExisting(asked, existing, new Offer() {}, askHosts);
+        List<String> withheld = new ArrayList<>();
+        if (!asked.compactEvery().isZero()) {
+            withheld.add("Skipped: compactions, which " + WITHHELD + ".");
+        }
+        if (asked.workloads(Workload.Watch.class).anyMatch(Workload.Watch::negative)) {
+            withheld.add("Skipped: watches from negative revisions, which " + WITHHELD + ".");
+        }
+        return new Plan(plan.asked, plan.scenario, plan.skippedWorkloads, plan.skippedFaults, plan.skippedChecks,
+                plan.retargeted, withheld);
     }
 
     /** Plans a run on an existing cluster of an {@link io.minos.scenarios.store.AttachableStore}. */
@@ -238,7 +249,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         Map<String, String> faults = impossibleFaults(asked, offer);
         Scenario possible = asked
                 .withFaults(asked.faults().stream().filter(fault -> !faults.containsKey(fault.kind().text())).toList());
-        var conditions = new WorkloadDefinition.Conditions(offer::supports, Place.of(asked.cluster()) == Place.ATTACHED,
+        var conditions = new WorkloadDefinition.Conditions(offer::supports, Place.of(asked.cluster()).isAttached(),
                 changesMembers(possible));
         Scenario supported = possible.with(asked.definitions().stream()
                 .filter(workload -> !workloads.containsKey(workload.kind()))
@@ -287,7 +298,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         for (Workload workload : asked.workloads()) {
             List<String> lacking = workload.missing(offer::supports).stream().sorted().toList();
             if (!lacking.isEmpty()) {
-                skipped.put(workload.kind(), "needs " + String.join(", ", lacking) + ", which the store does not support");
+                skipped.put(workload.kind(), "needs " + String.join(", ", lacking) + ", which "
+                        + (isWithheld(asked, lacking) ? WITHHELD : "the store does not support"));
             }
             workload.definition().whyUnjudged(asked.promises(), offer.notJudged(), offer::supports)
                     .ifPresent(reason -> skipped.putIfAbsent(workload.kind(), "no check would apply to it: " + reason));
@@ -302,6 +314,12 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                     + "; name others with --workload");
         }
         return skipped;
+    }
+
+    /** Returns whether it is Minos that rules these operations out, whatever the store supports. */
+    private static boolean isWithheld(Scenario asked, List<String> operations) {
+        return Endpoints.of(asked.cluster().target()).filter(existing -> existing.store().isEmpty()).isPresent()
+                && operations.stream().noneMatch(Place.ATTACHED::supports);
     }
 
     private static Map<String, String> impossibleFaults(Scenario asked, Offer offer) {
@@ -335,6 +353,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         CheckSelection.skippedIn(new CheckSelection.Prospect(scenario.checks(), operations, supported,
                 scenario.promises(), offer.notJudged(), hasLogs, scenario.cluster().nodes()))
                 .forEach(check -> skipped.put(check.check(), check.reason()));
+        Place.of(scenario.cluster()).notJudged().forEach(check ->
+                skipped.replace(check, "Minos neither administers an existing cluster nor reads its files"));
         if (!scenario.checks().isEmpty() && skipped.keySet().containsAll(scenario.checks())) {
             throw new ScenarioException(scenario.name() + ": none of its checks applies to this cluster: "
                     + grouped(skipped) + "; name others, or remove checks");

@@ -332,7 +332,7 @@ public final class Run {
 
     /** Returns whether a fault of this run can do harm that outlasts the run, or a person has stated a hypothesis. */
     private boolean isExperiment() {
-        return !scenario.faults().isEmpty() && (Place.of(scenario.cluster()) == Place.ATTACHED
+        return !scenario.faults().isEmpty() && (Place.of(scenario.cluster()).isAttached()
                 || scenario.faultKinds().contains(FaultKind.COMMAND) || !scenario.experiment().hypothesis().isEmpty());
     }
 
