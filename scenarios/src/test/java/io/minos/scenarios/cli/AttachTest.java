@@ -8,6 +8,7 @@ import com.google.protobuf.Message;
 import com.sun.net.httpserver.HttpServer;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
 import io.minos.client.EtcdClient;
 import io.minos.client.HttpTransport;
 import io.minos.client.Outcome;
@@ -184,7 +185,7 @@ class AttachTest {
 
     @ParameterizedTest
     @CsvSource({"rm, Healed: f1 (command of n2).", "rmm, Fault f1 (command of n2) is NOT HEALED: n2: exit status 127"})
-    void an_interrupted_experiment_ends_with_the_state_of_its_fault(String heal, String state) throws Exception {
+    void an_interrupted_experiment_ends_with_the_state_of_its_fault_and_a_report(String heal, String state) throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         Process minos = new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName(), "run",
                 marking(heal, heal, "50s"), "--attach", urls(), "--yes", "--out", directory.resolve(heal).toString()).redirectErrorStream(true).start();
@@ -193,6 +194,9 @@ class AttachTest {
             minos.toHandle().destroy();
             assertThat(minos.waitFor(60, TimeUnit.SECONDS)).isTrue();
             assertThat(said.lines()).anyMatch(line -> line.startsWith(state));
+            Judgement judgement = JudgementFile.read(directory.resolve(heal).resolve("result.json"));
+            assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
+            assertThat(judgement.experiment().abort().reason()).isEqualTo("Minos was interrupted");
         } finally {
             minos.destroyForcibly();
         }
@@ -206,6 +210,17 @@ class AttachTest {
 
         assertThat(ended.status()).as(ended.text()).hasValue(2);
         assertThat(ended.text()).contains("too few to tell");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127.0.0.11, confirm these faults with --yes", "192.0.2.1, does not have the address 192.0.2.1"})
+    void hosts_are_checked_before_the_confirmation_and_may_be_on_loopback(String address, String line) throws Exception {
+        String fault = "{kind: command, inject: 'true', heal: 'true', parameters: {where: host}}";
+
+        execute("run", scenario("hosts", 2, fault), "--attach", urls(),
+                "--hosts", "{n1: {run: env, address: " + address + "}, n2: env, n3: env}");
+
+        assertThat(err.toString()).contains(line);
     }
 
     @Test
@@ -237,7 +252,7 @@ class AttachTest {
             minos.toHandle().destroy(); // its last words can still be read
 
             assertThat(minos.waitFor(60, TimeUnit.SECONDS)).isTrue();
-            assertThat(said.lines()).anyMatch(line -> line.startsWith("interrupted; the run's keys are deleted; "));
+            assertThat(said.lines()).anyMatch(line -> line.startsWith("interrupted; healing"));
         } finally {
             minos.destroyForcibly();
         }

@@ -6,6 +6,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.load.AbortWatch;
+import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.scenario.Abort;
 import java.time.Duration;
 import java.util.List;
@@ -38,11 +39,13 @@ final class Brake {
         this.recorder = recorder;
         this.schedule = schedule;
         this.watch = new AbortWatch(condition, System.nanoTime());
+        GracePeriod.accept();
     }
 
     /** Whether the load has to end; to be asked many times a second. */
     boolean isPulled() {
-        Optional<String> reason = pulled ? Optional.empty() : progress.tooFar(watch).or(this::died).or(this::healFailed);
+        Optional<String> reason = pulled ? Optional.empty() : progress.tooFar(watch).or(this::died).or(this::healFailed)
+                .or(() -> GracePeriod.hasBegun() ? Optional.of("Minos was interrupted") : Optional.empty());
         reason.ifPresent(this::pull);
         return pulled;
     }

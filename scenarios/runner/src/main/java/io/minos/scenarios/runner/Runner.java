@@ -17,6 +17,7 @@ import io.minos.scenarios.internal.assertion.AssertionCollector;
 import io.minos.scenarios.internal.composer.CommandLauncher;
 import io.minos.scenarios.internal.liveness.HangMonitor;
 import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.process.internal.GracePeriod;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -148,6 +149,8 @@ final class Runner implements Closeable {
     boolean recoverAndRead(LoadDriver load, boolean resume) throws InterruptedException {
         if (notices.needsPerson()) {
             return false; // Nothing can recover before that person has read the verdict.
+        } else if (GracePeriod.hasBegun()) {
+            return false;
         }
         enter(Phase.RECOVERY);
         boolean recovered = load.awaitRecovery();

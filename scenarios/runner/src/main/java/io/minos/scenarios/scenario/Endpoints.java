@@ -77,10 +77,8 @@ public record Endpoints(List<URI> urls) {
      * @throws ScenarioException if there is not one host for each member
      */
     public Scenario adapt(Scenario scenario) {
-        boolean filters = scenario.faultKinds().stream().anyMatch(kind ->
-                kind.needs().contains(Capability.LINKS) || kind.needs().contains(Capability.PACKETS));
         Optional<Hosts> hosts = scenario.cluster().hosts()
-                .filter(any -> filters || scenario.faults().stream().anyMatch(FaultSpec::runsOnHost));
+                .filter(any -> filtersPackets(scenario) || scenario.faults().stream().anyMatch(FaultSpec::runsOnHost));
         if (hosts.filter(all -> all.places().size() != urls.size()).isPresent()) {
             throw new ScenarioException(scenario.name() + ": hosts must lead to each of the " + urls.size()
                     + " members of the existing cluster, such as {n1: ssh a, n2: ssh b, n3: ssh c}");
@@ -88,6 +86,12 @@ public record Endpoints(List<URI> urls) {
         var cluster = new Scenario.Cluster(target(), urls.size(), store().isPresent() ? scenario.cluster().flags() : Map.of(),
                 scenario.cluster().diskBytes(), hosts, scenario.cluster().connections());
         return scenario.with(Map.of("cluster", cluster, "compactEvery", Duration.ZERO));
+    }
+
+    /** Returns whether a fault of the scenario needs the members' packet filters. */
+    public static boolean filtersPackets(Scenario scenario) {
+        return scenario.faultKinds().stream().anyMatch(kind ->
+                kind.needs().contains(Capability.LINKS) || kind.needs().contains(Capability.PACKETS));
     }
 
     /** Returns the plug-in that takes these URLs; empty for those of HTTP. */

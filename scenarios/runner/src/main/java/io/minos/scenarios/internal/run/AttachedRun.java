@@ -1,9 +1,11 @@
 package io.minos.scenarios.internal.run;
 
+import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.internal.attach.GuestCluster;
 import io.minos.scenarios.internal.console.Interruption;
 import io.minos.scenarios.internal.console.ProgressLine;
+import io.minos.scenarios.internal.etcd.attach.ExistingCluster;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.Options;
@@ -29,6 +31,17 @@ public record AttachedRun(RunEnvironment environment, Plan plan, String store, l
 
     private Scenario scenario() {
         return plan.scenario();
+    }
+
+    /** Refuses hosts that are not the members', so that nobody confirms a run that cannot start. It writes nothing. */
+    public void checkHosts() {
+        if (scenario().cluster().hosts().isPresent() && store.equals(ExistingCluster.STORE)) {
+            try {
+                opener.open(Path.of(name())).close();
+            } catch (IOException e) {
+                throw new HarnessFailure(String.valueOf(e.getMessage()), e);
+            }
+        }
     }
 
     /** As directories are called. */

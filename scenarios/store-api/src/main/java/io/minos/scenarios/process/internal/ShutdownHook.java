@@ -1,11 +1,19 @@
 package io.minos.scenarios.process.internal;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+
 /** Runs a task when the JVM shuts down, unless it is cancelled before. */
 public final class ShutdownHook {
     private final Thread thread;
+    private final AtomicBoolean pending = new AtomicBoolean(true);
 
     public ShutdownHook(String name, Runnable task) {
-        thread = new Thread(task, name);
+        thread = new Thread(() -> {
+            GracePeriod.awaitEnd();
+            if (pending.getAndSet(false)) {
+                task.run();
+            }
+        }, name);
         Runtime.getRuntime().addShutdownHook(thread);
     }
 
@@ -15,7 +23,7 @@ public final class ShutdownHook {
             Runtime.getRuntime().removeShutdownHook(thread);
             return true;
         } catch (IllegalStateException shuttingDown) {
-            return false;
+            return GracePeriod.hasBegun() && pending.getAndSet(false);
         }
     }
 }

@@ -11,6 +11,7 @@ import io.minos.scenarios.cli.internal.maelstrom.MaelstromCommand;
 import io.minos.scenarios.internal.console.RunLine;
 import io.minos.scenarios.internal.console.TimeLine;
 import io.minos.scenarios.internal.run.AttachedRun;
+import io.minos.scenarios.internal.run.ReportedExperiment;
 import io.minos.scenarios.internal.run.RunPlanner;
 import io.minos.scenarios.internal.run.RunRequest;
 import io.minos.scenarios.internal.run.RunSeries;
@@ -27,7 +28,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -187,8 +190,12 @@ public final class RunCommand extends StoreCommand {
             return 0;
         }
         List<RunSeries.Part> runs = planned(request);
-        attach.confirm(runs.stream().filter(AttachedRun.class::isInstance)
-                .map(run -> ((AttachedRun) run).plan().scenario()).distinct().toList(), terminal);
+        Map<Scenario, AttachedRun> attached = new LinkedHashMap<>();
+        runs.stream().filter(AttachedRun.class::isInstance).map(AttachedRun.class::cast)
+                .forEach(run -> attached.putIfAbsent(run.plan().scenario(), run));
+        attached.values().forEach(AttachedRun::checkHosts);
+        attach.confirm(List.copyOf(attached.keySet()), terminal);
+        runs.replaceAll(ReportedExperiment::of);
         return RunSeries.run(runs, out, Optional.ofNullable(budget).map(Overrides::duration), failFast, terminal);
     }
 

@@ -73,6 +73,7 @@ public class ExistingCluster extends GuestCluster {
 
     private final RequestCounter requests = new RequestCounter();
     private final Optional<Hosts> hosts;
+    private final boolean filtersPackets;
     private final Endpoints endpoints;
     private final AtomicReference<String> token = new AtomicReference<>("");
     private final EtcdConnector connector;
@@ -96,6 +97,7 @@ public class ExistingCluster extends GuestCluster {
      */
     public ExistingCluster(Scenario scenario, Endpoints endpoints, Access access, Path directory) throws IOException {
         this.hosts = scenario.cluster().hosts();
+        this.filtersPackets = Endpoints.filtersPackets(scenario);
         this.endpoints = endpoints;
         this.kept = scenario.expectedRunTime().multipliedBy(2).plus(KEPT_LONGER);
         long lease = (1L << 60) + (new SecureRandom().nextLong(1L << (60 - LEASE_BITS)) << LEASE_BITS);
@@ -122,12 +124,12 @@ public class ExistingCluster extends GuestCluster {
     /** @param run a name that no other run has on the members' hosts */
     private Capabilities capabilities(Path commandOutputs, String run) throws IOException {
         List<HostedNode> hosted = hosts.isEmpty() ? List.of()
-                : MemberHosts.find(hosts.get(), members.peerUrls());
+                : MemberHosts.find(hosts.get(), members.peerUrls(), filtersPackets);
         Map<String, Host> machines = new HashMap<>();
         hosted.forEach(node -> machines.put(node.address().name(), node.host()));
         Capabilities all = Capabilities.of(members.nodes(machines, commandOutputs))
                 .with(LeaderQuery.class, () -> leadership().map(Leadership::node));
-        if (hosted.isEmpty()) {
+        if (hosted.isEmpty() || !filtersPackets) {
             return all;
         }
         HostNetwork filters = new HostNetwork(hosted, run);
