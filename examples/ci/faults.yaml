@@ -7,10 +7,11 @@ workloads:
   - {kind: readers, rate: 20}
   - {kind: set}
   - {kind: txn}
-  - {kind: api, share: 2}
+  - {kind: api, share: 4}
   - {kind: watch}
 concurrency: 12
 rate: 150
+timeout: 2s
 duration: 19s
 faults:
   - {kind: partition, target: leader, at: 2s, for: 4s}

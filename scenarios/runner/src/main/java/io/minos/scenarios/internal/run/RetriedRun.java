@@ -4,6 +4,7 @@ import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.files.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -50,7 +51,8 @@ record RetriedRun(RunSeries.Part run, int retries) implements RunSeries.Part {
 
     /** A node's unexplained exit may be a rare crash, which a retry would hide. */
     private static boolean deservesRetry(Judgement judgement) {
-        return judgement.exitCode() == Verdict.UNKNOWN.exitCode() && judgement.checks().stream()
+        int exitCode = Baseline.recordedIn(judgement).exitCode(judgement);
+        return exitCode == Verdict.UNKNOWN.exitCode() && judgement.checks().stream()
                 .noneMatch(check -> check.check().equals(NodeLogs.NAME) && check.verdict() == Verdict.UNKNOWN);
     }
 }
