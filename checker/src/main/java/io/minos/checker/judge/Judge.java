@@ -246,7 +246,7 @@ public final class Judge {
     private static KnownBugs known(History history) {
         List<String> versions = new ArrayList<>(List.of(history.run().path("targetVersion").asText()));
         history.run().path("upgradedTo").forEach(version -> versions.add(version.asText()));
-        return KnownBugs.among(StoreProfile.of(history).knownBugs(history.run().path("target").asText()), versions);
+        return KnownBugs.among(StoreProfile.of(history).currentBugs(history.run().path("target").asText()), versions);
     }
 
     private static String at(Throwable e) {

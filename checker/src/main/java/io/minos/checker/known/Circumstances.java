@@ -3,6 +3,7 @@ package io.minos.checker.known;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.FaultTrait;
@@ -15,6 +16,7 @@ import io.minos.checker.internal.profile.CircumstanceRule.Source;
 import io.minos.checker.internal.profile.LogPattern;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
+import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -41,11 +44,13 @@ public final class Circumstances {
     private static final long AFTERMATH_NANOS = Duration.ofSeconds(10).toNanos();
     /** The runner polls for the leader, and may see a new one only after its first responses. */
     private static final long SEEN_LATE_NANOS = Duration.ofSeconds(2).toNanos();
+    /** Responses that a member sends together may be recorded so far apart on a busy machine. */
+    private static final long QUEUED_RESPONSE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Supplier<History> history;
     private final Map<String, Supplier<Stream<String>>> logs;
-    /** For each circumstance, the members that met it, and when they first did. */
-    private final Map<CircumstanceRule, Map<String, Long>> firstNanos = new HashMap<>();
+    /** For each circumstance, the members that met it, and when they did. */
+    private final Map<CircumstanceRule, Map<String, TreeSet<Long>>> metNanos = new HashMap<>();
 
     /** @param logs each node's log, line by line */
     public Circumstances(Supplier<History> history, Map<String, Supplier<Stream<String>>> logs) {
@@ -55,13 +60,20 @@ public final class Circumstances {
 
     /** Returns whether one of the members whose responses make up the anomaly had met the circumstance by then. */
     boolean precedesAtSameMember(CircumstanceRule circumstance, Anomaly anomaly) {
-        Map<String, Long> members = members(circumstance);
-        return anomaly.calls().stream().anyMatch(call -> members.getOrDefault(call.node(), Long.MAX_VALUE) < seenNanos(anomaly));
+        // A crash has no responses, and its summary begins with its member.
+        Stream<String> members = anomaly.calls().isEmpty() ? Stream.of(anomaly.summary().split(" ", 2)[0])
+                : anomaly.calls().stream().map(Call::node);
+        return members.anyMatch(member -> precedesAt(member, circumstance, anomaly));
+    }
+
+    private boolean precedesAt(String member, CircumstanceRule circumstance, Anomaly anomaly) {
+        Long last = members(circumstance).getOrDefault(member, new TreeSet<>()).lower(seenNanos(anomaly));
+        return last != null && (!circumstance.ongoing() || seenNanos(anomaly) - last <= AFTERMATH_NANOS);
     }
 
     /** Returns whether any member had met the circumstance when the anomaly was seen. */
     boolean precedes(CircumstanceRule circumstance, Anomaly anomaly) {
-        return members(circumstance).values().stream().anyMatch(nanos -> nanos < seenNanos(anomaly));
+        return members(circumstance).keySet().stream().anyMatch(member -> precedesAt(member, circumstance, anomaly));
     }
 
     /** As {@link #precedes}, and also if the anomaly has no time, as a panic without a timestamp has none. */
@@ -70,6 +82,8 @@ public final class Circumstances {
             case LEADER_CHANGE -> leaderChanged(anomaly);
             case STALLED_LEADER_DEPOSED -> deposedStalledLeader(anomaly);
             case FUTURE_WATCH -> watchesFuture(anomaly);
+            case FIRST_WATCH_EVENTS -> isInFirstEvents(anomaly);
+            case WRITE_DURING_WATCH_CREATION -> racesWithCreation(anomaly);
             case PROGRESS_REQUEST -> requestsProgress(anomaly);
             case LOG, CRASH, FAULT ->
                     seenNanos(anomaly) == 0 ? !members(circumstance).isEmpty() : precedes(circumstance, anomaly);
@@ -108,6 +122,31 @@ public final class Circumstances {
         return watches(anomaly).anyMatch(stream -> stream.watch().askProgress());
     }
 
+    /** Returns whether the anomaly is in the first response with events, and that came with the watch's confirmation. */
+    private boolean isInFirstEvents(Anomaly anomaly) {
+        return watches(anomaly).anyMatch(stream -> stream.responses().stream()
+                .filter(response -> !response.events().isEmpty()).limit(1)
+                .anyMatch(first -> shows(first, anomaly)
+                        && first.timeNanos() - stream.responses().get(0).timeNanos() <= QUEUED_RESPONSE_NANOS));
+    }
+
+    /** Returns whether the watch's member had reported none of the response's revisions before the watch was requested. */
+    private boolean racesWithCreation(Anomaly anomaly) {
+        return watches(anomaly).anyMatch(stream -> {
+            Operation watch = stream.request();
+            long reported = history.get().operations().stream()
+                    .filter(other -> other.completed() < watch.index() && Objects.equals(other.node(), watch.node()))
+                    .mapToLong(Operation::revision).max().orElse(0);
+            return stream.responses().stream().anyMatch(response -> shows(response, anomaly)
+                    && response.events().stream().allMatch(event -> event.revision() > reported));
+        });
+    }
+
+    private static boolean shows(WatchStream.Response response, Anomaly anomaly) {
+        Impossible impossible = anomaly.impossible();
+        return impossible != null && Objects.equals(impossible.line(), response.index());
+    }
+
     private Stream<WatchStream> watches(Anomaly anomaly) {
         return history.get().watches().stream().filter(stream -> anomaly.operations().contains(stream.request().index()));
     }
@@ -120,25 +159,26 @@ public final class Circumstances {
         return anomaly.calls().stream().mapToLong(Call::invokedNanos).min().orElse(seenNanos(anomaly));
     }
 
-    private Map<String, Long> members(CircumstanceRule circumstance) {
-        return firstNanos.computeIfAbsent(circumstance, rule -> read(rule, history.get()));
+    private Map<String, TreeSet<Long>> members(CircumstanceRule circumstance) {
+        return metNanos.computeIfAbsent(circumstance, rule -> read(rule, history.get()));
     }
 
-    private static long seenNanos(Anomaly anomaly) {
+    static long seenNanos(Anomaly anomaly) {
         return anomaly.prelude() != null ? anomaly.prelude().seenNanos() : anomaly.calls().stream()
                 .mapToLong(call -> Objects.requireNonNullElse(call.completedNanos(), call.invokedNanos())).max().orElse(0);
     }
 
-    private Map<String, Long> read(CircumstanceRule rule, History run) {
+    private Map<String, TreeSet<Long>> read(CircumstanceRule rule, History run) {
         boolean applies = !rule.nodes().equals(run.run().path("nodes").size() == 1 ? "several" : "one")
                 && (rule.sent().isEmpty() || run.operations().stream().anyMatch(sent -> sent.f().equals(rule.sent())));
-        Map<String, Long> found = new TreeMap<>();
+        Map<String, TreeSet<Long>> found = new TreeMap<>();
         if (!applies) return found;
         ObjLongConsumer<String> met = (node, nanos) -> (rule.everyMember() ? logs.keySet() : Set.of(node))
-                .forEach(member -> found.merge(member, nanos, Math::min));
+                .forEach(member -> found.computeIfAbsent(member, absent -> new TreeSet<>()).add(nanos));
         if (rule.source() == Source.FAULT) {
             EventIndex.of(run).faults().stream().filter(fault -> rule.faults().stream().anyMatch(fault::mayHave))
-                    .forEach(fault -> fault.targets().forEach(node -> met.accept(node, fault.injectedNanos())));
+                    .forEach(fault -> fault.targets().stream().filter(node -> hasEvidence(rule, fault, node))
+                            .forEach(node -> met.accept(node, fault.injectedNanos())));
         } else if (rule.source() == Source.CRASH) {
             crashes(run).forEach((node, times) -> firstCrash(rule, node, times).ifPresent(at -> met.accept(node, at)));
         } else {
@@ -148,6 +188,12 @@ public final class Circumstances {
                     .forEach(hit -> met.accept(node, hit.nanos())));
         }
         return found;
+    }
+
+    private static boolean hasEvidence(CircumstanceRule rule, RecordedFault fault, String node) {
+        return rule.evidence().stream().allMatch(pattern -> fault.evidence().stream()
+                .filter(seen -> fault.targets().size() == 1 || seen.detail().split("[ :]", 2)[0].equals(node))
+                .anyMatch(seen -> pattern.isSurelyIn(seen.detail())));
     }
 
     private List<Hit> hits(String node, Optional<LogPattern> one, Optional<LogPattern> other) {

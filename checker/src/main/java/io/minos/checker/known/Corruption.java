@@ -22,6 +22,11 @@ record Corruption(CircumstanceRule circumstance, Set<String> symptoms) {
             "lock", "lock-service", "election", "durability", "convergence", "hash", "revision", "serializable-reads",
             "session", "compaction", "versions", "responses", "backup");
 
+    /** Returns whether a damaged member can violate this check. */
+    static boolean canViolate(String check) {
+        return CONSEQUENCES.contains(check);
+    }
+
     /** Returns whether the run has a symptom. */
     boolean showsIn(List<CheckResult> results, Circumstances run) {
         return results.stream().anyMatch(result -> result.anomalies().stream()

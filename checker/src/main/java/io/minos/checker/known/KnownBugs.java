@@ -4,13 +4,17 @@ import io.minos.checker.internal.profile.BugDescription;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.KnownBug;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class KnownBugs {
     private static final String NODE_LOGS = "node-logs";
     private static final String RECOVERY = "recovery";
+    private static final Set<String> DIVERGENCE = Set.of("revision/shared", "convergence/diverged", "hash/diverged");
 
     /** The store's bugs in all versions. */
     private final List<BugDescription> documented;
@@ -62,8 +67,10 @@ public final class KnownBugs {
      * first.
      */
     public List<KnownBug> distinguishable() {
-        return rows.stream().filter(row -> lookingLike(row).findFirst().orElseThrow().equals(row))
-                .map(row -> row.bug()).toList();
+        Map<String, KnownBug> byName = new LinkedHashMap<>();
+        rows.stream().filter(row -> lookingLike(row).findFirst().orElseThrow().equals(row))
+                .forEach(row -> byName.putIfAbsent(row.bug().name(), row.bug()));
+        return List.copyOf(byName.values());
     }
 
     /** Returns whether none of these bugs is the one of this name, or shows in the same way. */
@@ -115,9 +122,47 @@ public final class KnownBugs {
                         .filter(anomaly -> !corruption.explains(result.check(), anomaly, run)).toList())).toList();
             }
         }
-        return results.stream().map(result -> result.with(result.anomalies().stream()
+        List<CheckResult> named = results.stream().map(result -> result.with(result.anomalies().stream()
                 .map(anomaly -> named(result.check(), anomaly, damaging, run)).toList()))
                 .map(result -> result.check().equals(NODE_LOGS) ? withTracesNamed(result) : result).toList();
+        for (BugDescription row : rows) {
+            if (!row.consequences().isEmpty()) named = withConsequences(row, named, run);
+        }
+        return unnamedAfterDivergence(named);
+    }
+
+    private static List<CheckResult> withConsequences(BugDescription row, List<CheckResult> results, Circumstances run) {
+        List<Anomaly> causes = results.stream().flatMap(result -> result.anomalies().stream()
+                .filter(anomaly -> fits(row, result.check(), anomaly, run))).toList();
+        return renamed(results, row.bug(), (check, anomaly) -> anomaly.looksLike() == null
+                && isAmong(row.consequences(), check, anomaly)
+                && causes.stream().anyMatch(cause -> sharesKeyOrRequest(cause, anomaly)));
+    }
+
+    private static boolean sharesKeyOrRequest(Anomaly cause, Anomaly other) {
+        Impossible culprit = cause.impossible();
+        return (cause.key() != null && cause.key().equals(other.key()))
+                || (culprit != null && other.operations().contains(culprit.operation()));
+    }
+
+    /**
+     * Members that have diverged for an unknown reason serve stale reads, lose leases and skip events. From then on such
+     * a symptom is no sign of a known bug, unless that has words or requests of its own.
+     */
+    private List<CheckResult> unnamedAfterDivergence(List<CheckResult> results) {
+        long divergedNanos = results.stream().flatMap(result -> result.anomalies().stream()
+                        .filter(anomaly -> anomaly.looksLike() == null && isAmong(DIVERGENCE, result.check(), anomaly)))
+                .mapToLong(Circumstances::seenNanos).min().orElse(Long.MAX_VALUE);
+        List<KnownBug> bySymptom = rows.stream().filter(row -> row.words().isEmpty() && !row.heldBack())
+                .map(BugDescription::bug).toList();
+        return renamed(results, null, (check, anomaly) -> anomaly.looksLike() != null && Corruption.canViolate(check)
+                && bySymptom.contains(anomaly.looksLike()) && Circumstances.seenNanos(anomaly) >= divergedNanos);
+    }
+
+    private static List<CheckResult> renamed(List<CheckResult> results, @Nullable KnownBug bug,
+            BiPredicate<String, Anomaly> chosen) {
+        return results.stream().map(result -> result.with(result.anomalies().stream()
+                .map(anomaly -> chosen.test(result.check(), anomaly) ? anomaly.like(bug) : anomaly).toList())).toList();
     }
 
     /** After the entry with the cause, Go repeats the panic's message and prints a stack trace. These get its name. */

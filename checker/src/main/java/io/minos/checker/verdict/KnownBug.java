@@ -2,6 +2,7 @@ package io.minos.checker.verdict;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A documented bug of a store, which an anomaly looks like. That it looks so is no proof; and whatever the cause, the promise was
@@ -10,12 +11,13 @@ import java.util.List;
  * @param name as its project knows it: "etcd issue 20221"
  * @param what happens, in a few words
  * @param mendedIn the first version without it, one for each line of releases, in order; none: nowhere yet
- * @param link to where it is discussed
+ * @param link to where it is discussed; may be empty
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record KnownBug(String name, String what, List<String> mendedIn, String link) {
     public KnownBug {
         mendedIn = Parts.list(mendedIn);
+        link = Objects.requireNonNullElse(link, "");
     }
 
     /** One sentence for a person. */

@@ -229,6 +229,7 @@ class KnownBugsTest {
         for (KnownBug bug : Stream.of("etcd", "zookeeper", "redis")
                 .flatMap(store -> StoreProfile.bundled(store).orElseThrow().knownBugs(store).stream())
                 .map(BugDescription::bug).toList()) {
+            if (bug.link().isEmpty()) continue; // OwnFindingsTest finds its page.
             List<String> lines = Files.readAllLines(Path.of("..", "docs",
                     bug.link().contains("/etcd/") ? "etcd.md" : bug.link().contains("/redis/") ? "redis.md" : "zookeeper.md"));
             assertThat(lines).as(bug.name()).anyMatch(line -> line.startsWith("| [") && line.contains("(" + bug.link() + ") | " + bug.what() + " | " + String.join(", ", bug.mendedIn())));

@@ -16,12 +16,13 @@ import java.util.Set;
  * @param after what must have happened before the anomaly
  * @param atSameMember whether that must have happened to a member whose responses make up the anomaly
  * @param corrupts whether the bug damages a member's data, so that it also explains the later anomalies
+ * @param consequences further symptoms, which count only for the key or the request of an anomaly that fits
  * @param triggers the parameters of a scenario without which it cannot happen
  * @param heldBack whether a run sends these triggers only after its final reads
  */
 public record BugDescription(KnownBug bug, List<Versions> versions, Set<String> symptoms, Optional<LogPattern> words,
-        Optional<CircumstanceRule> after, boolean atSameMember, boolean corrupts, List<String> triggers,
-        boolean heldBack) {
+        Optional<CircumstanceRule> after, boolean atSameMember, boolean corrupts, Set<String> consequences,
+        List<String> triggers, boolean heldBack) {
     /** @param isFixed whether {@code end} is the first version without the bug, and not the last known to have it */
     public record Versions(Version from, Version end, boolean isFixed) {
         private static Versions read(ProfileNode range) {
@@ -42,7 +43,7 @@ public record BugDescription(KnownBug bug, List<Versions> versions, Set<String> 
 
     static BugDescription read(ProfileNode bug, Map<String, CircumstanceRule> circumstances) {
         bug.withOnly("name", "link", "what", "versions", "symptoms", "words", "after", "atSameMember", "corrupts",
-                "triggers", "heldBack");
+                "consequences", "triggers", "heldBack");
         List<Versions> versions = bug.at("versions").list(Versions::read);
         List<String> fixedIn = versions.stream().filter(Versions::isFixed).map(range -> range.end.toString()).toList();
         Optional<CircumstanceRule> after = bug.at("after")
@@ -57,6 +58,7 @@ public record BugDescription(KnownBug bug, List<Versions> versions, Set<String> 
         return new BugDescription(new KnownBug(bug.required("name").text(), bug.required("what").text(), fixedIn, link),
                 versions, Set.copyOf(bug.required("symptoms").list(ProfileNode::text)),
                 bug.at("words").optional(ProfileNode::pattern), after, atSameMember, corrupts,
+                Set.copyOf(bug.at("consequences").list(ProfileNode::text)),
                 bug.at("triggers").list(ProfileNode::text), bug.at("heldBack").truth(false));
     }
 

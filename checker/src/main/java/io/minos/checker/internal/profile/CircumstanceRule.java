@@ -16,15 +16,19 @@ import java.util.TreeMap;
  * @param until the line that ends that work
  * @param following a line that the member must have logged earlier
  * @param faults the traits of the faults that bring it about at their targets
+ * @param evidence a part of what such a fault's evidence says about the member
+ * @param ongoing whether the member must have logged the line just before the anomaly, and not only at some time
  * @param nodes {@code one} or {@code several} if it needs such a cluster, or else empty
  * @param sent an operation that the run must have, or empty
  * @param everyMember whether all members meet it as soon as one does
  */
 public record CircumstanceRule(Source source, Optional<LogPattern> logged, Optional<LogPattern> until,
-        Optional<LogPattern> following, List<FaultTrait> faults, String nodes, String sent, boolean everyMember) {
-    /** The last four are about one anomaly, and a profile names them without defining them. */
+        Optional<LogPattern> following, List<FaultTrait> faults, Optional<LogPattern> evidence, boolean ongoing,
+        String nodes, String sent, boolean everyMember) {
+    /** All but the first three are about one anomaly, and a profile names them without defining them. */
     public enum Source {
-        LOG, CRASH, FAULT, LEADER_CHANGE, STALLED_LEADER_DEPOSED, FUTURE_WATCH, PROGRESS_REQUEST;
+        LOG, CRASH, FAULT, LEADER_CHANGE, STALLED_LEADER_DEPOSED, FUTURE_WATCH, FIRST_WATCH_EVENTS,
+        WRITE_DURING_WATCH_CREATION, PROGRESS_REQUEST;
 
         String text() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -36,7 +40,7 @@ public record CircumstanceRule(Source source, Optional<LogPattern> logged, Optio
         Map<String, CircumstanceRule> all = new TreeMap<>();
         for (Source source : EnumSet.range(Source.LEADER_CHANGE, Source.PROGRESS_REQUEST)) {
             all.put(source.text(), new CircumstanceRule(source, Optional.empty(), Optional.empty(), Optional.empty(),
-                    List.of(), "", "", false));
+                    List.of(), Optional.empty(), false, "", "", false));
         }
         all.putAll(circumstances.map(CircumstanceRule::read));
         return all;
@@ -48,16 +52,17 @@ public record CircumstanceRule(Source source, Optional<LogPattern> logged, Optio
             rule.withOnly("crash", "during", "until", "nodes", "sent", "everyMember");
             if (rule.has("during") != rule.has("until")) throw rule.wrong("needs both during and until, or neither");
         } else if (source == Source.FAULT) {
-            rule.withOnly("faults", "nodes", "sent", "everyMember");
+            rule.withOnly("faults", "evidence", "nodes", "sent", "everyMember");
         } else if (rule.has("logged")) {
-            rule.withOnly("logged", "following", "nodes", "sent", "everyMember");
+            rule.withOnly("logged", "following", "ongoing", "nodes", "sent", "everyMember");
         } else {
             throw rule.wrong("must be a mapping with logged, faults or crash: true");
         }
         return new CircumstanceRule(source,
                 rule.at(source == Source.CRASH ? "during" : "logged").optional(ProfileNode::pattern),
                 rule.at("until").optional(ProfileNode::pattern), rule.at("following").optional(ProfileNode::pattern),
-                rule.at("faults").list(ProfileNode::trait),
+                rule.at("faults").list(ProfileNode::trait), rule.at("evidence").optional(ProfileNode::pattern),
+                rule.at("ongoing").truth(false),
                 rule.at("nodes").optional(nodes -> nodes.oneOf("one", "several")).orElse(""), rule.at("sent").text(),
                 rule.at("everyMember").truth(false));
     }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * What is particular to one store, as data; docs/profiles.md has the format. A run writes a copy into the first line
@@ -116,6 +117,17 @@ public final class StoreProfile {
     /** Returns the known bugs, in all versions. A store that shares the profile of another has none of its bugs. */
     public List<BugDescription> knownBugs(String name) {
         return describes(name) ? knownBugs : List.of();
+    }
+
+    /**
+     * Returns the known bugs, and for a built-in store those that this version of Minos knows, which replace entries of
+     * the same name. So an older run gets the names that a baseline has today. Names change no verdict.
+     */
+    public List<BugDescription> currentBugs(String name) {
+        List<BugDescription> current = bundled(name).map(profile -> profile.knownBugs(name)).orElse(List.of());
+        List<String> names = current.stream().map(row -> row.bug().name()).toList();
+        return Stream.concat(knownBugs(name).stream().filter(row -> !names.contains(row.bug().name())), current.stream())
+                .toList();
     }
 
     /** Returns the store's terms. A store that shares the profile of another has the general ones. */

@@ -52,9 +52,11 @@ circumstances:
   unsynced-crash: {logged: 'WSREP: Recovered position: ', following: 'Options: .*flush_log_at_trx_commit=[02]'}
   reversed-history: {logged: 'Reversing history: '}
   no-sync-wait: {logged: 'Options: .*wsrep_sync_wait=0'}
+  prepared-at-restart: {logged: 'in prepared state after recovery', nodes: one}
   no-primary: {logged: 'Failed to establish quorum|is inconsistent to restored view|unable to rebootstrap'}
 
-# The numbered ones are from Jepsen's report on 12.1.2 to 12.2.2, and no fix is known. The others are by design.
+# The numbered ones are from Jepsen's report on 12.1.2 to 12.2.2, and no fix is known. One has its page in
+# docs/findings, and the others are by design.
 knownBugs:
   - name: MDEV-38976
     link: https://jira.mariadb.org/browse/MDEV-38976
@@ -66,6 +68,11 @@ knownBugs:
     what: commits are lost if all nodes crash and innodb_flush_log_at_trx_commit is not 1
     symptoms: [set/lost, durable-writes/lost, list-append/lost, predicate/lost, linearizable-register/lost-write]
     after: unsynced-crash
+  - name: Minos finding galera-lost-commits
+    what: a single node that crashes rolls back an acknowledged transaction that has set a savepoint
+    versions: [10.11 to 10.11.99]
+    symptoms: [set/lost, durable-writes/lost, list-append/lost, predicate/lost, linearizable-register/lost-write]
+    after: prepared-at-restart
   - name: MDEV-38977
     link: https://jira.mariadb.org/browse/MDEV-38977
     what: updates are lost, even without faults

@@ -104,10 +104,38 @@ circumstances:
   snapshot-with-auth: {logged: '"restoring auth store"|recovering auth store', sent: auth-change}
   alarm-with-auth: {logged: 'alarm NOSPACE raised|"alarm raised".*"NOSPACE"', sent: auth-change}
   clock-fault: {faults: [skews-clock]}
+  lost-snapshot-rename: {faults: [loses-unsynced-data], evidence: 'rename of \S+\.snap\.db to \S*snap/db\b'}
 
 # These are from the track record of etcd's robustness tests (tests/robustness/README.md), and the versions are from its
 # changelogs and the tags that have the fix. The first that fits is named, so the narrower of two comes first.
+# Those named "Minos finding" have their pages in docs/findings.
 knownBugs:
+  - name: Minos finding etcd-snapshot-power-cut
+    what: a member that loses power after it has installed a snapshot restarts with its old database
+    versions: [3.5 to 3.7.99]
+    symptoms: [convergence/behind, convergence/diverged, durability/lost, revision/went-back]
+    after: lost-snapshot-rename
+    corrupts: true
+  # The old database of a new member has no members.
+  - name: Minos finding etcd-snapshot-power-cut
+    what: a member that loses power after it has installed a snapshot restarts with its old database
+    versions: [3.5 to 3.7.99]
+    symptoms: [node-logs/panic]
+    words: 'failed to update; member unknown'
+    after: lost-snapshot-rename
+    atSameMember: true
+  - name: Minos finding etcd-watch-start
+    what: a watch without a start revision receives a concurrent write from before the revision of its creation
+    versions: [3.5.22 to 3.5.99, 3.6.2 to 3.7.99]
+    symptoms: [watch/event-before-start]
+    words: ': watch .* from now'
+    after: write-during-watch-creation
+  - name: Minos finding etcd-watch-prev-kv
+    what: the first events of a new watch lack their previous values
+    versions: [3.4 to 3.7.99]
+    symptoms: [watch/prev-value]
+    words: 'came without its previous value'
+    after: first-watch-events
   - name: etcd pull request 22386
     link: https://github.com/etcd-io/etcd/pull/22386
     what: under the alarm NOSPACE, deletions and changes of users and roles need no permission, except at a restarted member

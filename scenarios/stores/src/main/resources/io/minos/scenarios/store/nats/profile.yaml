@@ -24,3 +24,28 @@ settings:
     - bucket.allow_direct: [true, true, false]
     - bucket.compression: ['', '', true]
     - cluster.pool_size: ['', -1]
+
+circumstances:
+  damaged-compressed-block: {logged: 'smb\.truncate: error reading compression reader'}
+  # The server logs this every 2 s, once for each entry that it removes.
+  slow-catch-up: {logged: ' - S-\S+\] Expected first catchup entry to be a snapshot and peerstate', ongoing: true}
+
+# These have their pages in docs/findings.
+knownBugs:
+  - name: Minos finding nats-compressed-crash
+    what: the recovery from a crash damages a compressed stream, whose replica then never starts
+    versions: [2.15 to 2.15.99]
+    symptoms: [recovery, convergence/behind]
+    after: damaged-compressed-block
+  - name: Minos finding nats-refused-update
+    what: a former leader refuses a conditional write that the new leader applies
+    versions: [2.12 to 2.15.99]
+    symptoms: [linearizable-register/from-nowhere, responses/unwritten]
+    words: 'cas (\S+) \S+→(\S+) → refused, was \1=\2 '
+    after: leader-change
+    consequences: [versions, watch/phantom]
+  - name: Minos finding nats-slow-catch-up
+    what: a former leader needs 2 s for each uncommitted write before it catches up
+    versions: [2.15 to 2.15.99]
+    symptoms: [convergence/behind, recovery/no-writes, recovery/stuck-majority, watch/live]
+    after: slow-catch-up

@@ -20,7 +20,15 @@ logs:
   snapshotSaved: ['Snapshotting: ']
 
 circumstances:
-  snapshot: {logged: 'Getting a snapshot from leader'}
+  crash: {crash: true}
+  power-cut: {faults: [loses-unsynced-data]}
+  lost-log-header: {faults: [loses-unsynced-data], evidence: 'write to \S*/log\.\w+ \(bytes 0-'}
+  lost-log-write: {faults: [loses-unsynced-data], evidence: 'write to \S*/log\.'}
+  # The server passes its loss on if it is elected.
+  torn-record-after-failed-write:
+    logged: 'Last transaction was partial'
+    following: 'Severe unrecoverable error, from thread : SyncThread'
+    everyMember: true
   # The servers of a new ensemble sync too, from the zxid 0.
   leader-after-diff:
     logged: 'LEADING - LEADER ELECTION TOOK'
@@ -29,14 +37,49 @@ circumstances:
 
 # These are from ZooKeeper's pull requests 1110, 2111 and 2254. The versions follow the released sources, in which
 # 3.8.4 still lacks the fix that its issue lists for it.
+# Those named "Minos finding" have their pages in docs/findings.
 knownBugs:
+  - name: Minos finding zookeeper-full-disk
+    what: a server whose disk was full appends behind a torn record, and lacks those transactions after a restart
+    versions: [3.9 to 3.10.99]
+    symptoms: [convergence/diverged, durability/lost, linearizable-register/lost-write, linearizable-txn/lost-write, set/lost]
+    after: torn-record-after-failed-write
+    corrupts: true
+  - name: Minos finding zookeeper-power-cut (first snapshot)
+    what: a power cut empties the snapshots of a new server, which then exits at every start
+    versions: [3.9 to 3.10.99]
+    symptoms: [recovery/no-writes, recovery/node-down]
+    words: 'No snapshot found, but there are log entries'
+    after: power-cut
+    atSameMember: true
+  - name: Minos finding zookeeper-power-cut (replayed log)
+    what: a power cut takes a log that a server has replayed, and the server then exits at every start
+    versions: [3.9 to 3.10.99]
+    symptoms: [recovery/no-writes, recovery/node-down]
+    words: 'java\.io\.EOFException'
+    after: lost-log-header
+    atSameMember: true
+  - name: Minos finding zookeeper-power-cut (replayed log)
+    what: a power cut takes a log that a server has replayed, and the server then exits at every start
+    versions: [3.9 to 3.10.99]
+    symptoms: [recovery/no-writes, recovery/node-down]
+    words: 'Committed proposal cached out of order'
+    after: lost-log-write
+    atSameMember: true
+  # A lease is a session, and these are two writes of one session with one zxid.
+  - name: Minos finding zookeeper-session-takeover
+    what: after a session is taken over, a write gets the result of the session's previous write
+    versions: [3.9 to 3.10.99]
+    symptoms: [revision/shared]
+    words: ' on lease (\d+), ok .*\n.* on lease \1, ok '
+    consequences: [revision, versions, lease/gone, lease/partial]
   - name: ZOOKEEPER-2354
     link: https://github.com/apache/zookeeper/pull/1110
     what: 'a server that crashes after it has saved a leader''s snapshot, and before it has saved the new epoch, exits at every start'
     versions: [3.6 to 3.10.99]
     symptoms: [recovery/no-writes, recovery/node-down]
     words: 'The current epoch, \w+, is older than the last zxid'
-    after: snapshot
+    after: crash
   - name: ZOOKEEPER-4785
     link: https://issues.apache.org/jira/browse/ZOOKEEPER-4785
     what: a follower takes a new epoch before the transactions of its DIFF sync are on disk, and committed transactions are lost if it is then elected

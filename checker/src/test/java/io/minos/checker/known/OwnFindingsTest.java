@@ -1,0 +1,144 @@
+package io.minos.checker.known;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.Check;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Notation;
+import io.minos.checker.internal.durability.Convergence;
+import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.internal.watch.WatchCheck;
+import io.minos.checker.judge.Judge;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.Call;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A baseline accepts a known bug by its name, so each description is tried with and without its cause. */
+class OwnFindingsTest {
+    private static final String PREFIX = "Minos finding ";
+    private static final String STARTED = "facts started=2026-01-01T00:00:00Z nodes=n1,n2,n3 | ";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            etcd-watch-start;   w1 watch x from 0 | 0 w x 1 @2 | w1 created @2 | w1 > x=1~2 | w1.
+            -;                  0 w x 1 @2 | w1 watch x from 0 | w1 created @2 | w1 > x=1~2 | w1.
+            -;                  w1 watch x from 3 | 0 w x 1 @2 | w1 created @2 | w1 > x=1~2 | w1.
+            etcd-watch-prev-kv; 0 w x 1 @2 | w1 watch x from 3 prev | w1 created @2 | 0 w x 2 @3 | w1 > x=2~3 | w1.
+            -; 0 w x 1 @2 | w1 watch x from 3 prev | w1 created @2 | +2000 | 0 w x 2 @3 | w1 > x=2~3 | w1.
+            -; w1 watch x from 2 prev | w1 created @1 | 0 w x 1 @2 | w1 > x=1~2 | 0 w x 2 @3 | w1 > x=2~3 | w1.
+            """)
+    void a_race_in_the_creation_of_a_watch_explains_nothing_before_or_after_it(String name, String line) {
+        assertThat(names("etcd", "3.7.5", Notation.history(line), "", new WatchCheck())).containsOnly(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n2, 25e.snap.db, etcd-snapshot-power-cut", "n3, 25e.snap.db, -", "n2, db.tmp.7, -"})
+    void a_divergence_needs_the_lost_rename_of_a_snapshot_at_one_of_its_members(String node, String file, String name) {
+        List<Event> events = new ArrayList<>(Notation.history(STARTED + "fault f1 power-cut n1 | healed f1 true"
+                + " | 0:n1 sfinal * x=2~3 @3 | 0:n2 sfinal * x=1~2 @3").events());
+        for (Event event : events) {
+            if (event.f().equals(F.FAULT_INJECT)) {
+                ((ObjectNode) event.value()).putArray("target").add("n1").add("n2").add("n3");
+            } else if (event.f().equals(F.FAULT_HEALED)) {
+                ((ObjectNode) event.value()).putArray("evidence").addObject().put("what", "disk").put("detail",
+                        node + " kept nothing. It lost the rename of member/snap/" + file + " to member/snap/db");
+            }
+        }
+
+        assertThat(names("etcd", "3.7.5", History.of(events), "", new Convergence())).containsOnly(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SyncThread:1, zookeeper-full-disk", "CommitProcessor:1, -"})
+    void a_torn_record_explains_a_loss_only_after_a_failed_write_to_the_log(String thread, String name) {
+        String log = "00:00:01.000 Severe unrecoverable error, from thread : " + thread
+                + "\n00:00:02.000 Last transaction was partial.";
+
+        assertThat(names("zookeeper", "3.9.6", log, seen("set", "lost", 5, "s/1", ""))).containsExactly(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, nats-slow-catch-up", "30, -"})
+    void a_server_is_only_slow_while_it_goes_on_retrying(int second, String name) {
+        String log = "00:00:02.000 RAFT [a - S-R3F-b] Expected first catchup entry to be a snapshot and peerstate";
+
+        assertThat(names("nats", "2.15.3", log, seen("convergence", "behind", second, "x", ""))).containsExactly(name);
+    }
+
+    @Test
+    void a_consequence_needs_the_key_of_its_cause() {
+        assertThat(names("nats", "2.15.3", "",
+                seen("responses", "unwritten", 1, "x", "cas x v1→v2 → refused, was x=v2 (mod 3)"),
+                seen("watch", "phantom", 2, "x", ""),
+                seen("responses", "unwritten", 1, "y", "cas y v1→v2 → refused, was y=v9 (mod 3)"),
+                seen("watch", "phantom", 2, "y", "")))
+                .containsExactly("nats-refused-update", "nats-refused-update", "-", "-");
+    }
+
+    @Test
+    void after_an_unexplained_divergence_a_symptom_alone_names_no_bug() {
+        assertThat(names("etcd", "3.4.23", "", seen("linearizable-register", "stale-read", 1, "x", ""),
+                seen("revision", "shared", 2, "x", ""), seen("linearizable-register", "stale-read", 3, "x", "")))
+                .containsExactly("etcd issue 20418", "-", "-");
+    }
+
+    @Test
+    void an_older_copy_of_a_built_in_profile_gets_the_descriptions_of_today_and_keeps_its_others() throws IOException {
+        StoreProfile older = StoreProfile.ofCopy(new ObjectMapper().readTree("""
+                {"knownBugs": [{"name": "etcd issue 20221", "what": "too broad", "symptoms": ["watch"]},
+                  {"name": "ours", "what": "our own", "symptoms": ["lease"]}]}"""));
+
+        assertThat(older.currentBugs("etcd")).map(row -> row.bug().what()).doesNotContain("too broad")
+                .contains("our own", "a watch on a future revision receives older events");
+        assertThat(older.currentBugs("my-store")).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"etcd", "zookeeper", "nats"})
+    void a_profile_names_exactly_the_findings_that_have_a_page(String store) throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("..", "docs", "findings"))) {
+            assertThat(files.map(file -> file.getFileName().toString()).filter(name -> name.matches(store + "-.*\\.md")))
+                    .hasSameElementsAs(Stream.of(store, store + "/postgres").map(KnownBugs::namesOf).flatMap(List::stream)
+                            .filter(name -> name.startsWith(PREFIX)).map(name -> name.split(" ", -1)[2] + ".md").toList());
+        }
+    }
+
+    private static CheckResult seen(String check, String kind, int second, String key, String summary) {
+        long nanos = Duration.ofSeconds(second).toNanos();
+        Anomaly anomaly = new Anomaly(kind, summary, key, List.of(), List.of())
+                .with(List.of(new Call(1, 2L, "0", "n2", "", Call.Outcome.OK, nanos, nanos, 0)));
+        return new CheckResult(check, "", Verdict.INVALID, "", List.of(anomaly), 1, Map.of(), 0);
+    }
+
+    private static List<String> names(String store, String version, String log, CheckResult... found) {
+        return names(store, version, Notation.history(STARTED + "leader n1 2 | leader n2 3"), log, List.of(found));
+    }
+
+    private static List<String> names(String store, String version, History history, String log, Check check) {
+        return names(store, version, history, log,
+                new Judge(Runnable::run, Duration.ofMinutes(1)).judge(history, List.of(check)).checks());
+    }
+
+    private static List<String> names(String store, String version, History history, String log, List<CheckResult> found) {
+        return KnownBugs.of(store, version).namedIn(found, new Circumstances(() -> history, Map.of("n2", log::lines)))
+                .stream().flatMap(check -> check.anomalies().stream()).map(Anomaly::looksLike)
+                .map(bug -> bug == null ? "-" : bug.name().replace(PREFIX, "")).toList();
+    }
+}
