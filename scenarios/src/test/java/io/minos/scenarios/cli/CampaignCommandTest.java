@@ -75,6 +75,7 @@ class CampaignCommandTest {
             public Judgement perform(Path place, PrintWriter terminal) {
                 performed.add(run.name());
                 write(place.resolve("history.jsonl"), "");
+                write(place.resolve("report.html"), "");
                 if (failing.contains(run.name())) {
                     write(place.resolve("failure.log"), "no node started");
                     throw new IllegalStateException("no node started");
@@ -261,5 +262,18 @@ class CampaignCommandTest {
                 .contains("did not occur: lost-write", "<summary>1 run with only known findings");
         assertThat(file("merged/campaign.json")).contains("\"exitCode\" : 0", "\"countsAs\" : \"valid\"");
         assertThat(merge("parts", "--out", "merged")).isEqualTo(1);
+    }
+
+    @Test
+    void an_unknown_run_is_repeated_and_never_passes_and_an_invalid_one_is_not_repeated() {
+        suite = Suites.of(directory, "scenarios: [smoke]", "seeds: 1", "retries: 2");
+        endings.put("1-smoke-reference-1", Optional.of(Verdict.UNKNOWN));
+        assertThat(campaign(Shard.WHOLE, "unknown")).isEqualTo(2);
+        assertThat(performed).hasSize(3);
+        assertThat(directory.resolve("unknown/runs/1-smoke-reference-1/unknown-2.html")).exists();
+
+        endings.put("1-smoke-reference-1", Optional.of(Verdict.INVALID));
+        assertThat(campaign(Shard.WHOLE, "invalid")).isEqualTo(1);
+        assertThat(performed).hasSize(4);
     }
 }

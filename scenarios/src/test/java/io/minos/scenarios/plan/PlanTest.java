@@ -278,7 +278,8 @@ class PlanTest {
     @Test
     void what_minos_withholds_from_an_existing_cluster_is_not_blamed_on_the_store() {
         Scenario asked = Overrides.none().on(Optional.of(Hosts.parse("--hosts", "{n1: env, n2: env}")))
-                .apply(scenario("{kind: register}, {kind: api}, {kind: watch, negative: true}", "{kind: partition}"));
+                .apply(scenario("{kind: register}, {kind: api}, {kind: watch, perStream: 3, negative: true}",
+                        "{kind: partition}"));
 
         Plan plan = Plan.of(asked, EXISTING, false);
 

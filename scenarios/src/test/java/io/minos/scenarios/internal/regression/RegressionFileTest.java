@@ -71,7 +71,7 @@ class RegressionFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 10, 2", "1, 1, 5", "8, 10, 3", "2, 10, 16", "0, 10, 20"})
+    @CsvSource({"10, 10, 2", "1, 1, 5", "8, 10, 3", "2, 10, 18", "0, 10, 20"})
     void a_rarer_bug_or_a_smaller_sample_needs_more_runs(int failed, int runs, int needed) {
         assertThat(Repeats.needed(new RepeatRate(failed, runs))).isEqualTo(needed);
     }
