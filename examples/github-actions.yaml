@@ -31,6 +31,7 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4
+      # This job needs the same build of your store as the shards, since --candidate compares its files.
       - uses: actions/download-artifact@v4
         with: {pattern: shard-*, path: shards}
       - uses: OWNER/minos/.ci/action@main
@@ -41,6 +42,6 @@ jobs:
           artifact: whole
       - uses: OWNER/minos/.ci/action@main
         with:
-          args: gate policy.yaml whole
+          args: gate policy.yaml whole --candidate suite.yaml
           out: gate
           artifact: gate

@@ -1,4 +1,4 @@
-# Tests your store at each push, on GitHub Actions. The verdict is the job's summary, and the report an artifact.
+# Tests each pull request on GitHub Actions. The verdict is the job's summary, and the reports are an artifact.
 # Copy this file to .github/workflows, and replace OWNER/minos by the repository of Minos. See docs/ci.md.
 name: verdict
 on: [push, pull_request]
@@ -9,7 +9,9 @@ jobs:
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v4
-      - run: make my-store    # your build; the program takes etcd's flags and speaks its API
+      - run: make my-store    # your build, which ci/pull-request.yaml names as its target
       - uses: OWNER/minos/.ci/action@main
         with:
-          args: run --target etcd:./my-store
+          args: campaign ci/pull-request.yaml
+          baseline: ci/baseline.yaml
+          package: ${{ vars.MINOS_PACKAGE }}    # without it, the job builds Minos

@@ -1,11 +1,16 @@
-# Tests your store at each push, on GitLab CI. Each check is a case in the merge request's test report.
+# Tests your store at each push, and hunts in scheduled pipelines, on GitLab CI.
 # Copy this file to .gitlab-ci.yml, and replace OWNER/minos by a copy of Minos on your GitLab. See docs/ci.md.
 include:
   - project: OWNER/minos
     ref: main
     file: .ci/gitlab.yml
 
-# Your build, in your own image. The program takes etcd's flags, speaks its API, and must run in the next job's image.
+variables:
+  MINOS_URL: $CI_SERVER_URL/OWNER/minos.git    # set MINOS_PACKAGE instead, and no job builds Minos
+  MINOS_REF: main
+  MINOS_BASELINE: ci/baseline.yaml
+
+# Your build, in your own image. The program must run in the image of the next jobs.
 build:
   stage: build
   image: golang:1
@@ -17,8 +22,17 @@ build:
 verdict:
   extends: .minos
   stage: test
-  variables:
-    MINOS_URL: $CI_SERVER_URL/OWNER/minos.git
-    MINOS_REF: main
   script:
-    - minos run --target etcd:./my-store --out verdict
+    - minos campaign ci/pull-request.yaml --out verdict
+
+hunt:
+  extends: .minos
+  stage: test
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule"
+  timeout: 3 hours
+  cache:
+    key: minos-hunt
+    paths: [.minos/, verdict/]
+  script:
+    - minos hunt --target etcd:./my-store --extend 2h --out verdict

@@ -6,32 +6,43 @@ inputs:
       A command of Minos without --out, such as "run --target etcd:./my-store". Quotes group words, and nothing is
       expanded. If it is empty, the action only puts minos on the PATH of later steps.
     default: ""
+  package:
+    description: The path or URL of the tar.gz that "./minos package" makes. If it is empty, the action builds Minos.
+    default: ""
+  baseline:
+    description: The file with the accepted findings, which the command gets as --baseline.
+    default: ""
   out:
-    description: The directory for the results. It must be new or empty.
+    description: The directory for the results. It must be new or empty, unless the command resumes.
     default: verdict
   artifact:
     description: The name of the artifact with that directory, which must be unique in the workflow. Empty uploads none.
     default: verdict
 outputs:
   exit-code:
-    description: The exit code of Minos. 0 is VALID, 1 INVALID, 2 UNKNOWN, 254 wrong usage, and 255 a failure of Minos.
-    value: ${{ steps.run.outputs.exit-code }}
+    description: The exit code of Minos. 0 is a pass, 1 a finding, 2 UNKNOWN, 254 wrong usage, and 255 a failure of Minos.
+    value: ${{ steps.run.outputs.exit-code || steps.install.outputs.exit-code }}
 runs:
   using: composite
   steps:
     - id: sources
+      if: inputs.package == ''
       shell: bash
       run: bash "$GITHUB_ACTION_PATH/step" identify
     - uses: actions/cache/restore@v4
       id: cache
+      if: inputs.package == ''
       with:
         path: ${{ runner.temp }}/minos
         key: ${{ steps.sources.outputs.key }}
-    - shell: bash
+    - id: install
+      shell: bash
+      env:
+        PACKAGE: ${{ inputs.package }}
       run: bash "$GITHUB_ACTION_PATH/step" install
     # Saved at once, because the cache action saves nothing after a job that failed.
     - uses: actions/cache/save@v4
-      if: steps.cache.outputs.cache-hit != 'true'
+      if: inputs.package == '' && steps.cache.outputs.cache-hit != 'true'
       with:
         path: ${{ runner.temp }}/minos
         key: ${{ steps.sources.outputs.key }}
@@ -40,10 +51,13 @@ runs:
       shell: bash
       env:
         ARGS: ${{ inputs.args }}
+        BASELINE: ${{ inputs.baseline }}
         OUT: ${{ inputs.out }}
       run: bash "$GITHUB_ACTION_PATH/step" run
     - uses: actions/upload-artifact@v4
       if: always() && inputs.args != '' && inputs.artifact != ''
       with:
         name: ${{ inputs.artifact }}
-        path: ${{ inputs.out }}
+        path: |
+          ${{ inputs.out }}
+          !${{ inputs.out }}/**/nodes/*.data/**

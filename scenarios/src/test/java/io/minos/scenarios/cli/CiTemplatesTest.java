@@ -29,7 +29,9 @@ class CiTemplatesTest {
             #!/bin/bash
             printf '%s\\n' "$@" >>"$CALLS"
             if [ "$1" = setup ]; then mkdir -p "$3/bin" && cp "$0" "$3/bin/minos"; exit; fi
-            sleep 0.02 && mkdir "${!#}" && echo INVALID >"${!#}/summary.md"
+            if [ "$2" = typo ]; then echo 'minos: there is no <typo>' >&2; exit 254; fi
+            out=${!#} && if [ "$2" = --shard ]; then out=$out/shard-1-of-2; fi
+            sleep 0.02 && mkdir -p "$out" && echo INVALID >"$out/summary.md"
             exit 1
             """;
 
@@ -62,10 +64,11 @@ class CiTemplatesTest {
         return Question.run(command, Duration.ofMinutes(1));
     }
 
-    private Question.Ended action(String args) throws IOException {
+    private Question.Ended action(String args, String... inputs) throws IOException {
         List<String> steps = new ArrayList<>();
         yaml(".ci/action/action.yml").at("/runs/steps").forEach(step -> steps.add(step.path("run").asText()));
-        return shell(String.join("\n", steps), "ARGS=" + args, "OUT=verdict");
+        return shell(String.join("\n", steps),
+                Stream.concat(Stream.of("ARGS=" + args, "OUT=verdict"), Stream.of(inputs)).toArray(String[]::new));
     }
 
     @Test
@@ -77,6 +80,42 @@ class CiTemplatesTest {
         assertThat(directory.resolve("GITHUB_STEP_SUMMARY")).hasContent("INVALID");
         assertThat(directory.resolve("GITHUB_PATH")).hasContent(directory.resolve("temp/minos/bin").toString());
         assertThat(directory.resolve("GITHUB_OUTPUT")).content().matches("key=minos-[0-9a-f]{64}\nexit-code=1\n");
+    }
+
+    /** Leaves no checkout that could be built. */
+    private void pack() {
+        assertThat(shell("tar -czf minos.tar.gz -C .. minos/minos && rm ../minos/minos").status()).hasValue(0);
+    }
+
+    @Test
+    void the_action_takes_a_package_and_a_baseline_and_summarizes_a_shard() throws IOException {
+        pack();
+
+        assertThat(action("campaign --shard 1/2", "PACKAGE=minos.tar.gz", "BASELINE=our bugs").status()).hasValue(1);
+
+        assertThat(Files.readAllLines(directory.resolve("CALLS"))).containsSequence("--baseline", "our bugs");
+        assertThat(directory.resolve("GITHUB_STEP_SUMMARY")).hasContent("INVALID");
+    }
+
+    @Test
+    void the_action_summarizes_a_usage_error() throws IOException {
+        assertThat(action("run typo").status()).hasValue(Main.USAGE);
+        assertThat(action("run", "PACKAGE=gone.tar.gz").status()).hasValue(Main.USAGE);
+
+        assertThat(directory.resolve("GITHUB_STEP_SUMMARY")).content()
+                .contains("exit code 254", "\n    minos: there is no <typo>\n", "the input package must be");
+    }
+
+    @Test
+    void the_gitlab_job_takes_a_package_and_a_baseline_and_reports_a_usage_error() throws IOException {
+        pack();
+
+        Question.Ended ended = shell(yaml(".ci/gitlab.yml").at("/.minos/before_script/0").asText() + "minos run typo",
+                "MINOS_PACKAGE=minos.tar.gz", "MINOS_BASELINE=our bugs", "CI_PROJECT_DIR=.", "TMPDIR=" + directory);
+
+        assertThat(ended.status()).as(ended.text()).hasValue(Main.USAGE);
+        assertThat(directory.resolve("CALLS")).hasContent("run\ntypo\n--baseline\nour bugs");
+        assertThat(directory.resolve("store/minos-error.xml")).content().contains("there is no &lt;typo&gt;</error>");
     }
 
     @Test
@@ -100,15 +139,15 @@ class CiTemplatesTest {
             assertThat(ended.status()).as(ended.text()).hasValue(1);
         }
 
-        assertThat(Files.readAllLines(directory.resolve("CALLS"))).filteredOn(word -> word.matches("setup|run"))
-                .containsExactly("setup", "run", "run", "setup", "run");
+        assertThat(Files.readAllLines(directory.resolve("CALLS"))).filteredOn(word -> word.matches("setup|campaign"))
+                .containsExactly("setup", "campaign", "campaign", "setup", "campaign");
         JsonNode artifacts = yaml(".ci/gitlab.yml").at("/.minos/artifacts");
         assertThat(artifacts.at("/paths/0").asText()).isEqualTo("verdict/");
-        assertThat(artifacts.at("/reports/junit").asText()).isEqualTo("verdict/" + Reports.JUNIT);
+        assertThat(artifacts.at("/reports/junit/0").asText()).isEqualTo("verdict/" + Reports.JUNIT);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"github-actions.yaml", "github-verdict.yaml"})
+    @ValueSource(strings = {"github-actions.yaml", "github-verdict.yaml", "github-hunt.yaml"})
     void a_workflow_passes_actionlint_with_the_inputs_that_the_action_has(String example) throws IOException {
         StoreRuns.assumeInstalled("actionlint");
         String workflow = Files.readString(Manual.ROOT.resolve("examples").resolve(example));

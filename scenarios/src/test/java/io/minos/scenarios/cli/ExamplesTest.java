@@ -24,7 +24,7 @@ import picocli.CommandLine;
 /** The files in {@code examples}: what they start exists, and what they say twice is the same. */
 class ExamplesTest {
     private static final Path EXAMPLES = Manual.ROOT.resolve("examples");
-    private static final Pattern COMMAND = Pattern.compile("(?:(?<![\\w/])(?:\\./)?minos|args:) ((?:campaign|merge|run|gate) [^\"|\n]*)");
+    private static final Pattern COMMAND = Pattern.compile("(?:(?<![\\w/])(?:\\./)?minos|args:) ((?:campaign|hunt|merge|run|gate) [^\"|\n]*)");
 
     private static JsonNode yaml(String file) throws Exception {
         return new YAMLMapper().readTree(EXAMPLES.resolve(file).toFile());
@@ -33,6 +33,7 @@ class ExamplesTest {
     @Test
     void the_suite_is_one() {
         assertThat(SuiteFile.read(EXAMPLES.resolve("suite.yaml")).runs()).hasSize(40);
+        assertThat(SuiteFile.read(EXAMPLES.resolve("ci/pull-request.yaml")).runs()).hasSize(2);
     }
 
     @Test
@@ -44,7 +45,8 @@ class ExamplesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"github-actions.yaml", "github-verdict.yaml", "gitlab-ci.yml", "kubernetes-job.yaml", "slurm.sbatch"})
+    @ValueSource(strings = {"github-actions.yaml", "github-verdict.yaml", "github-hunt.yaml",
+            "gitlab-ci.yml", "kubernetes-job.yaml", "slurm.sbatch"})
     void the_commands_are_understood(String file) throws Exception {
         List<String> commands = COMMAND.matcher(Files.readString(EXAMPLES.resolve(file))).results()
                 .map(found -> found.group(1).strip() + (found.group().startsWith("args:") ? " --out verdict" : "")).toList();
@@ -82,7 +84,8 @@ class ExamplesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"io-points.yaml", "crash-before-wal.yaml", "crash-in-compaction.yaml", "crash-in-defragmentation.yaml",
-        "faults.yaml", "files.yaml", "links.yaml", "packets.yaml", "operators.yaml", "disks.yaml", "failpoints.yaml"})
+        "faults.yaml", "files.yaml", "links.yaml", "packets.yaml", "operators.yaml", "disks.yaml", "failpoints.yaml",
+            "experiment.yaml"})
     void a_scenario_is_fit_for_real_nodes_and_is_read_as_it_is_written(String file) {
         Scenario scenario = RealRun.checked(ScenarioFile.read(EXAMPLES.resolve(file)), file);
 

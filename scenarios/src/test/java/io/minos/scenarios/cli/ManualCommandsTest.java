@@ -44,6 +44,7 @@ class ManualCommandsTest {
             "(tar|sudo apt-get|docker|minos) ", "unpacks, installs or runs the package; PackagedLauncherTest",
             "./minos levels .*--(target|attach) ", "runs a database at each level; StoreLevelsTest",
             "./minos shrink ", "runs clusters for minutes; ShrinkRunCommandTest, ShrinkingTest",
+            "./minos regression ", "needs a shrunk finding; RegressionFileTest",
             "./minos node wal ", "needs a member's files; WalDumpTest, LogDigestTest",
             "./minos node snapshot ", "needs a member's files; SnapshotStatusTest",
             "./minos node restore ", "needs a snapshot; RestoreTest",
