@@ -180,7 +180,10 @@ public final class RunFindings {
             return head.anomaly().looksLike() == null ? head.cause() : head.anomaly().looksLike().name();
         }
         // Which field of which response shows damaged data is chance.
-        return head.rule().damages() && !anomaly.rule().isListed() && CauseRule.isOfData(anomaly.kind())
-                ? "wrong-state" : anomaly.cause();
+        if (!head.rule().damages() || anomaly.rule().isListed()) {
+            return anomaly.cause();
+        }
+        return CauseRule.isOfData(anomaly.kind()) ? "wrong-state"
+                : CauseRule.isDerived(anomaly.kind()) ? "wrong-" + anomaly.check().check() + "-state" : anomaly.cause();
     }
 }
