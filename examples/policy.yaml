@@ -1,8 +1,8 @@
 # What a build must show before it ships: the campaign of suite.yaml meets it. See docs/gate.md.
-targets: [reference]      # or etcd 3.6; --candidate picks one build of several
+#   minos gate policy.yaml RUNS --candidate suite.yaml
+targets: [reference]      # or etcd 3.6
 scenarios: {smoke: 8, partitions: 8, kills: 8, pauses: 8, disk-full: 8}
 maxAge: 14d
-minDuration: 10s
 checks: [linearizable-register, linearizable-txn, watch, durability]
 faults: 40
 limits: {withoutSuccess: 20s}

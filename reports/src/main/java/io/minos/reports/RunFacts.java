@@ -46,6 +46,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
 
     /** Where the name by itself would be taken for something else. */
     private static final Map<String, String> LABELS = Map.ofEntries(entry("durationMillis", "Load"),
+            entry("scenarioDurationMillis", "Load that the scenario states"),
             entry("version", "Minos"), entry("target", "Store"), entry("targetVersion", "Store's version"),
             entry("targetSha256", "SHA-256 of its program"), entry("targetFiles", "Files of its program"),
             entry("finalTarget", "Store at the end"), entry("finalTargetVersion", "Version at the end"),

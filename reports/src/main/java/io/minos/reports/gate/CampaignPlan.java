@@ -12,11 +12,19 @@ import java.util.Optional;
  * @param runs of the whole suite, whichever shard this is
  * @param unreadable why its record cannot be read; empty if it can
  * @param missingShards of a hunt, the shards that are in none of the gate's directories
+ * @param set the values of a hunt's {@code --set}; empty if it has none, or did not record them
+ * @param copiedFrom the suite's name if the directory has only copies of its runs; otherwise empty
  */
-public record CampaignPlan(Path directory, String suiteSha256, List<Slot> runs, String unreadable, List<String> missingShards) {
+public record CampaignPlan(Path directory, String suiteSha256, List<Slot> runs, String unreadable,
+        List<String> missingShards, String set, String copiedFrom) {
     public CampaignPlan {
         runs = List.copyOf(runs);
         missingShards = List.copyOf(missingShards);
+    }
+
+    public CampaignPlan(Path directory, String suiteSha256, List<Slot> runs, String unreadable,
+            List<String> missingShards) {
+        this(directory, suiteSha256, runs, unreadable, missingShards, "", "");
     }
 
     public CampaignPlan(Path directory, String suiteSha256, List<Slot> runs, String unreadable) {
@@ -24,7 +32,7 @@ public record CampaignPlan(Path directory, String suiteSha256, List<Slot> runs, 
     }
 
     public CampaignPlan lacking(List<String> shards) {
-        return new CampaignPlan(directory, suiteSha256, runs, unreadable, shards);
+        return new CampaignPlan(directory, suiteSha256, runs, unreadable, shards, set, copiedFrom);
     }
 
     /**

@@ -65,7 +65,9 @@ final class Campaigns {
                 missing.add(new Place(name, "it was run on another build"));
             }
         });
-        String campaign = "The campaign in " + shards.get(0).directory()
+        String suite = shards.get(0).copiedFrom();
+        String campaign = "The campaign " + (suite.isEmpty() ? "" : "of the suite " + suite + " with copied runs ")
+                + "in " + shards.get(0).directory()
                 + (shards.size() == 1 ? "" : " and " + Units.count(shards.size() - 1, "other place"));
         List<String> missingShards = shards.get(0).missingShards();
         if (missing.isEmpty() && !missingShards.isEmpty()) {

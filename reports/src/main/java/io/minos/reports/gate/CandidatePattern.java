@@ -24,6 +24,10 @@ public record CandidatePattern(String name, String sha256) {
         return new CandidatePattern(name, sha256);
     }
 
+    boolean hasDigest() {
+        return !sha256.isEmpty() && !sha256.equals(Candidate.NO_DIGEST);
+    }
+
     public boolean matches(Candidate candidate) {
         boolean digestFits = sha256.equals(Candidate.NO_DIGEST) ? candidate.sha256().isEmpty()
                 : candidate.sha256().startsWith(sha256);

@@ -41,13 +41,18 @@ final class CandidateRuns {
         this.all = all;
         this.own = all.stream().filter(run -> isOwn(run.provenance())).toList();
         for (WeighedRun run : own) {
-            age(run.provenance(), limits, now).or(() -> length(run.provenance(), limits))
+            age(run.provenance(), limits, now).or(() -> length(run, limits, names))
                     .ifPresent(why -> excluded.put(run, why));
         }
         this.undecided = own.stream().filter(run -> !run.decided() && !excluded.containsKey(run)).toList();
         undecided.forEach(run -> excluded.put(run, "It is undecided: " + run.undecided().says()));
         excludeRepeats(names);
         this.counted = own.stream().filter(run -> !excluded.containsKey(run)).toList();
+    }
+
+    /** Returns the same runs as they count under limits that have no maxAge. */
+    CandidateRuns under(RunLimits limits, ScenarioNames names) {
+        return new CandidateRuns(candidate, all, limits, names, Instant.EPOCH);
     }
 
     Candidate candidate() {
@@ -122,15 +127,19 @@ final class CandidateRuns {
         });
     }
 
-    private static Optional<String> length(Provenance run, RunLimits limits) {
-        return limits.minDuration(run.fact("scenario")).flatMap(least -> {
-            if (run.duration().isEmpty()) {
-                return Optional.of("It does not say how long it was, and the policy has a minDuration.");
-            }
-            return run.duration().filter(duration -> duration.toMillis() < least.toMillis())
-                    .map(duration -> "Its load lasted " + Units.millis(duration.toMillis()) + "; minDuration is "
-                            + Units.millis(least.toMillis()) + ".");
-        });
+    /** The policy's minDuration replaces the scenario's own duration as the shortest load that counts. */
+    private static Optional<String> length(WeighedRun run, RunLimits limits, ScenarioNames names) {
+        Optional<Duration> demanded = limits.minDuration(run.run().scenario());
+        if (run.provenance().duration().isEmpty()) {
+            return demanded.filter(least -> !least.isZero())
+                    .map(least -> "It does not say how long it was, and the policy has a minDuration.");
+        }
+        long millis = run.provenance().duration().get().toMillis();
+        return demanded.or(() -> names.statedDuration(run.run())).map(Duration::toMillis)
+                .filter(least -> millis < least).map(Units::millis)
+                .map(least -> "Its load lasted " + Units.millis(millis) + (demanded.isPresent()
+                        ? "; minDuration is " + least + "."
+                        : " of its scenario's " + least + ". To count it, give the policy a minDuration."));
     }
 
     /** An upgrade makes another run of the same scenario and seed. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What is known of one candidate, for the top of the reports.
@@ -34,15 +35,26 @@ public record CandidateSummary(Candidate candidate, String files, Optional<Perio
     /** The starts of the first and the last run. */
     public record Period(Instant first, Instant last) {}
 
-    static CandidateSummary of(CandidateRuns runs, Policy policy, Evidence evidence, Instant now) {
+    static CandidateSummary of(CandidateRuns runs, Policy policy, Evidence evidence, List<CandidatePattern> picks,
+            Instant now) {
         List<Instant> starts = runs.counted().stream().flatMap(run -> run.provenance().started().stream()).sorted()
                 .toList();
         Optional<Period> tested = starts.stream().findFirst()
                 .map(first -> new Period(first, starts.get(starts.size() - 1)));
         String files = runs.own().stream().filter(run -> run.provenance().initial().equals(runs.candidate()))
-                .map(run -> run.run().fact(Provenance.FILES)).filter(names -> !names.isEmpty()).findFirst().orElse("");
-        Coverage coverage = Coverage.of(runs.counted(), policy, new ScenarioNames(evidence.builtIn()));
+                .map(run -> run.run().fact(Provenance.FILES)).filter(text -> !text.isEmpty()).findFirst().orElse("");
+        ScenarioNames names = new ScenarioNames(evidence.builtIn());
+        Coverage coverage = Coverage.of(runs.counted(), policy, names);
         List<String> notes = new ArrayList<>(missingFacts(runs));
+        boolean isBound = Stream.concat(picks.stream(), policy.targets().keySet().stream().map(CandidatePattern::parse))
+                .anyMatch(pattern -> pattern.hasDigest() && pattern.matches(runs.candidate()));
+        if (!isBound && !runs.candidate().sha256().isEmpty()) {
+            notes.add("The build may have changed since these runs. To check that, give --candidate its program, or "
+                    + "the scenario file that starts it.");
+        }
+        runs.own().stream().filter(run -> !run.provenance().setOptions().isEmpty())
+                .map(run -> names.label(run.run()) + " ran with " + run.provenance().setOptions() + ".").distinct()
+                .forEach(notes::add);
         tested.map(period -> Duration.between(period.first(), now))
                 .filter(age -> policy.runLimits().maxAge().isEmpty() && age.compareTo(OLD) > 0).ifPresent(age ->
                         notes.add("The oldest counted run is " + Times.span(age) + " old; the policy has no maxAge."));

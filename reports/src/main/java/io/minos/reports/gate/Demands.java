@@ -64,7 +64,7 @@ final class Demands {
         lostWrites();
         findings.addAll(Campaigns.findings(evidence.campaigns(), runs.candidate()));
         policy.scenarios().forEach(this::scenario);
-        findings.addAll(policy.hunt().findings(runs));
+        findings.addAll(policy.hunt().findings(runs, evidence.campaigns()));
         policy.targets().forEach((target, least) -> {
             if (CandidatePattern.parse(target).matches(runs.candidate())) {
                 atLeast("targets", target, counted.size(), least, "");
@@ -76,6 +76,7 @@ final class Demands {
                 counted.stream().map(run -> run.run().judgement().coverage()).toList()));
         findings.addAll(AssertionDemands.findings(policy.assertions(), runs));
         policy.least().forEach(this::amount);
+        someFault();
         policy.limits().forEach(this::limit);
         if (policy.performance() != null) {
             findings.addAll(Slowdown.of(policy.performance(), baseline(),
@@ -195,7 +196,7 @@ final class Demands {
         long others = namesakes.stream().filter(run -> !names.meets(run.run(), demand)).count();
         long excluded = namesakes.size() - others - meeting.size();
         String hint = (others == 0 ? "" : " Another content has this name in " + Units.count(others, "run")
-                + ": a different file, or one that was run with --workload, fewer nodes or skipped faults.")
+                + ": a different file, or one that was run with --set, --workload, fewer nodes or skipped faults.")
                 + (excluded == 0 ? "" : " The list of runs says why the gate does not count " + excluded + " more.");
         if (namesakes.isEmpty() && !counted.isEmpty()) {
             hint = " The candidate has run only " + counted.stream().map(run -> names.label(run.run())).distinct()
@@ -249,6 +250,19 @@ final class Demands {
         long count = counted.stream().mapToLong(run -> amount.in(run.run().judgement())).sum();
         findings.add(new Finding(amount.text(), "", count < least ? Verdict.UNKNOWN : Verdict.VALID,
                 amount.words(count) + demands(least)));
+    }
+
+    /** A policy does without faults by {@code faults: 0}, or by pinning only scenarios that plan none. */
+    private void someFault() {
+        if (policy.least().containsKey(Amount.FAULTS) || counted.isEmpty()
+                || counted.stream().anyMatch(run -> Amount.FAULTS.in(run.run().judgement()) > 0)) {
+            return;
+        }
+        if (policy.scenarios().isEmpty() || !policy.scenarios().keySet().stream().allMatch(names::isPinned)
+                || counted.stream().anyMatch(run -> !run.provenance().plannedFaults().isEmpty())) {
+            findings.add(new Finding(Amount.FAULTS.text(), "", Verdict.UNKNOWN, "No counted run had a fault that took "
+                    + "effect. Run a scenario with faults, or write faults: 0 in the policy."));
+        }
     }
 
     private static String demands(long least) {

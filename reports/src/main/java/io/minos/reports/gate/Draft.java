@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
+import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Policy.RunLimits;
 import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.RecordedRuns;
@@ -15,6 +16,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -34,8 +36,9 @@ import java.util.function.Function;
  *
  * @param violations that somebody may want to waive
  * @param candidates the builds that it was drafted from; none if no run counts
+ * @param warnings sentences on why it may demand less than its user expects
  */
-public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate> candidates) {
+public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate> candidates, List<String> warnings) {
     /** Amounts may fall to a half, and outages may double. */
     private static final int ROOM = 2;
     /** An election that needs a second round can take several times as long as all that a few runs saw. */
@@ -46,6 +49,12 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
     /** As many as a hunt itself tolerates. */
     private static final double HUNT_UNKNOWN_PERCENT = 20;
     private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.DOWN);
+    private static final RunLimits ANY_LENGTH =
+            new RunLimits(Optional.empty(), Map.of(RunLimits.EVERY_SCENARIO, Duration.ZERO));
+
+    public Draft(Policy policy, List<Fingerprint> violations, List<Candidate> candidates) {
+        this(policy, violations, candidates, List.of());
+    }
 
     public Draft(Policy policy, List<Fingerprint> violations) {
         this(policy, violations, List.of());
@@ -74,13 +83,31 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
         Map<String, Integer> targets = new TreeMap<>();
         candidates.stream().filter(runs -> !runs.candidate().store().isEmpty())
                 .forEach(runs -> targets.put(releaseLine(runs.candidate()), 1));
+        RunLimits runLimits = runLimits(all, scenarios.keySet());
+        // A shortened scenario that is not demanded has no minDuration, so its runs will not count.
+        List<CandidateRuns> counting = candidates.stream()
+                .map(runs -> runs.under(new RunLimits(Optional.empty(), runLimits.minDurations()), names)).toList();
+        List<Map<String, List<WeighedRun>>> counted = counting.stream()
+                .map(runs -> runs.counted().stream().collect(groupingBy(scenario))).toList();
         Map<String, Integer> checks = new LinkedHashMap<>();
-        reliable(suites, WeighedRun::checks).forEach(check -> checks.put(check, 1));
-        Policy policy = new Policy("", scenarios, targets, checks, amounts(candidates), 0, limits(candidates, suites),
-                null, null, List.of(), runLimits(all, scenarios.keySet()), coverage(candidates), hunt(candidates));
+        reliable(counted, WeighedRun::checks).forEach(check -> checks.put(check, 1));
+        Policy policy = new Policy("", scenarios, targets, checks, amounts(counting), 0, limits(counting, counted),
+                null, null, List.of(), runLimits, coverage(counting), hunt(counting, evidence.campaigns()));
         List<Fingerprint> violations = candidates.stream().flatMap(runs -> runs.own().stream())
                 .flatMap(run -> run.violations().stream()).map(Violation::fingerprint).distinct().toList();
-        return new Draft(policy, violations, candidates.stream().map(CandidateRuns::candidate).toList());
+        return new Draft(policy, violations, candidates.stream().map(CandidateRuns::candidate).toList(),
+                warnings(evidence, candidates, policy));
+    }
+
+    private static List<String> warnings(Evidence evidence, List<CandidateRuns> candidates, Policy policy) {
+        List<String> warnings = new ArrayList<>();
+        candidates.stream().flatMap(runs -> Campaigns.findings(evidence.campaigns(), runs.candidate()).stream())
+                .filter(finding -> finding.verdict() != Verdict.VALID).map(Finding::says).distinct()
+                .forEach(says -> warnings.add(says + " This draft demands only the runs that are here."));
+        if (policy.least().getOrDefault(Amount.FAULTS, 1L) == 0) {
+            warnings.add("No fault took effect in the runs of a target, so this draft ships without any.");
+        }
+        return warnings;
     }
 
     private static List<CandidateRuns> candidates(Evidence evidence, List<CandidatePattern> picks,
@@ -88,7 +115,7 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
         List<WeighedRun> runs = evidence.runs().runs().stream().map(run -> WeighedRun.of(run, Waivers.NONE, false)).toList();
         return new Selection(evidence.runs().runs(), List.of(), picks).builds().stream()
                 .filter(build -> picks.isEmpty() || picks.stream().anyMatch(pick -> pick.matches(build)))
-                .map(build -> new CandidateRuns(build, runs, RunLimits.NONE, names, Instant.EPOCH))
+                .map(build -> new CandidateRuns(build, runs, ANY_LENGTH, names, Instant.EPOCH))
                 .filter(build -> !build.counted().isEmpty())
                 .collect(groupingBy(build -> releaseLine(build.candidate()), TreeMap::new, toList())).values().stream()
                 .map(line -> line.get(0)).toList();
@@ -115,17 +142,18 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
             // A leader change in a run without faults is an accident of the machine.
             long count = candidates.stream().mapToLong(runs -> runs.counted().stream().map(run -> run.run().judgement())
                     .filter(judgement -> amount == Amount.OPERATIONS || !judgement.faults().isEmpty())
-                    .mapToLong(amount::in).sum()).min().orElse(0) / ROOM;
-            if (count > 0) {
-                least.put(amount, BigDecimal.valueOf(count).round(TWO_DIGITS).longValue());
+                    .mapToLong(amount::in).sum()).min().orElse(0);
+            if (count >= ROOM || (count == 0 && amount == Amount.FAULTS)) {
+                least.put(amount, BigDecimal.valueOf(count / ROOM).round(TWO_DIGITS).longValue());
             }
         }
         return least;
     }
 
     /** The next hunt draws other scenarios, so only its size is demanded. */
-    private static HuntDemand hunt(List<CandidateRuns> candidates) {
-        long runs = candidates.stream().mapToLong(build -> HuntDemand.distinct(build.counted()).size()).min().orElse(0);
+    private static HuntDemand hunt(List<CandidateRuns> candidates, List<CampaignPlan> hunts) {
+        long runs = candidates.stream().mapToLong(build -> HuntDemand.bySettings(build.counted(), hunts).values()
+                .stream().mapToInt(List::size).max().orElse(0)).min().orElse(0);
         return runs == 0 ? HuntDemand.NONE
                 : new HuntDemand(Math.max(1, runs / ROOM), Duration.ZERO, OptionalDouble.of(HUNT_UNKNOWN_PERCENT));
     }

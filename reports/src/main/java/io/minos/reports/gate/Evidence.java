@@ -2,6 +2,7 @@ package io.minos.reports.gate;
 
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,9 +23,14 @@ public record Evidence(RecordedRuns runs, List<CampaignPlan> campaigns, List<Rec
     }
 
     /** @param faultKinds by which a run without a digest is recognised as some other scenario */
-    public record BuiltInScenario(String sha256, Set<String> faultKinds) {
+    public record BuiltInScenario(String sha256, Set<String> faultKinds, Duration duration) {
         public BuiltInScenario {
             faultKinds = Set.copyOf(faultKinds);
+        }
+
+        /** Creates a scenario whose duration is not known. */
+        public BuiltInScenario(String sha256, Set<String> faultKinds) {
+            this(sha256, faultKinds, Duration.ZERO);
         }
     }
 }

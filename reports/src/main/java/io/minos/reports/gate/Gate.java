@@ -37,6 +37,8 @@ public final class Gate {
 
         List<Finding> findings = new ArrayList<>(selection.findings());
         evidence.runs().unusable().stream().filter(each -> !each.isRun())
+                .filter(each -> candidates.isEmpty()
+                        || candidates.stream().anyMatch(candidate -> candidate.isInvolved(each.provenance())))
                 .forEach(empty -> findings.add(new Finding("directories", "", Verdict.UNKNOWN, empty.why())));
         boolean several = candidates.size() > 1 || policy.targets().size() > 1;
         for (CandidateRuns candidate : candidates) {
@@ -44,7 +46,7 @@ public final class Gate {
             Demands.findings(policy, evidence, candidate, today).forEach(finding -> findings.add(finding.of(target)));
         }
         List<CandidateSummary> summaries = candidates.stream()
-                .map(candidate -> CandidateSummary.of(candidate, policy, evidence, now)).toList();
+                .map(candidate -> CandidateSummary.of(candidate, policy, evidence, picks, now)).toList();
         Sensitivity clean = summaries.stream().map(CandidateSummary::clean)
                 .min(Comparator.comparingLong(Sensitivity::runs)).orElse(new Sensitivity(0));
         List<WaiverUse> waivers = policy.waivers().stream()

@@ -5,10 +5,15 @@ import io.minos.reports.plot.Units;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * How much hunting a policy demands.
@@ -45,22 +50,40 @@ public record HuntDemand(long runs, Duration load, OptionalDouble unknownPercent
         return unknownPercent.isPresent() && isDrawn(run);
     }
 
-    List<Finding> findings(CandidateRuns candidate) {
-        List<WeighedRun> counted = distinct(candidate.counted());
+    /** Groups the distinct drawn runs by their hunts' {@code --set}, since each value makes another store to test. */
+    static Map<String, List<WeighedRun>> bySettings(List<WeighedRun> runs, List<CampaignPlan> hunts) {
+        Map<String, String> settings = new HashMap<>();
+        hunts.forEach(hunt -> hunt.runs().forEach(slot ->
+                slot.run().ifPresent(run -> settings.put(run.identity(), hunt.set()))));
+        return runs.stream().filter(HuntDemand::isDrawn).collect(Collectors.groupingBy(
+                run -> settings.getOrDefault(run.run().identity(), ""), TreeMap::new,
+                Collectors.collectingAndThen(Collectors.toList(), HuntDemand::distinct)));
+    }
+
+    List<Finding> findings(CandidateRuns candidate, List<CampaignPlan> hunts) {
+        Map<String, List<WeighedRun>> groups = bySettings(candidate.counted(), hunts);
+        Comparator<List<WeighedRun>> progress = Comparator.<List<WeighedRun>, Boolean>comparing(
+                group -> group.size() >= runs && loadOf(group).compareTo(load) >= 0).thenComparing(List::size);
+        Map.Entry<String, List<WeighedRun>> best = groups.entrySet().stream().max(Map.Entry.comparingByValue(progress))
+                .orElse(Map.entry("", List.of()));
+        List<WeighedRun> counted = best.getValue();
+        String which = (best.getKey().isEmpty() ? "" : " They have --set " + best.getKey() + ".")
+                + (groups.size() > 1 ? " Hunts with another --set are not added to them." : "");
         List<Finding> findings = new ArrayList<>();
         if (runs > 0) {
             findings.add(new Finding(RULE, "runs", verdict(counted.size() >= runs), "The gate counts "
-                    + Units.count(counted.size(), "drawn run") + "; the policy demands " + Units.count(runs) + "."));
+                    + Units.count(counted.size(), "drawn run") + "; the policy demands " + Units.count(runs) + "."
+                    + which));
         }
         if (!load.isZero()) {
             Duration done = loadOf(counted);
             findings.add(new Finding(RULE, "load", verdict(done.compareTo(load) >= 0), "The drawn runs have "
                     + (done.isZero() ? "no load" : Units.millis(done.toMillis()) + " of load") + "; the policy demands "
-                    + Units.millis(load.toMillis()) + "."));
+                    + Units.millis(load.toMillis()) + "." + which));
         }
         unknownPercent.ifPresent(percent -> {
             List<WeighedRun> undecided = candidate.undecided().stream().filter(HuntDemand::isDrawn).toList();
-            int all = counted.size() + undecided.size();
+            int all = groups.values().stream().mapToInt(List::size).sum() + undecided.size();
             findings.add(new Finding(RULE, "unknown", verdict(undecided.size() * 100.0 <= percent * all),
                     "Of " + Units.count(all, "drawn run") + ", " + Units.count(undecided.size())
                             + (undecided.size() == 1 ? " is" : " are") + " UNKNOWN; the policy allows "

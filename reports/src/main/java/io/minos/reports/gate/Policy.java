@@ -83,7 +83,7 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
                 List.of());
     }
 
-    /** Counts runs of any age and length. */
+    /** Counts runs of any age. */
     public Policy(String name, Map<String, Integer> scenarios, Map<String, Integer> targets,
             Map<String, Integer> checks, Map<Amount, Long> least, int unknown, Map<Measure, Duration> limits,
             @Nullable Performance performance, @Nullable Bugs bugs, List<Waiver> waivers) {

@@ -5,6 +5,7 @@ import io.minos.reports.gate.Evidence.BuiltInScenario;
 import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,6 +31,17 @@ record ScenarioNames(Map<String, BuiltInScenario> builtIn) {
             return name + "@" + (sha256.isEmpty() ? Candidate.NO_DIGEST : Candidate.abbreviated(sha256));
         }
         return sha256.isEmpty() || isBuiltIn(name) ? name : name + "@" + Candidate.abbreviated(sha256);
+    }
+
+    /** Returns whether a demand stands for one content, whatever becomes of the user's files. */
+    boolean isPinned(String demand) {
+        return demand.contains("@") || isBuiltIn(demand);
+    }
+
+    /** Returns the duration that the run's scenario states. Older runs record none, but a built-in one is known. */
+    Optional<Duration> statedDuration(RecordedRun run) {
+        return new Provenance(run).scenarioDuration()
+                .or(() -> builtIn(run.scenario()).filter(any -> !isImpostor(run)).map(BuiltInScenario::duration));
     }
 
     boolean meets(RecordedRun run, String demand) {

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the builds that a gate decides about: one for each target of the policy. It never guesses between two. */
@@ -25,6 +26,7 @@ final class Selection {
 
     private final List<Candidate> builds;
     private final List<CandidatePattern> picks;
+    private final Optional<String> severalFiles;
     private final Map<Candidate, String> chosen = new LinkedHashMap<>();
     private final List<Finding> findings = new ArrayList<>();
 
@@ -41,6 +43,8 @@ final class Selection {
                 .sorted(Comparator.comparing(run -> run.started().orElse(Instant.MIN), Comparator.reverseOrder()))
                 .map(Provenance::candidate).distinct().toList();
         this.picks = picks;
+        this.severalFiles = runs.stream().map(run -> run.fact(Provenance.FILES)).filter(files -> files.contains(", "))
+                .findFirst();
         List<CandidatePattern> all = wanted.isEmpty() ? List.of(CandidatePattern.ANY) : wanted;
         picks.forEach(pick -> check(pick, all));
         if (findings.isEmpty()) {
@@ -66,7 +70,8 @@ final class Selection {
     private void check(CandidatePattern pick, List<CandidatePattern> targets) {
         List<Candidate> picked = builds.stream().filter(pick::matches).toList();
         if (picked.isEmpty()) {
-            missing(CANDIDATE, "", "No run is of " + pick + ". " + whatThereIs());
+            missing(CANDIDATE, "", "No run is of " + new CandidatePattern(pick.name(),
+                    Candidate.abbreviated(pick.sha256())) + ". " + whatThereIs() + remedy(pick));
         } else if (picked.stream().noneMatch(build -> targets.stream().anyMatch(target -> target.matches(build)))) {
             missing(CANDIDATE, "", "--candidate " + pick + " is not among the policy's targets: "
                     + targets.stream().map(CandidatePattern::toString).collect(joining(", ")) + ".");
@@ -95,6 +100,15 @@ final class Selection {
                         + RunFacts.quoted(first.id()) + ".");
             }
         }
+    }
+
+    private String remedy(CandidatePattern pick) {
+        if (!pick.hasDigest()) {
+            return "";
+        }
+        return severalFiles.filter(files -> pick.name().isEmpty())
+                .map(files -> " A digest here covers several files (" + files + "), so give --candidate the scenario "
+                        + "file or the target.").orElse(" Test the build that ships.");
     }
 
     private String whatThereIs() {

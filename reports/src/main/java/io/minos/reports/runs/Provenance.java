@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads from a run's facts what it tested, when and for how long. Older runs lack some of these facts. */
 public record Provenance(Map<String, Object> facts) {
@@ -22,10 +23,13 @@ public record Provenance(Map<String, Object> facts) {
     public static final String MIXED_VERSIONS = "mixedVersions";
     /** The SHA-256 of the scenario's content. */
     public static final String SCENARIO_SHA256 = "scenarioSha256";
+    /** The duration that the scenario states. It is present only if the load was planned to be shorter. */
+    public static final String SCENARIO_DURATION = "scenarioDurationMillis";
     /** See {@link #skippedFaults}. */
     public static final String SKIPPED_FAULTS = "faultsLeftOut";
 
     private static final String SIMULATOR = "simulator";
+    private static final Pattern SET_OPTION = Pattern.compile("(?<= )--set ([^' \\\\]++|'[^']*+'|\\\\.)++");
     private static final Pattern PLANTED_BUG = Pattern.compile("(?:with the planted bug|--mutant)[ =]([\\w-]+)");
 
     public Provenance(RecordedRun run) {
@@ -102,7 +106,22 @@ public record Provenance(Map<String, Object> facts) {
 
     /** Returns the planned length of the load. */
     public Optional<Duration> duration() {
-        return facts.get("durationMillis") instanceof Number millis
+        return millis("durationMillis");
+    }
+
+    /** Returns the duration that the scenario states, if the run has recorded that it was shortened. */
+    public Optional<Duration> scenarioDuration() {
+        return millis(SCENARIO_DURATION);
+    }
+
+    /** Returns the options {@code --set} of the run's command line; an empty text if it has none. */
+    public String setOptions() {
+        return SET_OPTION.matcher(fact("command")).results().map(option -> option.group())
+                .collect(Collectors.joining(" "));
+    }
+
+    private Optional<Duration> millis(String fact) {
+        return facts.get(fact) instanceof Number millis
                 ? Optional.of(Duration.ofMillis(millis.longValue())) : Optional.empty();
     }
 

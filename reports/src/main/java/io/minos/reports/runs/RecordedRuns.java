@@ -44,7 +44,7 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
 
     /**
      * @param why a sentence
-     * @param isRun false for a given directory that holds no run at all
+     * @param isRun false for a given directory that holds no run at all, or that lacks a run with a violation
      * @param provenance what the first line of its history says; without facts if that cannot be read either
      */
     public record Unusable(Path directory, String why, boolean isRun, Provenance provenance) {

@@ -33,7 +33,7 @@ class GateCandidateTest extends GateFixture {
                 faults: 8
                 limits: {withoutSuccess: 5s}
                 bugs: {oneRunIn: 2, confidence: 90%}
-                """, "runs")).isEqualTo(SHIP);
+                """, "runs", "--candidate=@aaaaaaaa")).isEqualTo(SHIP);
 
         assertThat(printed).contains("is complete, with 4 runs").doesNotContain("note:");
         assertThat(report("gate.html")).containsSubsequence("SHIP</h1>", "etcd 3.6.17", BUILD, "Tested", " UTC",
@@ -176,11 +176,15 @@ class GateCandidateTest extends GateFixture {
     }
 
     @Test
-    void a_shortened_run_counts_unless_the_policy_demands_a_length() throws IOException {
+    void a_shortened_run_counts_only_if_the_policy_gives_a_length() throws IOException {
         run("kills", 1).with("durationMillis", 8000).in("runs/a");
+        run("kills", 1).with("scenario", "mine").with("scenarioDurationMillis", 50_000).in("own/a");
 
-        assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(SHIP);
-        assertThat(report("gate.html")).contains(">8 s<");
+        assertThat(gate("scenarios: [mine]", "own")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(report("gate.html")).contains(">8 s<", "give the policy a minDuration");
+        assertThat(minos("gate", "--init", "runs")).isZero();
+        assertThat(gate(printed, "runs")).isEqualTo(SHIP);
         assertThat(gate("{scenarios: [kills], minDuration: 8s}", "runs")).isEqualTo(SHIP);
         assertThat(gate("{scenarios: [kills], minDuration: 30s}", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("{scenarios: [kills], minDuration: {kills: 9s}}", "runs")).isEqualTo(NOT_ENOUGH);
@@ -210,7 +214,7 @@ class GateCandidateTest extends GateFixture {
         assertThat(gate("targets: [reference 0.2.0]", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
         run("smoke", 1).with("target", "reference").of("0.2.0", BUILD).in("runs/clean");
-        assertThat(gate("{}", "runs")).isEqualTo(SHIP);
+        assertThat(gate("faults: 0", "runs")).isEqualTo(SHIP);
         assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(NOT_ENOUGH);
     }
 

@@ -85,7 +85,6 @@ class GateHuntTest extends GateFixture {
     @Test
     void the_runs_of_a_hunt_do_not_ship_without_its_list_of_runs() throws IOException {
         hunt("hunt", 1, Verdict.VALID, Verdict.INVALID);
-        Files.writeString(directory.resolve("hunt/runs/hunt-1").resolve(CampaignDirectory.HUNT_RUN), "{}");
         FileTrees.delete(directory.resolve("hunt/runs/hunt-2"));
         Files.delete(directory.resolve("hunt/campaign.json"));
 
@@ -110,5 +109,17 @@ class GateHuntTest extends GateFixture {
 
         assertThat(gate("hunt: {}", "hunt")).isEqualTo(Main.USAGE);
         assertThat(gate("hunt: {runs: 1, load: }", "hunt")).isEqualTo(Main.USAGE);
+    }
+
+    @Test
+    void hunts_with_different_settings_are_not_added_up() {
+        hunt("first", 1, Verdict.VALID, Verdict.VALID);
+        hunt("second", 11, Verdict.VALID);
+        assertThat(gate("hunt: {runs: 3}", "first", "second")).isEqualTo(SHIP);
+
+        write(directory.resolve("first/hunt.json"), "{\"subject\": {\"set\": \"sync=off\"}}");
+
+        assertThat(gate("hunt: {runs: 3}", "first", "second")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("counts 2 drawn runs", "They have --set sync=off.");
     }
 }

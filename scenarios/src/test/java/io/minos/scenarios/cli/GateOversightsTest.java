@@ -9,7 +9,12 @@ import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.store.Stores;
+import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.Shard;
+import io.minos.scenarios.suite.Suite;
+import io.minos.scenarios.suite.SuiteFile;
+import io.minos.scenarios.suite.SuiteRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,13 +72,18 @@ class GateOversightsTest extends GateFixture {
     void copies_of_a_campaigns_runs_without_its_record_must_be_complete_too() throws IOException {
         campaign("night", Shard.WHOLE, identity());
         Files.move(directory.resolve("night/runs"), directory.resolve("artifact"));
+        try (var files = Files.walk(directory.resolve("artifact"))) {
+            for (Path file : files.filter(each -> each.endsWith("suite-run.json")).toList()) {
+                Files.delete(file);
+            }
+        }
         assertThat(gate("{}", "artifact")).isEqualTo(SHIP);
         try (var runs = Files.list(directory.resolve("artifact"))) {
             FileTrees.delete(runs.sorted().toList().get(2));
         }
 
         assertThat(gate("{}", "artifact")).isEqualTo(NOT_ENOUGH);
-        assertThat(printed).contains("lacks 1 of its 4 runs", "run 3 of the suite");
+        assertThat(printed).contains("of the suite suite", "lacks 1 of its 4 runs", "run 3 of the suite");
     }
 
     @Test
@@ -216,7 +226,7 @@ class GateOversightsTest extends GateFixture {
         run(own("mine", ""), 1).in("runs/a");
         run(own("mine-2", ""), 1).in("runs/b");
 
-        assertThat(gate("bugs: {oneRunIn: 2, confidence: 70%}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{faults: 0, bugs: {oneRunIn: 2, confidence: 70%}}", "runs")).isEqualTo(NOT_ENOUGH);
     }
 
     @Test
@@ -256,7 +266,7 @@ class GateOversightsTest extends GateFixture {
 
     @Test
     void a_cluster_of_two_versions_counts_for_neither() {
-        run("smoke", 1).with("mixedVersions", "true").in("runs/a");
+        run("kills", 1).with("mixedVersions", "true").in("runs/a");
 
         assertThat(gate("targets: [etcd 3.6]", "runs")).isEqualTo(NOT_ENOUGH);
     }
@@ -315,5 +325,84 @@ class GateOversightsTest extends GateFixture {
 
         assertThat(minos("gate", "--init", "runs")).isEqualTo(Main.USAGE);
         assertThat(printed).contains("--init found no run that counts").hasLineCount(1);
+    }
+
+    @Test
+    void a_described_store_ships_only_while_its_files_are_those_that_were_tested() throws IOException {
+        Path script = write(directory.resolve("store.sh"), "fixed");
+        Path file = write(directory.resolve("mine.yaml"),
+                "{name: mine, cluster: {start: 'sh store.sh {port}', adapter: sh}, workloads: [{kind: register}]}");
+        Path suite = write(directory.resolve("all.yaml"),
+                "{scenarios: [mine.yaml], targets: ['program:" + file + "'], seeds: 1}");
+        FakeRun tested = run("kills", 1).with("target", "mine");
+        Sha256.facts(Stores.program("program:" + file).files()).forEach(tested::with);
+        tested.in("runs/a");
+
+        for (Object candidate : List.of(file, suite, "program:" + file)) {
+            write(script, "fixed");
+            assertThat(gate("{}", "runs", "--candidate=" + candidate)).as(printed).isEqualTo(SHIP);
+            write(script, "broken again");
+            assertThat(gate("{}", "runs", "--candidate=" + candidate)).isEqualTo(NOT_ENOUGH);
+        }
+        assertThat(gate("{}", "runs", "--candidate=" + script)).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("covers several files (sh, store.sh)");
+        assertThat(gate("{}", "runs", "--candidate=absent.yaml")).isEqualTo(Main.USAGE);
+        gate("{}", "runs");
+        assertThat(printed).contains("note: The build may have changed");
+    }
+
+    @Test
+    void runs_without_a_fault_ship_only_if_the_policy_says_so() {
+        run(own("mine", ""), 1).with("command", "./minos run m --set a=1 --set 'b=x y' --seed 1").in("runs/a");
+        run("smoke", 1).in("runs/b");
+
+        assertThat(gate("{}", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("scenarios: [smoke, mine]", "runs")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("scenarios: [smoke]", "runs")).isEqualTo(SHIP);
+        assertThat(gate("faults: 0", "runs")).isEqualTo(SHIP);
+        assertThat(printed).containsPattern("mine@\\w+ ran with --set a=1 --set 'b=x y'\\.");
+    }
+
+    @Test
+    void a_draft_warns_of_an_incomplete_campaign() {
+        campaign("half", new Shard(1, 2), identity());
+
+        assertThat(minos("gate", "--init", "half")).isZero();
+        assertThat(printed).contains("minos: warning: The campaign", "# Warning: The campaign", "lacks 1 of its 4");
+    }
+
+    @Test
+    void a_sweep_does_not_ship_on_its_recorded_run_alone() {
+        Path file = directory.resolve("sweep/sweep.json");
+        String result = """
+                {"verdict": "%s", "finished": %s, "states": [{"verdict": "%1$s", "directory": "states/1"}]}""";
+        run("kills", 1).in("sweep/recording");
+        run("kills", 1).of("3.6.17", REBUILD).in("fixed");
+
+        write(file, result.formatted("valid", true));
+        assertThat(gate("{}", "sweep")).isEqualTo(SHIP);
+        for (String text : List.of("{", result.formatted("unknown", true), result.formatted("unknown", false))) {
+            write(file, text);
+            assertThat(gate("{}", "sweep")).isEqualTo(NOT_ENOUGH);
+        }
+        write(file, result.formatted("invalid", true));
+        assertThat(gate("unknown: 9", "sweep")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{}", "sweep", "fixed", "--candidate=@bbbbbbbb")).isEqualTo(SHIP);
+        run("kills", 1).verdict(Verdict.INVALID).in("sweep/states/1");
+        assertThat(gate("{}", "sweep/recording")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("{}", "sweep")).isEqualTo(DO_NOT_SHIP);
+        assertThat(gate(WAIVER, "sweep")).isEqualTo(SHIP);
+    }
+
+    @Test
+    void runs_of_two_builds_differ_in_their_names_unless_their_campaign_was_begun_without() {
+        Suite suite = SuiteFile.read(write(directory.resolve("two.yaml"),
+                "{scenarios: [smoke], targets: ['etcd:/opt/etcd-3.5/etcd', 'etcd:/opt/new/etcd', redis], seeds: 7}"));
+        Path out = directory.resolve("two");
+
+        assertThat(suite.namedFor(out).runs()).extracting(SuiteRun::name)
+                .containsExactly("1-smoke-etcd-3.5-7", "2-smoke-etcd-new-7", "3-smoke-redis-7");
+        CampaignDirectory.open(out, suite.campaign(Shard.WHOLE)).close();
+        assertThat(suite.namedFor(out)).isEqualTo(suite);
     }
 }

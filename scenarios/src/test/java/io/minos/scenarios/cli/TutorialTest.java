@@ -42,7 +42,7 @@ class TutorialTest {
             output = ended.text();
         }
 
-        assertThat(output).contains("SHIP").doesNotContain("NOT SHIP");
+        assertThat(output).contains("DO NOT SHIP");
         assertThat(List.of("first/report.html", "first/timeline.html", "small/issue.md"))
                 .allSatisfy(file -> assertThat(checkout.resolve("runs").resolve(file)).isNotEmptyFile());
     }

@@ -22,7 +22,7 @@ public final class GateEvidence {
     private GateEvidence() {}
 
     public static Evidence in(List<Path> directories, List<RecordedRun> baseline) {
-        RecordedRuns runs = RecordedRuns.asFound(directories);
+        RecordedRuns runs = Sweeps.addedTo(RecordedRuns.asFound(directories), directories);
         Set<String> named = runs.runs().stream().map(run -> run.scenario().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
         Map<String, BuiltInScenario> builtIn = Catalogue.names().stream().filter(named::contains)
@@ -32,6 +32,6 @@ public final class GateEvidence {
 
     private static BuiltInScenario builtIn(Scenario scenario) {
         return new BuiltInScenario(Sha256.ofText(ScenarioContent.of(scenario, scenario)),
-                scenario.faultKinds().stream().map(FaultKind::text).collect(Collectors.toSet()));
+                scenario.faultKinds().stream().map(FaultKind::text).collect(Collectors.toSet()), scenario.duration());
     }
 }

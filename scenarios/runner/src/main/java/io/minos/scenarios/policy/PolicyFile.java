@@ -78,7 +78,10 @@ public final class PolicyFile {
         Map<Amount, Long> least = new EnumMap<>(Amount.class);
         for (Amount amount : Amount.values()) {
             requireValue(top, amount.text());
-            top.optional(amount.text(), COUNT, PolicyFile::count).ifPresent(count -> least.put(amount, count));
+            boolean mayBeZero = amount == Amount.FAULTS;
+            top.optional(amount.text(), mayBeZero ? "a whole number such as 20" : COUNT,
+                    text -> mayBeZero && text.equals("0") ? 0L : count(text))
+                    .ifPresent(count -> least.put(amount, count));
         }
         Map<String, Integer> scenarios = pinned(top, SCENARIOS);
         return new Policy(file, scenarios, pinned(top, TARGETS), checks(top, CHECKS), least,

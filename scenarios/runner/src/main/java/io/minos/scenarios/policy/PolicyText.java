@@ -7,6 +7,7 @@ import io.minos.reports.gate.Draft;
 import io.minos.reports.gate.HuntDemand;
 import io.minos.reports.gate.Policy;
 import io.minos.reports.plot.Markup;
+import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.scenario.YamlText;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,8 +21,9 @@ public final class PolicyText {
     public static String of(Draft draft) {
         Policy policy = draft.policy();
         YamlText yaml = new YamlText();
-        yaml.comment("Whether a release ships: " + RunFacts.launcher() + " gate THIS-FILE RUNS. Change what you like; every field is optional.");
-        yaml.comment("Every demand holds for one build of each target. --candidate picks one of several.");
+        yaml.comment("Whether a release ships: " + RunFacts.launcher() + " gate THIS-FILE RUNS --candidate PROGRAM");
+        draft.warnings().forEach(warning -> yaml.comment("Warning: " + PlainText.line(warning)));
+        yaml.comment("Every field is optional, and every demand holds for one build of each target.");
         draft.candidates().forEach(build -> yaml.comment("To accept only the build of these runs, write "
                 + YamlText.quoted(Markup.visible(build.id())) + "."));
         yaml.field("targets", List.copyOf(policy.targets().keySet()));
@@ -35,7 +37,7 @@ public final class PolicyText {
             yaml.mapping(HuntDemand.RULE,
                     new TreeMap<>(Map.of("runs", policy.hunt().runs(), "unknown", YamlText.number(percent) + "%")));
         });
-        yaml.comment("Older or shorter runs do not count.");
+        yaml.comment("Older or shorter runs do not count. Without minDuration, a run must last as its scenario says.");
         policy.runLimits().maxAge().ifPresent(age -> yaml.field(PolicyFile.MAX_AGE, age.toDays() + "d"));
         Map<String, String> lengths = new LinkedHashMap<>();
         policy.runLimits().minDurations().forEach((name, least) -> lengths.put(name, YamlText.duration(least)));

@@ -283,6 +283,9 @@ public final class Run {
         facts.put("concurrency", scenario.concurrency());
         facts.put("driver", DRIVEN.getAndSet(true) ? "warm" : "cold");
         facts.put("durationMillis", scenario.duration().toMillis());
+        if (scenario.duration().compareTo(options.written().duration()) < 0) {
+            facts.put(Provenance.SCENARIO_DURATION, options.written().duration().toMillis());
+        }
         scenario.tellJudge(facts);
         if (scenario.cluster().compactsItself()) {
             facts.put(Compactions.COMPACTS_ITSELF, true);

@@ -152,6 +152,11 @@ public final class ScenarioFile {
         return Fields.of(file, "", YamlTree.read(file, yaml), allowed);
     }
 
+    /** Returns whether a YAML file has this field at its top, by which a caller can tell what kind of file it is. */
+    public static boolean hasField(Path file, String name) {
+        return YamlTree.read(file.toString(), text(file)).has(name);
+    }
+
     /** Returns the line of a field such as {@code limits.newLeader}, or of what should contain it; counted from 1. */
     public static int line(String yaml, String path) {
         return YamlTree.mark(yaml, path).map(mark -> mark.getLine() + 1).orElse(1);

@@ -255,9 +255,8 @@ public final class CampaignDirectory implements AutoCloseable {
         List<CampaignRun> runs = campaign.runs();
         int index = runs.stream().map(CampaignRun::name).toList().indexOf(run);
         try {
-            if (index >= 0 && !campaign.isHunt() && Files.exists(place(run).resolve(Reports.RESULT))) {
-                new SuiteMembership(campaign.suiteSha256(), index + 1, runs.size(), runs.get(index).target())
-                        .write(place(run));
+            if (index >= 0 && Files.exists(place(run).resolve(Reports.RESULT))) {
+                SuiteMembership.in(campaign, index).write(place(run));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

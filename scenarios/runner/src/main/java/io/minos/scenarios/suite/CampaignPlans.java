@@ -1,6 +1,9 @@
 package io.minos.scenarios.suite;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.judge.BoundedJson;
 import io.minos.reports.FileProblem;
 import io.minos.reports.gate.CampaignPlan;
 import io.minos.reports.gate.CampaignPlan.Slot;
@@ -27,6 +30,8 @@ import java.util.stream.Stream;
  * naming a campaign's {@code runs} directory, or some of the runs, does not hide the others.
  */
 public final class CampaignPlans {
+    private static final ObjectMapper JSON = new ObjectMapper(BoundedJson.factory());
+
     private final Map<Path, RecordedRun> runsByPlace = new HashMap<>();
     /** When the runs started, by which a run is known wherever it lies. */
     private final Set<String> starts = new HashSet<>();
@@ -73,14 +78,18 @@ public final class CampaignPlans {
             Path place = run.directory().toRealPath();
             if (Files.exists(place.resolve(CampaignDirectory.HUNT_RUN))
                     && !Files.exists(place.resolve("../../" + CampaignState.FILE))) {
-                // Nothing else tells how many runs the hunt had, and how the others ended.
-                plans.add(new CampaignPlan(run.directory(), "", List.of(), run.directory()
-                        + " is a run of a hunt, and that hunt's " + CampaignState.FILE + " is not here."));
+                plans.add(huntWithoutRecord(run));
                 break;
             }
         }
         plans.addAll(withoutRecord(runs, plans.stream().map(CampaignPlan::suiteSha256).collect(Collectors.toSet())));
-        return plans;
+        return plans.stream().distinct().toList();
+    }
+
+    /** Only its record tells how many runs a hunt had, and how the others ended. */
+    private static CampaignPlan huntWithoutRecord(RecordedRun run) {
+        return new CampaignPlan(run.directory(), "", List.of(),
+                run.directory() + " is a run of a hunt, and that hunt's " + CampaignState.FILE + " is not here.");
     }
 
     /** Returns the campaigns of which there are runs, but no {@code campaign.json}. */
@@ -89,7 +98,7 @@ public final class CampaignPlans {
         Map<String, List<Map.Entry<SuiteMembership, RecordedRun>>> suites = new LinkedHashMap<>();
         for (RecordedRun run : runs.runs()) {
             try {
-                SuiteMembership.of(run.directory()).filter(member -> !recorded.contains(member.suiteSha256()))
+                SuiteMembership.of(run).filter(member -> !recorded.contains(member.suiteSha256()))
                         .ifPresent(member -> suites.computeIfAbsent(member.suiteSha256(), first -> new ArrayList<>())
                                 .add(Map.entry(member, run)));
             } catch (IOException e) {
@@ -98,6 +107,10 @@ public final class CampaignPlans {
             }
         }
         suites.forEach((suite, members) -> {
+            if (members.get(0).getKey().isOfHunt()) {
+                plans.add(huntWithoutRecord(members.get(0).getValue()));
+                return;
+            }
             List<Slot> slots = new ArrayList<>();
             members.forEach(member -> slots.add(new Slot("run " + member.getKey().position() + " of the suite",
                     member.getKey().target(), Optional.of(member.getValue()), false)));
@@ -105,7 +118,8 @@ public final class CampaignPlans {
             IntStream.rangeClosed(1, members.get(0).getKey().runs()).forEach(position ->
                     slots.add(new Slot("run " + position + " of the suite", "", Optional.empty(), false)));
             Path first = members.get(0).getValue().directory();
-            plans.add(new CampaignPlan(Objects.requireNonNullElse(first.getParent(), first), suite, slots, ""));
+            plans.add(new CampaignPlan(Objects.requireNonNullElse(first.getParent(), first), suite, slots, "",
+                    List.of(), "", members.get(0).getKey().suite()));
         });
         return plans;
     }
@@ -127,6 +141,13 @@ public final class CampaignPlans {
             slots.add(new Slot(planned.name(), planned.target(), run,
                     planned.ending() == Ending.INVALID && !starts.contains(planned.started())));
         }
-        return new CampaignPlan(directory, campaign.suiteSha256(), slots, "");
+        Path hunt = directory.resolve("hunt.json");
+        try {
+            String set = !Files.exists(hunt) ? ""
+                    : BoundedJson.read(JSON, hunt, JsonNode.class).at("/subject/set").asText("");
+            return new CampaignPlan(directory, campaign.suiteSha256(), slots, "", List.of(), set, "");
+        } catch (IOException | HarnessFailure e) {
+            return new CampaignPlan(directory, campaign.suiteSha256(), slots, hunt + " cannot be read.");
+        }
     }
 }

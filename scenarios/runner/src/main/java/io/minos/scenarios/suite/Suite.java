@@ -2,6 +2,7 @@ package io.minos.scenarios.suite;
 
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.scenario.ScenarioText;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -47,6 +48,11 @@ public record Suite(String name, List<SuiteRun> runs) {
             shards.add(shard);
         }
         return shards;
+    }
+
+    /** Returns the suite with names that tell two builds of a store apart, for the campaign in this directory. */
+    public Suite namedFor(Path directory) {
+        return RunNames.withBuilds(this, directory);
     }
 
     /** What a campaign of this suite, or of a part of it, begins with. */

@@ -9,15 +9,14 @@ import io.minos.reports.gate.Policy;
 import io.minos.reports.gate.Policy.Performance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
-import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.cli.internal.StoreCommand;
+import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.internal.run.Destination;
 import io.minos.scenarios.policy.GateEvidence;
 import io.minos.scenarios.policy.PolicyFile;
 import io.minos.scenarios.policy.PolicyText;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,16 +30,15 @@ import picocli.CommandLine.Parameters;
 @Command(name = "gate",
         description = "Decides whether a build can ship, from a policy and its runs.",
         footer = {
-            "  minos gate policy.yaml runs",
-            "  minos gate policy.yaml runs --out gate    # HTML, Markdown, JSON, SARIF, JUnit",
+            "  minos gate policy.yaml runs --candidate bin/etcd --out gate",
+            "  minos gate policy.yaml runs --candidate mystore.yaml   # the files it starts",
             "  minos gate policy.yaml runs --candidate 'etcd 3.6.17@205189dc'",
-            "  minos gate policy.yaml runs --candidate bin/etcd   # only runs of this binary",
-            "  minos gate --init runs > policy.yaml               # generate a first policy",
+            "  minos gate --init runs > policy.yaml                   # a first policy",
             "",
             "Exit codes: 0 ship, 1 do not ship, 2 not enough evidence,",
             "  254 usage error or invalid policy, 255 harness error."
         })
-public final class GateCommand extends Subcommand {
+public final class GateCommand extends StoreCommand {
     @Parameters(arity = "1..*", paramLabel = "FILE",
             description = "The policy (a YAML file), then the directories to search for runs. With --init, give only "
                     + "the directories.")
@@ -52,8 +50,9 @@ public final class GateCommand extends Subcommand {
     private @Nullable Path out;
 
     @Option(names = "--candidate", paramLabel = "BUILD",
-            description = "The build to evaluate: a store name with an optional version and @SHA-256, or the path of "
-                    + "its binary. Repeat it for each target.")
+            description = "The build that ships: the path of its program, a scenario or suite file that starts it, a "
+                    + "target such as etcd:PATH, or a store's name with an optional version and @SHA-256. Repeat it "
+                    + "for each target.")
     private List<String> candidates = List.of();
 
     @Option(names = "--init",
@@ -61,7 +60,7 @@ public final class GateCommand extends Subcommand {
     private boolean init;
 
     @Override
-    public Integer call() throws IOException {
+    protected int perform() throws IOException {
         if (init) {
             return drafted();
         }
@@ -99,21 +98,8 @@ public final class GateCommand extends Subcommand {
     }
 
     private List<CandidatePattern> picks() {
-        return candidates.stream().map(GateCommand::pick).toList();
-    }
-
-    /** A path has a slash, so that a file named {@code etcd} in the working directory is not taken for the store. */
-    private static CandidatePattern pick(String text) {
-        if (text.contains("/") && new File(text).isFile()) {
-            return new CandidatePattern("", Sha256.of(Path.of(text))
-                    .orElseThrow(() -> new ScenarioException("--candidate " + text + " cannot be read")));
-        }
-        try {
-            return CandidatePattern.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new ScenarioException("--candidate must be a build such as 'etcd 3.6' or 'etcd 3.6.17@205189dc', "
-                    + "with at least 8 digits of the SHA-256, or the path of a program, not \"" + text + "\"");
-        }
+        return candidates.stream().flatMap(text -> CandidateOption.builds(text, !classpath.isEmpty()).stream())
+                .toList();
     }
 
     private int drafted() throws IOException {
@@ -128,6 +114,8 @@ public final class GateCommand extends Subcommand {
             throw new ScenarioException("--init found no scenario that every target has run, and a policy's demands "
                     + "hold for each target: draft one policy for each, with --candidate");
         }
+        draft.warnings().forEach(warning ->
+                spec.commandLine().getErr().println("minos: warning: " + PlainText.line(warning)));
         String policy = PolicyText.of(draft);
         if (out == null) {
             terminal().print(policy);

@@ -38,7 +38,8 @@ final class GateText {
             out.println("not counted: " + (uncounted.size() - RUNS_MAX) + " more, which the reports of --out list");
         }
         for (CandidateSummary summary : decision.candidates()) {
-            out.println(PlainText.line("candidate " + summary.candidate().id() + ": " + summary.countedText()
+            out.println(PlainText.line("candidate " + summary.candidate().id()
+                    + (summary.files().isEmpty() ? "" : " (" + summary.files() + ")") + ": " + summary.countedText()
                     + "; tested: " + summary.testedText()));
             summary.notes().forEach(note -> out.println(PlainText.line("note: " + note)));
         }
