@@ -1,12 +1,14 @@
 package io.minos.reports.compare;
 
-import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.compare.Finding.News;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.plot.Units;
+import io.minos.reports.runs.Candidate;
+import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
-import io.minos.reports.runs.Violation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,7 +26,7 @@ import java.util.stream.Stream;
  * What differs between two stores.
  *
  * @param pairs the same scenario with the same seed on both, in the order of A's runs
- * @param findings every way in which a promise was broken, on either side
+ * @param findings the bugs of either side
  * @param differences one for each {@link Quantity}
  */
 public record Comparison(Side a, Side b, List<Pair> pairs, List<Finding> findings, List<Difference> differences) {
@@ -47,7 +50,8 @@ public record Comparison(Side a, Side b, List<Pair> pairs, List<Finding> finding
             }
         }
         List<Pair> alike = pairs.stream().filter(pair -> pair.unlike().isEmpty() && pair.isDecided()).toList();
-        return new Comparison(new Side("A", a, alone), new Side("B", b, waiting.values().stream().flatMap(Deque::stream).toList()), pairs, findings(a, b),
+        return new Comparison(new Side("A", a, alone), new Side("B", b, waiting.values().stream().flatMap(Deque::stream).toList()), pairs,
+                FindingMatcher.findings(a, b),
                 Arrays.stream(Quantity.values()).map(quantity -> Difference.of(quantity, alike)).toList());
     }
 
@@ -56,17 +60,22 @@ public record Comparison(Side a, Side b, List<Pair> pairs, List<Finding> finding
         return runs.runs().stream().sorted(Comparator.comparing(RecordedRun::store).thenComparing(run -> run.fact("started"))).toList();
     }
 
-    private static List<Finding> findings(RecordedRuns a, RecordedRuns b) {
-        Map<Fingerprint, List<RecordedRun>> inA = byFingerprint(a);
-        Map<Fingerprint, List<RecordedRun>> inB = byFingerprint(b);
-        return Stream.concat(inB.keySet().stream(), inA.keySet().stream()).distinct()
-                .map(each -> new Finding(each, inA.getOrDefault(each, List.of()), inB.getOrDefault(each, List.of()))).toList();
+    /** Returns "1 new, 2 known", with the names of B's findings; nothing if B has none. */
+    Optional<String> newAndKnown() {
+        return Optional.of(new Triage(Baseline.NONE, items(News.NEW), items(News.KNOWN), List.of()))
+                .filter(triage -> !triage.all().isEmpty()).map(Triage::sentence);
     }
 
-    private static Map<Fingerprint, List<RecordedRun>> byFingerprint(RecordedRuns runs) {
-        Map<Fingerprint, List<RecordedRun>> found = new LinkedHashMap<>();
-        runs.runs().forEach(run -> Violation.of(run.judgement()).forEach(violation -> found.computeIfAbsent(violation.fingerprint(), first -> new ArrayList<>()).add(run)));
-        return found;
+    private List<Triage.Item> items(News news) {
+        return findings(news).stream().map(finding -> new Triage.Item(finding.bug(), List.of(), "")).toList();
+    }
+
+    /** Returns the stores of a side, with their digests if the other side's have the same names. */
+    String builds(Side side) {
+        String ids = side.recorded().runs().stream().map(run -> new Provenance(run).initial())
+                .filter(build -> !build.sha256().isEmpty()).map(Candidate::id).distinct()
+                .collect(Collectors.joining(", "));
+        return a.stores().equals(b.stores()) && !ids.isEmpty() ? ids : side.stores();
     }
 
     public List<Finding> findings(News news) {

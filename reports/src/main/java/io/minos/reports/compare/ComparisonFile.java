@@ -42,7 +42,8 @@ public final class ComparisonFile {
     }
 
     private static Map<String, Object> finding(Finding finding, List<Pair> pairs) {
-        return object("fingerprint", finding.fingerprint(), "news", finding.news(pairs).text(), "a", directories(finding.inA()), "b", directories(finding.inB()));
+        return object("fingerprint", finding.fingerprint(), "id", finding.id(),
+                "news", finding.news(pairs).text(), "a", directories(finding.inA()), "b", directories(finding.inB()));
     }
 
     private static List<String> directories(List<RecordedRun> runs) {

@@ -54,10 +54,12 @@ public final class ComparisonPage {
         Verdict verdict = comparison.verdict();
         page.open("header", "class", VerdictMark.css(verdict)).leaf("p", "Minos comparison", "class", "eyebrow");
         page.open("h1").leaf("span", VerdictMark.glyph(verdict), "class", "glyph", "aria-hidden", "true").text(comparison.words()).close();
-        page.leaf("p", comparison.sentence(), "class", "lead").leaf("p", comparison.speed(), "class", "seen");
+        page.leaf("p", comparison.sentence(), "class", "lead");
+        comparison.newAndKnown().ifPresent(sentence -> page.open("p", "class", "seen").leaf("b", sentence).close());
+        page.leaf("p", comparison.speed(), "class", "seen");
         page.open("dl", "class", "sides");
         for (Side side : List.of(comparison.a(), comparison.b())) {
-            page.leaf("dt", side.name()).leaf("dd", side.stores() + ", " + Units.count(side.recorded().runs().size(), "run"));
+            page.leaf("dt", side.name()).leaf("dd", comparison.builds(side) + ", " + Units.count(side.recorded().runs().size(), "run"));
         }
         page.close().close();
     }
@@ -68,17 +70,26 @@ public final class ComparisonPage {
             page.leaf("p", "Neither side shows any.", "class", "none");
         }
         for (News news : News.values()) {
-            comparison.findings(news).stream().limit(SHOWN_MAX).forEach(finding -> violation(news, finding));
-            more(comparison.findings(news).size());
+            List<Finding> findings = comparison.findings(news);
+            boolean folded = news == News.KNOWN && !findings.isEmpty();
+            if (folded) {
+                page.open("details", "class", "known").leaf("summary", Units.count(findings.size(), "known finding"));
+            }
+            findings.stream().limit(SHOWN_MAX).forEach(finding -> violation(news, finding));
+            more(findings.size());
+            if (folded) {
+                page.close();
+            }
         }
         page.close();
     }
 
     private void violation(News news, Finding finding) {
-        page.open("div", "class", "news " + news.text()).open("p").leaf("span", news.words(), "class", "word").text(" ").leaf("code", finding.fingerprint()).close();
+        page.open("div", "class", "news " + news.text()).open("p").leaf("span", news.words(), "class", "word").text(" ").leaf("code", finding.id())
+                .text(" – " + finding.bug().title()).close();
         page.leaf("p", finding.summary());
         page.open("p", "class", "muted").text(seen("A", finding.inA(), comparison.a()) + ", " + seen("B", finding.inB(), comparison.b()) + ". Example: ")
-                .leaf("code", finding.example().directory()).close().close();
+                .leaf("code", finding.example().directory()).text(", " + finding.fingerprint()).close().close();
     }
 
     private static String seen(String name, List<RecordedRun> runs, Side side) {

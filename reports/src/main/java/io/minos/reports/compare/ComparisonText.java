@@ -31,8 +31,9 @@ public final class ComparisonText {
     }
 
     private List<Row> write() {
+        comparison.newAndKnown().ifPresent(sentence -> rows.add(new Row("findings", sentence)));
         for (Side side : List.of(comparison.a(), comparison.b())) {
-            rows.add(new Row(side.name(), side.stores() + ", " + Units.count(side.recorded().runs().size(), "run")));
+            rows.add(new Row(side.name(), comparison.builds(side) + ", " + Units.count(side.recorded().runs().size(), "run")));
         }
         rows("verdict", comparison.pairs().stream().filter(Pair::changed).map(ComparisonText::verdicts).toList());
         for (News news : News.values()) {
@@ -54,7 +55,7 @@ public final class ComparisonText {
     }
 
     private String seen(Finding finding) {
-        return finding.fingerprint() + " in " + finding.inA().size() + " of " + Units.count(comparison.a().recorded().runs().size(), "run") + " of A and "
+        return finding.id() + " in " + finding.inA().size() + " of " + Units.count(comparison.a().recorded().runs().size(), "run") + " of A and "
                 + finding.inB().size() + " of " + comparison.b().recorded().runs().size() + " of B: " + finding.example().directory();
     }
 

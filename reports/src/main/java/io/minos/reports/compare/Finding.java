@@ -2,16 +2,20 @@ package io.minos.reports.compare;
 
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.Violation;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * A way in which a promise was broken.
+ * A bug that one side shows, or both.
  *
+ * @param fingerprint of its gravest symptom in the example
  * @param inA the runs of A that show it
+ * @param bug as the example shows it
  */
-public record Finding(Fingerprint fingerprint, List<RecordedRun> inA, List<RecordedRun> inB) {
+public record Finding(Fingerprint fingerprint, List<RecordedRun> inA, List<RecordedRun> inB, RunFinding bug) {
     /** What became of it from A to B. */
     public enum News {
         /** B alone shows it. */
@@ -46,6 +50,14 @@ public record Finding(Fingerprint fingerprint, List<RecordedRun> inA, List<Recor
         inB = List.copyOf(inB);
     }
 
+    /** Creates a finding that consists of one fingerprint. */
+    public Finding(Fingerprint fingerprint, List<RecordedRun> inA, List<RecordedRun> inB) {
+        this(fingerprint, inA, inB, RunFinding.ofFingerprint("", fingerprint, Stream.concat(inB.stream(), inA.stream())
+                .flatMap(run -> Violation.of(run.judgement()).stream())
+                .filter(violation -> violation.fingerprint().equals(fingerprint)).map(Violation::summary).findFirst()
+                .orElse("")));
+    }
+
     News news(List<Pair> pairs) {
         if (!inB.isEmpty()) {
             return inA.isEmpty() ? News.NEW : News.KNOWN;
@@ -58,8 +70,13 @@ public record Finding(Fingerprint fingerprint, List<RecordedRun> inA, List<Recor
         return inB.isEmpty() ? inA.get(0) : inB.get(0);
     }
 
+    /** Returns the known bug's name, or else the cause. */
+    public String id() {
+        return bug.id();
+    }
+
     /** What the example shows, in words. */
     public String summary() {
-        return Violation.of(example().judgement()).stream().filter(violation -> violation.fingerprint().equals(fingerprint)).map(Violation::summary).findFirst().orElseThrow();
+        return bug.summary();
     }
 }

@@ -1,10 +1,13 @@
 package io.minos.reports.gate;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.plot.Units;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -16,14 +19,21 @@ import java.util.stream.Collectors;
  * @param clean the counted runs without any violation, of the candidate that has fewest
  * @param candidates what it is about; none if the gate could not tell
  * @param runs all that the gate was given, counted or not
+ * @param triage the bugs in the candidates' runs
  */
 public record Decision(String policy, LocalDate day, List<Finding> findings, List<WaiverUse> waivers, Sensitivity clean,
-        List<CandidateSummary> candidates, List<ListedRun> runs) {
+        List<CandidateSummary> candidates, List<ListedRun> runs, Triage triage) {
     public Decision {
         findings = findings.stream().sorted(Comparator.comparing(Finding::verdict).reversed()).toList();
         waivers = List.copyOf(waivers);
         candidates = List.copyOf(candidates);
         runs = List.copyOf(runs);
+    }
+
+    /** Creates a decision that does not group its violations. */
+    public Decision(String policy, LocalDate day, List<Finding> findings, List<WaiverUse> waivers, Sensitivity clean,
+            List<CandidateSummary> candidates, List<ListedRun> runs) {
+        this(policy, day, findings, waivers, clean, candidates, runs, Triage.of(Map.of(), Baseline.NONE));
     }
 
     /** Without candidates and runs. */
@@ -65,14 +75,18 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
 
     /** One sentence. */
     public String sentence() {
-        long count = findings.stream().filter(finding -> finding.verdict() == verdict()).count();
+        int unwaivedKnown = waivers.isEmpty() ? triage.known().size() : 0;
+        int bugs = verdict() == Verdict.INVALID ? triage.fresh().size() + unwaivedKnown : 0;
+        long count = bugs + findings.stream()
+                .filter(finding -> finding.verdict() == verdict() && (bugs == 0 || !finding.isViolation())).count();
         String names = candidates.isEmpty() ? "this release" : candidates.stream()
                 .map(summary -> summary.candidate().name()).collect(Collectors.joining(" and "));
         return switch (verdict()) {
             case VALID -> "The runs of " + names + (restsOnWaivers()
                     ? " meet the policy only because violations are waived." : " meet all that the policy demands.");
             case INVALID -> Units.count(count, "finding") + (count == 1 ? " speaks" : " speak") + " against "
-                    + (candidates.size() > 1 ? "this release" : names) + ".";
+                    + (candidates.size() > 1 ? "this release" : names)
+                    + (unwaivedKnown == 0 ? "." : "; a known bug does so until a waiver or a baseline accepts it.");
             case UNKNOWN -> candidates.isEmpty() ? "The gate has no candidate to decide about."
                     : Units.count(count, "demand") + (count == 1 ? " is" : " are") + " not met yet for "
                             + (candidates.size() > 1 ? "this release" : names) + ".";

@@ -11,6 +11,7 @@ import io.minos.checker.verdict.Measure;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Finding.Place;
 import io.minos.reports.gate.Policy.Bugs;
+import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
@@ -109,7 +110,11 @@ final class Demands {
         boolean expired = !waived && policy.waivers().stream()
                 .anyMatch(each -> each.until().isBefore(today) && Waivers.concerns(each, judgement, first));
         long total = occurrences.stream().mapToLong(each -> each.violation().count()).sum();
-        String says = (waived ? "Waived: " : "") + Units.count(total, "violation") + " in "
+        String ids = occurrences.stream().flatMap(each -> each.run().findings().stream())
+                .filter(finding -> finding.fingerprints().contains(fingerprint.toString())).map(RunFinding::id)
+                .distinct().collect(joining(", "));
+        String says = (waived ? "Waived: " : "") + Units.count(total, "violation")
+                + (ids.isEmpty() ? "" : " (" + ids + ")") + " in "
                 + Units.count(occurrences.size(), "run") + " of " + runs.own().size() + "."
                 + (expired ? " Its waiver has expired. " : " ")
                 + new Waivers(policy.waivers(), today).uncovered(judgement, first).orElse(first.summary());
@@ -120,7 +125,7 @@ final class Demands {
 
     private void suspects() {
         List<Place> places = runs.suspects().stream()
-                .map(run -> run.place(run.unwaived().get(0).toString())).toList();
+                .map(run -> run.place(run.findings().stream().map(RunFinding::id).collect(joining(", ")))).toList();
         if (!places.isEmpty()) {
             findings.add(new Finding("attribution", "", Verdict.UNKNOWN, "The candidate may have taken part in "
                     + Units.count(places.size(), "INVALID run") + " that cannot be attributed to one build. Waive "

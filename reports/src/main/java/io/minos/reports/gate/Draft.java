@@ -8,6 +8,7 @@ import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Policy.RunLimits;
+import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.reports.runs.Violation;
@@ -37,8 +38,10 @@ import java.util.function.Function;
  * @param violations that somebody may want to waive
  * @param candidates the builds that it was drafted from; none if no run counts
  * @param warnings sentences on why it may demand less than its user expects
+ * @param findings the bugs that the violations belong to
  */
-public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate> candidates, List<String> warnings) {
+public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate> candidates, List<String> warnings,
+        List<RunFinding> findings) {
     /** Amounts may fall to a half, and outages may double. */
     private static final int ROOM = 2;
     /** An election that needs a second round can take several times as long as all that a few runs saw. */
@@ -53,7 +56,7 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
             new RunLimits(Optional.empty(), Map.of(RunLimits.EVERY_SCENARIO, Duration.ZERO));
 
     public Draft(Policy policy, List<Fingerprint> violations, List<Candidate> candidates) {
-        this(policy, violations, candidates, List.of());
+        this(policy, violations, candidates, List.of(), List.of());
     }
 
     public Draft(Policy policy, List<Fingerprint> violations) {
@@ -96,7 +99,8 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
         List<Fingerprint> violations = candidates.stream().flatMap(runs -> runs.own().stream())
                 .flatMap(run -> run.violations().stream()).map(Violation::fingerprint).distinct().toList();
         return new Draft(policy, violations, candidates.stream().map(CandidateRuns::candidate).toList(),
-                warnings(evidence, candidates, policy));
+                warnings(evidence, candidates, policy), candidates.stream().flatMap(runs -> runs.own().stream())
+                        .flatMap(run -> run.findings().stream()).toList());
     }
 
     private static List<String> warnings(Evidence evidence, List<CandidateRuns> candidates, Policy policy) {

@@ -40,8 +40,13 @@ public record Finding(String rule, String subject, Verdict verdict, String says,
         return new Finding(rule, subject, verdict, says, places, subject.equals(candidate) ? "" : candidate);
     }
 
+    /** Returns whether it is about the violations of one fingerprint, which reports for people group into bugs. */
+    public boolean isViolation() {
+        return rule.equals(VIOLATIONS) && !subject.isEmpty();
+    }
+
     boolean isWaived() {
-        return rule.equals(VIOLATIONS) && !subject.isEmpty() && verdict == Verdict.VALID;
+        return isViolation() && verdict == Verdict.VALID;
     }
 
     /** {@code scenarios default}, or {@code scenarios default on etcd 3.6}. */

@@ -29,8 +29,9 @@ public final class Gate {
         Instant now = clock.instant();
         LocalDate today = LocalDate.ofInstant(now, clock.getZone());
         ScenarioNames names = new ScenarioNames(evidence.builtIn());
+        Waivers inForce = new Waivers(policy.waivers(), today);
         List<WeighedRun> runs = evidence.runs().runs().stream()
-                .map(run -> WeighedRun.of(run, new Waivers(policy.waivers(), today), policy.allowsLostWrites())).toList();
+                .map(run -> WeighedRun.of(run, inForce, policy.allowsLostWrites())).toList();
         Selection selection = new Selection(evidence.runs().runs(), policy.targets().keySet(), picks);
         List<CandidateRuns> candidates = selection.candidates().keySet().stream()
                 .map(candidate -> new CandidateRuns(candidate, runs, policy.runLimits(), names, now)).toList();
@@ -52,12 +53,12 @@ public final class Gate {
         List<WaiverUse> waivers = policy.waivers().stream()
                 .map(waiver -> WaiverUse.of(waiver, today, runsWith(waiver, candidates))).toList();
         return new Decision(policy.name(), today, findings, waivers, clean, summaries,
-                ListedRun.all(runs, evidence.runs(), candidates, names));
+                ListedRun.all(runs, evidence.runs(), candidates, names),
+                inForce.triage(candidates.stream().flatMap(candidate -> candidate.own().stream()).toList()));
     }
 
     private static int runsWith(Waiver waiver, List<CandidateRuns> candidates) {
-        return (int) candidates.stream().flatMap(CandidateRuns::involved).filter(run -> run.violations().stream()
-                .anyMatch(violation -> Waivers.concerns(waiver, run.run().judgement(), violation)))
+        return (int) candidates.stream().flatMap(CandidateRuns::involved).filter(run -> Waivers.concerns(waiver, run))
                 .map(run -> run.run().directory()).distinct().count();
     }
 }

@@ -5,6 +5,7 @@ import io.minos.reports.PageHead;
 import io.minos.reports.TableHead;
 import io.minos.reports.VerdictMark;
 import io.minos.reports.gate.Finding.Place;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import java.util.List;
@@ -44,7 +45,9 @@ final class GateHtml {
         page.open("main");
         findings("Against this release", Verdict.INVALID);
         findings("Missing", Verdict.UNKNOWN);
-        waivers("Waived violations", decision.waiversInForce());
+        waivers("Waivers without effect",
+                decision.waivers().stream().filter(use -> use.state() != WaiverUse.State.IN_FORCE).toList());
+        violations();
         for (CandidateSummary summary : decision.candidates()) {
             page.open("section").leaf("h2", "What was tested" + suffix(summary));
             CoverageTable.write(page, summary.coverage());
@@ -52,8 +55,6 @@ final class GateHtml {
         }
         runs("Counted", decision.runs().stream().filter(ListedRun::counted).toList(), "Remarks");
         runs("Not counted", decision.runs().stream().filter(run -> !run.counted()).toList(), "Why not");
-        waivers("Waivers without effect",
-                decision.waivers().stream().filter(use -> use.state() != WaiverUse.State.IN_FORCE).toList());
         findings("Met", Verdict.VALID);
         decision.candidates().forEach(this::cleanRuns);
         page.close().open("footer").text("Written by ").leaf("code", "minos gate").text(".").close();
@@ -72,6 +73,7 @@ final class GateHtml {
         page.open("h1").leaf("span", VerdictMark.glyph(decision.verdict()), "class", "glyph", "aria-hidden", "true")
                 .text(decision.headline()).close();
         page.leaf("p", decision.sentence(), "class", "lead");
+        TriageText.html(page, decision.triage(), run -> links.getOrDefault(run, ""));
         decision.candidates().forEach(this::candidate);
         page.close();
     }
@@ -107,13 +109,25 @@ final class GateHtml {
 
     private void findings(String title, Verdict verdict) {
         List<Finding> findings = decision.findings().stream()
-                .filter(finding -> finding.verdict() == verdict && !finding.isWaived()).toList();
+                .filter(finding -> finding.verdict() == verdict && !finding.isViolation()).toList();
         if (findings.isEmpty()) {
             return;
         }
         page.open("section").leaf("h2", title);
         findings.forEach(this::finding);
         page.close();
+    }
+
+    /** The header names the bugs, so their violations and waivers are folded. */
+    private void violations() {
+        List<Finding> violations = decision.findings().stream().filter(Finding::isViolation).toList();
+        if (violations.isEmpty() && decision.waiversInForce().isEmpty()) {
+            return;
+        }
+        page.open("section").open("details").leaf("summary", "Violations and waivers in detail");
+        violations.forEach(this::finding);
+        waivers("Waivers in force", decision.waiversInForce());
+        page.close().close();
     }
 
     private void finding(Finding finding) {
@@ -164,13 +178,7 @@ final class GateHtml {
         }
         page.open("section").leaf("h2", title);
         for (WaiverUse use : waivers) {
-            String fingerprint = use.waiver().fingerprint().toString();
             page.open("div", "class", "finding unknown").leaf("h3", use.waiver().subject());
-            decision.findings().stream().filter(finding -> finding.isWaived() && finding.subject().equals(fingerprint))
-                    .forEach(finding -> {
-                        page.leaf("p", finding.says());
-                        places(finding.places());
-                    });
             page.open("p").leaf("b", "Waiver of " + use.waiver().owner() + ". " + use.says()).text(" ")
                     .leaf("q", use.waiver().reason()).close();
             page.close();

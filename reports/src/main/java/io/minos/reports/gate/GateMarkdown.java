@@ -6,6 +6,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Summary;
 import io.minos.reports.VerdictMark;
 import io.minos.reports.gate.Coverage.Row;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Units;
 import java.util.List;
 import java.util.function.Function;
@@ -28,10 +29,20 @@ final class GateMarkdown {
         line("## " + VerdictMark.glyph(decision.verdict()) + " " + decision.headline());
         line("");
         line("**" + escaped(decision.sentence()) + "**");
+        if (!decision.triage().all().isEmpty()) {
+            line("\n" + TriageText.markdown(decision.triage()).strip());
+        }
         decision.candidates().forEach(this::candidate);
-        findings("Reasons", decision.reasons());
-        waivers(decision.waivers());
-        findings("Waived violations", decision.findings().stream().filter(Finding::isWaived).toList());
+        findings("Reasons", decision.reasons().stream().filter(finding -> !finding.isViolation()).toList());
+        waivers("Waivers without effect",
+                decision.waivers().stream().filter(use -> use.state() != WaiverUse.State.IN_FORCE).toList());
+        List<Finding> violations = decision.findings().stream().filter(Finding::isViolation).toList();
+        if (!violations.isEmpty() || !decision.waiversInForce().isEmpty()) {
+            line("\n<details><summary>Violations and waivers in detail</summary>");
+            findings("Violations", violations);
+            waivers("Waivers in force", decision.waiversInForce());
+            line("\n</details>");
+        }
         decision.candidates().forEach(this::coverage);
         runs("Counted", decision.runs().stream().filter(ListedRun::counted).toList(), "Remarks");
         runs("Not counted", decision.runs().stream().filter(run -> !run.counted()).toList(), "Why not");
@@ -100,9 +111,9 @@ final class GateMarkdown {
         }
     }
 
-    private void waivers(List<WaiverUse> waivers) {
+    private void waivers(String title, List<WaiverUse> waivers) {
         if (!waivers.isEmpty()) {
-            table("Waivers", "Fingerprint", "Reason", "Owner", "State");
+            table(title, "Finding", "Reason", "Owner", "State");
             waivers.forEach(use -> row(use.waiver().subject(), use.waiver().reason(),
                     use.waiver().owner(), use.says()));
         }

@@ -56,7 +56,7 @@ final class GateSarif {
                 "fullDescription", object("text", (violation ? "The store violated a guarantee: "
                         : "A demand of the release gate is not met: ") + title + "."),
                 "help", object("text", violation
-                        ? "Open the run's report.html for the counterexample. Fix the store, or waive the fingerprint."
+                        ? "Open the run's report.html for the counterexample. Fix the store, or waive the finding."
                         : "Open gate.html: it lists every run, and why it counts or does not."));
     }
 

@@ -2,6 +2,7 @@ package io.minos.reports.gate;
 
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
+import io.minos.reports.internal.finding.Baseline;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Collections;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,6 +97,14 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
         this(name, Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of(), null, null, List.of());
     }
 
+    /** Returns the policy with a waiver for each entry of the baseline. */
+    public Policy accepting(Baseline baseline) {
+        List<Waiver> all = Stream.concat(waivers.stream(),
+                baseline.entries().stream().map(entry -> Waiver.of(entry, baseline.file()))).toList();
+        return new Policy(name, scenarios, targets, checks, least, unknown, limits, performance, bugs, all, runLimits,
+                coverage, hunt, proved, allowsLostWrites, assertions);
+    }
+
     private static <K, V> Map<K, V> ordered(Map<K, V> map) {
         return Collections.unmodifiableMap(new LinkedHashMap<>(map));
     }
@@ -144,15 +154,45 @@ public record Policy(String name, Map<String, Integer> scenarios, Map<String, In
      *
      * @param until its last day
      * @param matching the text that a violation's summary must contain; empty: the waiver covers the whole fingerprint
+     * @param finding the id of the finding that it covers, as an entry of a baseline does; empty if it covers a
+     *     fingerprint. With an id, all parts of the fingerprint are {@code none}.
+     * @param store the only store for which the finding is waived; empty for all
+     * @param with the consequences that are waived with the finding
      */
-    public record Waiver(Fingerprint fingerprint, String reason, String owner, LocalDate until, String matching) {
+    public record Waiver(Fingerprint fingerprint, String reason, String owner, LocalDate until, String matching,
+            String finding, String store, List<String> with) {
+        public Waiver {
+            with = List.copyOf(with);
+        }
+
+        public Waiver(Fingerprint fingerprint, String reason, String owner, LocalDate until, String matching) {
+            this(fingerprint, reason, owner, until, matching, "", "", List.of());
+        }
+
         public Waiver(Fingerprint fingerprint, String reason, String owner, LocalDate until) {
             this(fingerprint, reason, owner, until, "");
         }
 
+        /** Returns the waiver that covers what an entry of a baseline accepts. */
+        public static Waiver of(Baseline.Accepted entry, String owner) {
+            return new Waiver(new Fingerprint(Fingerprint.NONE, Fingerprint.NONE, Fingerprint.NONE), entry.reason(),
+                    owner, entry.until().isEmpty() ? LocalDate.MAX : LocalDate.parse(entry.until()), "",
+                    entry.finding(), entry.store(), entry.with());
+        }
+
+        Baseline.Accepted entry() {
+            return new Baseline.Accepted(finding, store, with, reason, lastDay());
+        }
+
+        /** Returns an empty text if it never expires. */
+        String lastDay() {
+            return until.equals(LocalDate.MAX) ? "" : until.toString();
+        }
+
         /** Returns what it covers, for a reader. */
         public String subject() {
-            return fingerprint + (matching.isEmpty() ? "" : " matching \"" + matching + "\"");
+            return !finding.isEmpty() ? finding
+                    : fingerprint + (matching.isEmpty() ? "" : " matching \"" + matching + "\"");
         }
     }
 }

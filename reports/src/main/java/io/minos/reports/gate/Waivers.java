@@ -1,20 +1,74 @@
 package io.minos.reports.gate;
 
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Exhibit;
 import io.minos.reports.gate.Policy.Waiver;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.RunFinding;
+import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.runs.Violation;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Decides which violations the waivers of a policy cover on one day. */
+/** Decides which violations the waivers of a policy cover on one day. Those of findings form a baseline. */
 record Waivers(List<Waiver> all, LocalDate today) {
     static final Waivers NONE = new Waivers(List.of(), LocalDate.MIN);
 
-    /** Returns a sentence about what no waiver covers of a run's violation; empty if all of it is waived. */
+    /** Returns the fingerprints that are waived neither themselves nor by the findings that they belong to. */
+    List<Fingerprint> unwaived(Judgement run, List<Violation> violations, List<RunFinding> findings) {
+        Baseline baseline = baseline();
+        List<RunFinding.Sign> signs = findings.stream().flatMap(finding -> finding.symptoms().stream()).toList();
+        List<RunFinding.Sign> open = findings.stream().flatMap(finding -> baseline.unaccepted(finding).stream()).toList();
+        return violations.stream().filter(violation -> uncovered(run, violation).isPresent())
+                .map(Violation::fingerprint)
+                .filter(fingerprint -> shows(signs, fingerprint) ? shows(open, fingerprint) : !open.isEmpty()).toList();
+    }
+
+    private static boolean shows(List<RunFinding.Sign> signs, Fingerprint fingerprint) {
+        return signs.stream().anyMatch(sign -> sign.fingerprint().equals(fingerprint.toString()));
+    }
+
+    private Baseline baseline() {
+        return all.isEmpty() ? Baseline.NONE : new Baseline("the waivers", today.toString(),
+                all.stream().filter(waiver -> !waiver.finding().isEmpty()).map(Waiver::entry).toList());
+    }
+
+    /** Divides the findings of these runs. If there are waivers, a finding is known only as far as they cover it. */
+    Triage triage(List<WeighedRun> runs) {
+        Map<String, List<RunFinding>> rest = new LinkedHashMap<>();
+        Map<String, List<RunFinding>> byFingerprint = new LinkedHashMap<>();
+        for (WeighedRun run : runs) {
+            Set<String> waived = run.violations().stream()
+                    .filter(violation -> uncovered(run.run().judgement(), violation).isEmpty())
+                    .map(violation -> violation.fingerprint().toString()).collect(Collectors.toSet());
+            for (RunFinding finding : run.findings()) {
+                List<RunFinding.Sign> left = finding.symptoms().stream()
+                        .filter(sign -> !waived.contains(sign.fingerprint())).toList();
+                (left.isEmpty() ? byFingerprint : rest)
+                        .computeIfAbsent(run.run().directory().toString(), first -> new ArrayList<>())
+                        .add(left.isEmpty() ? finding
+                                : new RunFinding(finding.id(), finding.store(), finding.knownBug(), left));
+            }
+        }
+        Triage byId = Triage.of(rest, baseline());
+        Stream<Triage.Item> others = Triage.of(byFingerprint, Baseline.NONE).all().stream()
+                .filter(item -> byId.all().stream().noneMatch(listed -> listed.id().equals(item.id())))
+                .map(item -> new Triage.Item(item.finding(), item.runs(), "Its fingerprints are waived."));
+        // Each waiver's use is reported by itself, so the triage needs no notes on entries.
+        return new Triage(Baseline.NONE, byId.fresh(), Stream.concat(byId.known().stream(), others).toList(), List.of());
+    }
+
+    /** Returns a sentence about what no waiver of its fingerprint covers of a violation; empty if they cover all. */
     Optional<String> uncovered(Judgement run, Violation violation) {
         List<Waiver> inForce = all.stream().filter(waiver -> waiver.fingerprint().equals(violation.fingerprint())
                 && !waiver.until().isBefore(today)).toList();
@@ -35,7 +89,16 @@ record Waivers(List<Waiver> all, LocalDate today) {
         return unmatched.map(summary -> "No waiver's text matches this one: " + summary);
     }
 
-    /** Returns whether the waiver is about some of the violation, whether or not it has expired. */
+    /** Returns whether the waiver is about something that the run shows, whether or not it has expired. */
+    static boolean concerns(Waiver waiver, WeighedRun run) {
+        if (!waiver.finding().isEmpty()) {
+            var alone = new Baseline(waiver.owner(), "", List.of(waiver.entry()));
+            return Triage.of(Map.of("", run.findings()), alone).unused().isEmpty();
+        }
+        return run.violations().stream().anyMatch(violation -> concerns(waiver, run.run().judgement(), violation));
+    }
+
+    /** Returns whether the waiver names the fingerprint and some of the violation's text. */
     static boolean concerns(Waiver waiver, Judgement run, Violation violation) {
         return waiver.fingerprint().equals(violation.fingerprint()) && (waiver.matching().isEmpty()
                 || summaries(run, violation).stream().anyMatch(summary -> summary.contains(waiver.matching())));

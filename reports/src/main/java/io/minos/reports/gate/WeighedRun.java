@@ -1,17 +1,17 @@
 package io.minos.reports.gate;
 
-import io.minos.checker.check.Ruling;
 import io.minos.checker.history.F;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
-import io.minos.checker.verdict.Experiment.Abort;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Finding.Place;
+import io.minos.reports.internal.finding.RunFinding;
+import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
@@ -27,14 +27,16 @@ import java.util.Set;
  * @param violations all of the run, waived or not
  * @param doubt why the run is no evidence even if it has no violation but waived ones
  */
-record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, List<Fingerprint> unwaived, Optional<String> doubt) {
+record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, List<Fingerprint> unwaived,
+        Optional<String> doubt, List<RunFinding> findings) {
     static WeighedRun of(RecordedRun run, Waivers waivers, boolean allowsLostWrites) {
         List<Violation> violations = Violation.of(run.judgement());
-        List<Fingerprint> unwaived = violations.stream().filter(each -> waivers.uncovered(run.judgement(), each).isPresent())
-                .map(Violation::fingerprint).toList();
+        List<RunFinding> findings = RunFindings.of(run.judgement());
+        List<Fingerprint> unwaived = waivers.unwaived(run.judgement(), violations, findings);
         Optional<String> doubt = doubt(run).or(() -> allowsLostWrites ? Optional.empty() : loss(run));
         Verdict otherwise = doubt.isPresent() ? Verdict.UNKNOWN : Verdict.VALID;
-        return new WeighedRun(run, unwaived.isEmpty() ? otherwise : Verdict.INVALID, violations, unwaived, doubt);
+        return new WeighedRun(run, unwaived.isEmpty() ? otherwise : Verdict.INVALID, violations, unwaived, doubt,
+                findings);
     }
 
     private static Optional<String> loss(RecordedRun run) {
@@ -51,17 +53,9 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
         if (judgement.run().containsKey(Judge.RECORDED_WITH)) {
             return Optional.of("it was checked against other guarantees than its scenario states");
         }
-        Optional<CheckResult> unknown = judgement.checks().stream().filter(WeighedRun::isUnknown).findFirst();
-        if (unknown.isPresent()) {
-            return unknown.map(check -> check.check() + ": " + check.reason());
-        }
-        for (CheckResult check : judgement.checks()) {
-            if (check.facts().get(Ruling.ALSO_UNKNOWN) instanceof String reason) {
-                return Optional.of(check.check() + ": " + reason);
-            }
-        }
-        if (judgement.verdict() == Verdict.UNKNOWN) {
-            return Optional.of(judgement.reason());
+        Optional<String> common = RunFindings.doubt(judgement);
+        if (common.isPresent()) {
+            return common;
         }
         // A result that was written before version 0.3.0 calls such a run VALID.
         if (judgement.faults().isEmpty() && !new Provenance(run).skippedFaults().isEmpty()) {
@@ -73,7 +67,7 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
         if (judgement.verdict() == Verdict.INVALID && new Provenance(run).hasOption("--fail-fast")) {
             return Optional.of("--fail-fast ends the load at a violation, also at one that is waived");
         }
-        return Optional.ofNullable(judgement.experiment().abort()).map(Abort::sentence);
+        return Optional.empty();
     }
 
     private static boolean isUnknown(CheckResult check) {

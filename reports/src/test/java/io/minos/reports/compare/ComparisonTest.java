@@ -189,7 +189,18 @@ class ComparisonTest {
     void the_terminal_has_what_is_new_and_ends_with_the_verdict() {
         Comparison comparison = Comparison.of(runs(run("old", 1)), runs(run("new", 1, WATCH)));
 
-        assertThat(ComparisonText.rows(comparison)).contains(new ComparisonText.Row("NEW", "watch/watch/back-in-time in 0 of 1 run of A and 1 of 1 of B: runs/new/1"));
+        assertThat(ComparisonText.rows(comparison)).contains(new ComparisonText.Row("NEW", "watch-out-of-order in 0 of 1 run of A and 1 of 1 of B: runs/new/1"));
         assertThat(ComparisonText.conclusion(comparison)).startsWith("New violations: B has a violation that A lacks.");
+    }
+
+    @Test
+    void one_cause_is_known_whichever_operation_shows_it_and_hides_no_other() {
+        RecordedRuns old = runs(run("old", 1, "linearizable-register/read/stale-read"));
+        String inTxn = "linearizable-txn/txn/stale-read";
+
+        assertThat(Comparison.of(old, runs(run("new", 1, inTxn))).newAndKnown())
+                .contains("0 new, 1 known. Known: stale-read.");
+        assertThat(Comparison.of(old, runs(run("new", 1, inTxn, "set/read/lost"))).newAndKnown())
+                .contains("1 new, 1 known. New: lost-write. Known: stale-read.");
     }
 }

@@ -49,8 +49,9 @@ class GateReportsTest {
 
     @Test
     void the_page_begins_with_the_decision_and_leads_to_the_runs() throws Exception {
-        assertThat(text(GateReports.HTML)).containsSubsequence("NOT ENOUGH EVIDENCE</h1>", "Missing", "The candidate has run only smoke.",
-                "Waived violations", "What was tested", "Counted: 2 runs", "Met")
+        assertThat(text(GateReports.HTML)).containsSubsequence("NOT ENOUGH EVIDENCE</h1>", "0 new, 1 known",
+                "Missing", "The candidate has run only smoke.",
+                "<details>", "Waivers in force", "What was tested", "Counted: 2 runs", "Met")
                 .contains("href=\"./../a%20run%20%231/report.html\"").doesNotContain("<script");
     }
 

@@ -18,6 +18,8 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Policy.Bugs;
 import io.minos.reports.gate.Policy.Performance;
 import io.minos.reports.gate.Policy.Waiver;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import java.nio.file.Path;
@@ -224,5 +226,21 @@ class GateTest {
     void an_invalid_run_that_names_no_violation_is_one_all_the_same() {
         assertThat(decide(NONE, GatedRuns.run("a", "smoke", "1", Verdict.INVALID, List.of(), 1)).verdict()).isEqualTo(Verdict.INVALID);
         assertThat(decide(NONE, GatedRuns.run("a", "smoke", "1", Verdict.INVALID, List.of(check("set", Verdict.INVALID)), 1)).findings().get(0).subject()).isEqualTo("set/none/invalid");
+    }
+
+    @Test
+    void an_accepted_crash_hides_no_other_with_the_same_fingerprint() {
+        RecordedRun known = GatedRuns.panicked("a", 1, "n1 logged: panic: bad index 7");
+        RecordedRun both = GatedRuns.panicked("b", 2, "n3 logged: panic: bad index 8", "n2 logged: panic: nil pointer");
+        Policy policy = NONE.accepting(new Baseline("baseline.yaml", "",
+                Baseline.NONE.missing(RunFindings.of(known.judgement()), "reported", "")));
+
+        assertThat(decide(policy, known).headline()).isEqualTo("SHIP WITH 1 WAIVER");
+        assertThat(decide(policy, clean("c")).waivers()).extracting(WaiverUse::state)
+                .containsExactly(WaiverUse.State.IDLE);
+        assertThat(decide(policy, known, both)).satisfies(decision -> {
+            assertThat(decision.sentence()).startsWith("1 finding speaks against");
+            assertThat(decision.triage().sentence()).startsWith("1 new, 1 known. New: crash: nil pointer.");
+        });
     }
 }

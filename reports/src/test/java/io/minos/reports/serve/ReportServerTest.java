@@ -59,6 +59,16 @@ class ReportServerTest {
     }
 
     @Test
+    void the_list_leads_with_new_and_known_findings_and_finds_a_bug_by_its_number() throws IOException {
+        Path result = runs.judged("named", "smoke", 3, SomeRuns.WATCH).resolve("result.json");
+        Files.writeString(result, Files.readString(result).replace("\"summary\"",
+                "\"looksLike\": {\"name\": \"etcd issue 15220\", \"what\": \"late\", \"link\": \"\"}, \"summary\""));
+
+        assertThat(get("/")).containsSubsequence("1 new, 1 known", "Known: etcd issue 15220", "<table");
+        assertThat(get("/?q=%2315220")).contains("/runs/named/").doesNotContain("/runs/new/");
+    }
+
+    @Test
     void a_zip_unpacks_to_one_directory_with_every_file() throws IOException {
         runs.file("new/nodes/n1.log", "a line\n");
 

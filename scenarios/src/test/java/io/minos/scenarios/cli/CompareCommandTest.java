@@ -50,7 +50,7 @@ class CompareCommandTest {
         run("new/1", 1, "invalid", BROKEN);
 
         assertThat(compare(at("old"), at("new"), "--out", at("out"))).isEqualTo(1);
-        assertThat(out.toString()).contains("NEW       watch/watch/twice in 0 of 1 run of A and 1 of 1 of B", "New violations: ");
+        assertThat(out.toString()).contains("NEW       watch/twice in 0 of 1 run of A and 1 of 1 of B", "New violations: ");
         JsonNode written = new ObjectMapper().readTree(directory.resolve("out/compare.json").toFile());
         assertThat(written.at("/violations/0/news").asText()).isEqualTo("new");
         assertThat(directory.resolve("out/compare.html")).content().contains("watch/watch/twice", "an event came twice");

@@ -308,4 +308,21 @@ class GateCandidateTest extends GateFixture {
         assertThat(before.findValuesAsText("primaryLocationLineHash")).hasSize(4).doesNotHaveDuplicates()
                 .isEqualTo(after.findValuesAsText("primaryLocationLineHash"));
     }
+
+    @Test
+    void a_drafted_waiver_and_a_baseline_both_accept_a_finding_by_its_id() throws IOException {
+        run("kills", 1).verdict(Verdict.INVALID).in("runs/a");
+        String baseline = "--baseline=" + directory.resolve("baseline.yaml");
+        minos("gate", "--init", "runs");
+        String policy = printed.substring(printed.indexOf("# waivers:")).replace("# ", "").replaceAll("WH[OY]", "x");
+
+        assertThat(gate(policy.replace("YYYY-MM-DD", "9999-12-31"), "runs")).as(printed).isEqualTo(SHIP);
+        assertThat(gate(policy.replace("YYYY-MM-DD", "2020-12-31"), "runs")).isEqualTo(DO_NOT_SHIP);
+        assertThat(printed).startsWith("Findings: 1 new, 0 known").contains("It expired on 2020-12-31");
+        assertThat(gate(policy.replace("until", "matching"), "runs")).isEqualTo(Main.USAGE);
+        assertThat(minos("accept", "runs", baseline, "--reason=reported")).as(printed).isZero();
+        assertThat(gate("{}", "runs", baseline)).isEqualTo(SHIP);
+        assertThat(report("gate.md")).containsSubsequence("SHIP WITH 1 WAIVER", "0 new, 1 known", "<details>");
+        assertThat(json("gate.json").path("known")).hasSize(1);
+    }
 }

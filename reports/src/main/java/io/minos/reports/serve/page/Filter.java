@@ -1,6 +1,7 @@
 package io.minos.reports.serve.page;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.serve.shelf.JudgedRun;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param store a target, or one version of it
  * @param from the first day, in UTC, such as 2026-01-31; {@code to} is the last
- * @param words in a run's path, scenario, store, seed or fingerprints, as one text
+ * @param words in a run's path, scenario, store, seed, findings or fingerprints, as one text
  * @param page of the list, from 1
  */
 public record Filter(String verdict, String scenario, String store, String from, String to, String words, int page) {
@@ -64,7 +65,12 @@ public record Filter(String verdict, String scenario, String store, String from,
                 && (store.isEmpty() || run.subject().target().equals(store) || run.subject().store().equals(store))
                 && day(from).filter(first -> run.began().isBefore(start(first))).isEmpty()
                 && day(to).filter(last -> !run.began().isBefore(start(last.plusDays(1)))).isEmpty()
-                && (words.isEmpty() || text(run).toLowerCase(Locale.ROOT).contains(words.toLowerCase(Locale.ROOT)));
+                && (words.isEmpty() || text(run).toLowerCase(Locale.ROOT).contains(searched()));
+    }
+
+    /** People write the number of a bug as #15220, too. */
+    private String searched() {
+        return words.replaceFirst("^#(?=\\d+$)", "").toLowerCase(Locale.ROOT);
     }
 
     private static Instant start(LocalDate day) {
@@ -72,7 +78,11 @@ public record Filter(String verdict, String scenario, String store, String from,
     }
 
     private static String text(JudgedRun run) {
-        return Stream.concat(Stream.of(run.path(), run.subject().kind(), run.subject().store(), "seed " + run.subject().seed()), run.fingerprints().stream()).collect(Collectors.joining("\n"));
+        return String.join("\n", run.path(), run.subject().kind(), run.subject().store() + "@" + run.sha256(),
+                "seed " + run.subject().seed(), String.join("\n", run.fingerprints()), run.triage().all().stream()
+                        .map(Triage.Item::finding).map(finding -> finding.id() + "\n" + finding.title()
+                                + (finding.knownBug() == null ? "" : "\n" + finding.knownBug().link()))
+                        .collect(Collectors.joining("\n")));
     }
 
     boolean isAll() {

@@ -32,7 +32,7 @@ record FilterForm(Markup page, Filter filter, String address, List<JudgedRun> al
         choice("Store", "store", filter.store(), subject -> Stream.of(subject.target(), subject.store()));
         input("From", "date", "from", filter.from());
         input("To", "date", "to", filter.to());
-        input("Words", "search", "q", filter.words());
+        input("Words or bug", "search", "q", filter.words());
         page.leaf("button", "Filter");
         if (!filter.isAll()) {
             page.leaf("a", "All runs", "href", address);

@@ -2,6 +2,7 @@ package io.minos.reports.serve.page;
 
 import io.minos.reports.Reports;
 import io.minos.reports.VerdictMark;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.serve.page.Frame.Place;
@@ -44,7 +45,9 @@ public record RunPage(Shelved run, List<Listed> files, Optional<JudgedRun> befor
             page.open("header", "class", VerdictMark.css(judged.verdict())).leaf("p", run.path(), "class", "eyebrow");
             page.open("h1").leaf("span", VerdictMark.glyph(judged.verdict()), "class", "glyph", "aria-hidden", "true").text(judged.verdict()).close();
             page.leaf("p", Frame.seeded(judged.subject().scenario(), judged.subject().seed()) + " on " + judged.subject().store(), "class", "lead");
-            page.leaf("p", judged.sentence(), "class", "seen").close();
+            page.leaf("p", judged.sentence(), "class", "seen");
+            TriageText.html(page, judged.triage(), path -> "");
+            page.close();
         } else {
             page.open("header", "class", "plain").leaf("p", run.path(), "class", "eyebrow").leaf("h1", "Not checked").leaf("p", run instanceof NoRun other ? other.why() : "", "class", "seen").close();
         }

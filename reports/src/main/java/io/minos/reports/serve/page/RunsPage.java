@@ -7,6 +7,9 @@ import io.minos.reports.RunFacts;
 import io.minos.reports.TableHead;
 import io.minos.reports.VerdictMark;
 import io.minos.reports.internal.Times;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.serve.page.Frame.Place;
@@ -15,7 +18,10 @@ import io.minos.reports.serve.shelf.JudgedRun;
 import io.minos.reports.serve.shelf.NoRun;
 import io.minos.reports.serve.shelf.Subject;
 import io.minos.reports.serve.shelf.UnderWay;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -30,7 +36,8 @@ public record RunsPage(Contents contents, Filter filter, String served) {
     private static final Pattern SEGMENT = Pattern.compile("(?:(.*)/)?" + LongRunReports.SEGMENTS + "/(\\d{4})");
 
     private static final int ROWS = 100;
-    private static final int FINGERPRINTS = 3;
+    private static final int FINDINGS = 3;
+    private static final int FINDINGS_OPEN_MAX = 8;
     private static final int OTHERS_MAX = 200;
 
     public String html() {
@@ -45,6 +52,7 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         if (contents.runs().isEmpty()) {
             page.open("p", "class", "lead").text("There is no checked run in " + served + " yet. ").leaf("code", RunFacts.launcher() + " run").text(" makes one.").close();
         } else {
+            findings(page, triage(wanted));
             new FilterForm(page, filter, "/", contents.runs()).write();
             if (wanted.isEmpty()) {
                 page.open("p", "class", "lead").text("No run matches. ").leaf("a", "Show all runs", "href", "/").close();
@@ -76,7 +84,7 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         int shown = Math.min(filter.page(), pages);
         List<JudgedRun> rows = wanted.subList((shown - 1) * ROWS, Math.min(wanted.size(), shown * ROWS));
         page.open("form", "method", "get", "action", Links.COMPARE, "class", "runs").open("table");
-        TableHead.write(page, "", "Verdict", "Run", "Store", "Began (UTC)", ">Load", ">Operations", "Violations");
+        TableHead.write(page, "", "Verdict", "Run", "Store", "Began (UTC)", ">Load", ">Operations", "Findings");
         page.open("tbody");
         rows.forEach(run -> row(page, run));
         page.close().close();
@@ -103,14 +111,61 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         VerdictMark.badge(page, run.verdict());
         page.close().open("td", "class", "run").leaf("a", name, "href", Links.file(run.path(), Reports.HTML));
         page.leaf("a", run.path().isEmpty() ? served : run.path(), "href", Links.run(run.path()), "class", "path", "title", "Its files").close();
-        page.leaf("td", run.subject().store(), "class", "store").leaf("td", Times.minute(run.began()), "class", "began");
+        page.leaf("td", build(run), "class", "store").leaf("td", Times.minute(run.began()), "class", "began");
         page.leaf("td", run.subject().loadMillis() == 0 ? "" : Units.millis(run.subject().loadMillis()), "class", "number load");
         page.leaf("td", Units.count(run.operations()), "class", "number operations").open("td", "class", "broken");
-        run.fingerprints().stream().limit(FINGERPRINTS).forEach(each -> page.leaf("a", each, "href", filter.withWords(each).on("/"), "title", "Runs with this violation"));
-        if (run.fingerprints().size() > FINGERPRINTS) {
-            page.leaf("span", "and " + (run.fingerprints().size() - FINGERPRINTS) + " more", "class", "muted");
+        List<Triage.Item> fresh = run.triage().fresh();
+        fresh.stream().limit(FINDINGS).forEach(item -> finding(page, item));
+        if (fresh.size() > FINDINGS) {
+            page.leaf("span", "and " + (fresh.size() - FINDINGS) + " more", "class", "muted");
+        }
+        if (!run.triage().known().isEmpty()) {
+            page.open("details").leaf("summary", run.triage().known().size() + " known");
+            run.triage().known().forEach(item -> finding(page, item));
+            page.close();
         }
         page.close().close();
+    }
+
+    private void finding(Markup page, Triage.Item item) {
+        page.leaf("a", item.id(), "href", filter.withWords(item.id()).on("/"), "title", "Runs with this finding");
+    }
+
+    /** The runs may have had different baselines, so the newest run with a finding says whether it is new. */
+    private static Triage triage(List<JudgedRun> newestFirst) {
+        Map<List<String>, Triage.Item> items = new HashMap<>();
+        List<Triage.Item> fresh = new ArrayList<>();
+        List<Triage.Item> known = new ArrayList<>();
+        for (JudgedRun run : newestFirst) {
+            for (Triage.Item own : run.triage().all()) {
+                items.computeIfAbsent(List.of(own.id(), own.finding().store()), first -> {
+                    var item = new Triage.Item(own.finding(), new ArrayList<>(), own.note());
+                    (run.triage().fresh().contains(own) ? fresh : known).add(item);
+                    return item;
+                }).runs().add(run.path());
+            }
+        }
+        return new Triage(Baseline.NONE, fresh, known, List.of());
+    }
+
+    /** A long list of findings is folded as a whole, so that the runs stay in sight. */
+    private static void findings(Markup page, Triage triage) {
+        boolean folded = triage.fresh().size() > FINDINGS_OPEN_MAX;
+        if (folded) {
+            page.open("details", "class", "triage").leaf("summary", triage.sentence());
+        }
+        TriageText.html(page, triage, path -> Links.file(path, Reports.HTML));
+        if (folded) {
+            page.close();
+        }
+    }
+
+    /** Returns the run's store, with its digest if another build has the same name. */
+    private String build(JudgedRun run) {
+        boolean ambiguous = !run.sha256().isEmpty() && contents.runs().stream().anyMatch(other ->
+                !other.sha256().equals(run.sha256()) && other.subject().target().equals(run.subject().target())
+                        && other.subject().version().equals(run.subject().version()));
+        return run.subject().store() + (ambiguous ? "@" + run.sha256() : "");
     }
 
     private void others(Markup page) {

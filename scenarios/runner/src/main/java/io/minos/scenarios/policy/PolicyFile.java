@@ -17,6 +17,7 @@ import io.minos.reports.gate.Policy.RunLimits;
 import io.minos.reports.gate.Policy.Waiver;
 import io.minos.reports.gate.Sensitivity;
 import io.minos.reports.gate.Speed;
+import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.scenario.Fields;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -28,6 +29,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -55,7 +57,8 @@ public final class PolicyFile {
             List.of(ASSERTIONS), Amount.texts(),
             List.of("unknown", LOST_WRITES, LIMITS, PERFORMANCE, BUGS, WAIVERS)).flatMap(List::stream).toList();
     private static final List<String> HUNT = List.of("runs", "load", "unknown");
-    private static final List<String> WAIVER = List.of("fingerprint", "reason", "owner", "until", "matching");
+    private static final List<String> WAIVER =
+            List.of("finding", "with", "fingerprint", "reason", "owner", "until", "matching");
 
     static final String COUNT = "a whole number of at least 1";
     private static final String PERCENT = "a percentage such as 20%";
@@ -246,16 +249,34 @@ public final class PolicyFile {
     }
 
     private static Waiver waiver(Fields fields) {
-        Fingerprint fingerprint = fields.optional("fingerprint", "check/operation/what, as reports have it", Fingerprint::of).orElseThrow(() -> missing(fields, "fingerprint"));
+        boolean byId = fields.has("finding");
+        for (String name : byId ? List.of("fingerprint", "matching") : List.of("with")) {
+            if (fields.has(name)) {
+                throw fields.complaint(fields.pathOf(name), byId ? "does not go with finding; remove one of the two"
+                        : "lists the consequences of a finding, so the waiver needs the field finding");
+            }
+        }
+        Optional<Fingerprint> fingerprint = byId ? Optional.empty() : Optional.of(fingerprint(fields));
+        String reason = said(fields, "reason");
+        String owner = said(fields, "owner");
+        if (reason.equals("WHY") || owner.equals("WHO")) {
+            throw fields.complaint(fields.pathOf("owner"), "and the reason must be filled in, in place of WHO and WHY");
+        }
+        LocalDate until = fields.optional("until", "a day such as 2026-12-31", LocalDate::parse)
+                .orElseThrow(() -> missing(fields, "until"));
+        String matching = fields.has("matching") ? said(fields, "matching") : "";
+        return fingerprint.map(named -> new Waiver(named, reason, owner, until, matching))
+                .orElseGet(() -> Waiver.of(new Baseline.Accepted(said(fields, "finding"), "",
+                        fields.list("with", Fields.Element::text), reason, until.toString()), owner));
+    }
+
+    private static Fingerprint fingerprint(Fields fields) {
+        Fingerprint fingerprint = fields.optional("fingerprint", "check/operation/what, as reports have it",
+                Fingerprint::of).orElseThrow(() -> missing(fields, "finding"));
         if (!fingerprint.promise().startsWith(PlannedWorkloads.CHECK_PREFIX) && !checkNames().contains(fingerprint.promise())) {
             throw fields.unknown("fingerprint", fingerprint.promise(), checkNames());
         }
-        if (said(fields, "reason").equals("WHY") || said(fields, "owner").equals("WHO")) {
-            throw fields.complaint(fields.pathOf("owner"), "and the reason must be filled in, in place of WHO and WHY");
-        }
-        return new Waiver(fingerprint, said(fields, "reason"), said(fields, "owner"),
-                fields.optional("until", "a day such as 2026-12-31", LocalDate::parse).orElseThrow(() -> missing(fields, "until")),
-                fields.has("matching") ? said(fields, "matching") : "");
+        return fingerprint;
     }
 
     /** A demand whose value was forgotten, or left empty by a template, must not vanish from the gate. */

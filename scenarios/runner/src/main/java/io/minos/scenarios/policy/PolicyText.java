@@ -1,11 +1,11 @@
 package io.minos.scenarios.policy;
 
-import io.minos.checker.verdict.Fingerprint;
 import io.minos.reports.RunFacts;
 import io.minos.reports.gate.CoverageDemand;
 import io.minos.reports.gate.Draft;
 import io.minos.reports.gate.HuntDemand;
 import io.minos.reports.gate.Policy;
+import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.plot.Markup;
 import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.scenario.YamlText;
@@ -13,12 +13,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** A draft as a file that explains itself. */
 public final class PolicyText {
     private PolicyText() {}
 
     public static String of(Draft draft) {
+        return of(draft, Baseline.NONE);
+    }
+
+    /** Suggests waivers only for what the baseline does not accept. */
+    public static String of(Draft draft, Baseline baseline) {
         Policy policy = draft.policy();
         YamlText yaml = new YamlText();
         yaml.comment("Whether a release ships: " + RunFacts.launcher() + " gate THIS-FILE RUNS --candidate PROGRAM");
@@ -61,14 +67,17 @@ public final class PolicyText {
         }
         yaml.comment("How much slower than in earlier runs the store may be.");
         yaml.comment("performance: {baseline: DIRECTORY, p50: 25%}");
-        waivers(yaml, draft.violations());
+        waivers(yaml, baseline.missing(draft.findings(), "", ""));
         return yaml.toString();
     }
 
-    private static void waivers(YamlText yaml, List<Fingerprint> violations) {
-        yaml.comment("Known violations that do not hold up the release" + (violations.isEmpty() ? ", such as:" : "; these runs have:"));
+    private static void waivers(YamlText yaml, List<Baseline.Accepted> found) {
+        yaml.comment("Findings that do not hold up the release, beside those of --baseline"
+                + (found.isEmpty() ? ", such as:" : "; these runs have:"));
         yaml.comment("waivers:");
-        List<Fingerprint> shown = violations.isEmpty() ? List.of(Fingerprint.of("watch/watch/back-in-time")) : violations;
-        shown.forEach(each -> yaml.comment("  - {fingerprint: " + YamlText.quoted(each.toString()) + ", reason: WHY, owner: WHO, until: YYYY-MM-DD}"));
+        List<String> subjects = found.isEmpty() ? List.of("stale-read") : found.stream()
+                .map(entry -> YamlText.quoted(entry.finding()) + (entry.with().isEmpty() ? "" : entry.with().stream()
+                        .map(YamlText::quoted).collect(Collectors.joining(", ", ", with: [", "]")))).toList();
+        subjects.forEach(each -> yaml.comment("  - {finding: " + each + ", reason: WHY, owner: WHO, until: YYYY-MM-DD}"));
     }
 }

@@ -9,6 +9,7 @@ import io.minos.reports.gate.Policy;
 import io.minos.reports.gate.Policy.Performance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
+import io.minos.scenarios.cli.internal.BaselineOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.internal.run.Destination;
@@ -24,6 +25,7 @@ import java.time.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,7 +34,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  minos gate policy.yaml runs --candidate bin/etcd --out gate",
             "  minos gate policy.yaml runs --candidate mystore.yaml   # the files it starts",
-            "  minos gate policy.yaml runs --candidate 'etcd 3.6.17@205189dc'",
+            "  minos gate policy.yaml runs --candidate suite.yaml --baseline baseline.yaml",
             "  minos gate --init runs > policy.yaml                   # a first policy",
             "",
             "Exit codes: 0 ship, 1 do not ship, 2 not enough evidence,",
@@ -59,6 +61,9 @@ public final class GateCommand extends StoreCommand {
             description = "Generate a policy that these runs, and future campaigns like them, satisfy.")
     private boolean init;
 
+    @Mixin
+    private BaselineOption accepted = new BaselineOption();
+
     @Override
     protected int perform() throws IOException {
         if (init) {
@@ -71,7 +76,7 @@ public final class GateCommand extends StoreCommand {
             throw new ScenarioException("gate needs a policy and at least one directory with runs; --init writes a policy");
         }
         String yaml = ScenarioFile.text(files.get(0));
-        Policy policy = PolicyFile.parse(files.get(0).toString(), yaml);
+        Policy policy = PolicyFile.parse(files.get(0).toString(), yaml).accepting(accepted.read());
         List<CandidatePattern> picks = picks();
         List<Path> directories = files.subList(1, files.size());
         directories.forEach(GateCommand::check);
@@ -116,7 +121,7 @@ public final class GateCommand extends StoreCommand {
         }
         draft.warnings().forEach(warning ->
                 spec.commandLine().getErr().println("minos: warning: " + PlainText.line(warning)));
-        String policy = PolicyText.of(draft);
+        String policy = PolicyText.of(draft, accepted.read());
         if (out == null) {
             terminal().print(policy);
             terminal().flush();

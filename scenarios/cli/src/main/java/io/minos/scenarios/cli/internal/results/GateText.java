@@ -5,6 +5,7 @@ import io.minos.reports.gate.Decision;
 import io.minos.reports.gate.Finding;
 import io.minos.reports.gate.ListedRun;
 import io.minos.reports.gate.WaiverUse;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.scenarios.internal.console.PlainText;
 import java.io.PrintWriter;
 import java.util.List;
@@ -17,7 +18,11 @@ final class GateText {
     private GateText() {}
 
     static void print(PrintWriter out, Decision decision) {
-        for (Finding finding : decision.findings()) {
+        TriageText.console(decision.triage()).forEach(line -> out.println(PlainText.line(line)));
+        if (!decision.triage().all().isEmpty()) {
+            out.println();
+        }
+        for (Finding finding : shown(decision)) {
             String mark = switch (finding.verdict()) {
                 case VALID -> "ok";
                 case INVALID -> "AGAINST";
@@ -27,8 +32,10 @@ final class GateText {
             row(out, mark, finding.rule(), (about.isEmpty() ? "" : about + ": ") + finding.text());
         }
         for (WaiverUse use : decision.waivers()) {
-            row(out, use.state() == WaiverUse.State.IN_FORCE ? "waiver" : "WAIVER", use.waiver().owner(),
-                    use.waiver().subject() + ": " + use.says());
+            if (use.state() != WaiverUse.State.IN_FORCE || use.waiver().finding().isEmpty()) {
+                row(out, use.state() == WaiverUse.State.IN_FORCE ? "waiver" : "WAIVER", use.waiver().owner(),
+                        use.waiver().subject() + ": " + use.says());
+            }
         }
         out.println();
         List<ListedRun> uncounted = decision.runs().stream().filter(run -> !run.counted()).toList();
@@ -47,6 +54,14 @@ final class GateText {
             out.println(decision.clean().sentence());
         }
         out.println(PlainText.line(decision.headline() + ": " + decision.sentence()));
+    }
+
+    /** Of the violations, only the gravest symptom of each new bug is printed. The reports have all. */
+    private static List<Finding> shown(Decision decision) {
+        List<String> examples = decision.triage().fresh().stream().map(item -> item.finding().fingerprints().get(0))
+                .toList();
+        return decision.findings().stream()
+                .filter(finding -> !finding.isViolation() || examples.contains(finding.subject())).toList();
     }
 
     private static void row(PrintWriter out, String mark, String rule, String text) {
