@@ -81,7 +81,8 @@ final class FindingMatcher {
 
     private static List<Occurrence> occurrences(RecordedRuns side) {
         return side.runs().stream()
-                .flatMap(run -> RunFindings.of(run.judgement()).stream().map(each -> new Occurrence(run, each))).toList();
+                .flatMap(run -> RunFindings.of(run.judgement()).stream().map(each -> new Occurrence(run, each)))
+                .toList();
     }
 
     private static Collection<List<Occurrence>> byId(Stream<Occurrence> occurrences) {

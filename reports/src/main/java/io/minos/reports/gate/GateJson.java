@@ -3,7 +3,7 @@ package io.minos.reports.gate;
 import static io.minos.reports.internal.JsonReports.object;
 
 import io.minos.reports.internal.JsonReports;
-import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageJson;
 import java.util.Locale;
 import java.util.Map;
 
@@ -24,8 +24,7 @@ final class GateJson {
                 "day", decision.day().toString(),
                 "cleanRuns", decision.clean().runs(),
                 "candidates", decision.candidates().stream().map(GateJson::candidate).toList(),
-                "new", decision.triage().fresh().stream().map(GateJson::bug).toList(),
-                "known", decision.triage().known().stream().map(GateJson::bug).toList(),
+                "triage", TriageJson.of(decision.triage()),
                 "findings", decision.findings(),
                 "waivers", decision.waivers().stream().map(GateJson::waiver).toList(),
                 "runs", decision.runs().stream().map(GateJson::run).toList()));
@@ -54,10 +53,5 @@ final class GateJson {
         return object("fingerprint", use.waiver().fingerprint(), "reason", use.waiver().reason(), "owner", use.waiver().owner(), "until", use.waiver().lastDay(),
                 "state", use.state().name().toLowerCase(Locale.ROOT).replace('_', '-'), "runs", use.runs(), "matching", use.waiver().matching(),
                 "finding", use.waiver().finding());
-    }
-
-    private static Map<String, Object> bug(Triage.Item item) {
-        return object("id", item.id(), "store", item.finding().store(), "title", item.finding().title(),
-                "runs", item.runs());
     }
 }

@@ -25,7 +25,8 @@ public record WaiverUse(Waiver waiver, State state, int runs) {
     /** A sentence. */
     public String says() {
         return switch (state) {
-            case IN_FORCE -> waiver.lastDay().isEmpty() ? "It does not expire." : "It holds until " + waiver.until() + ".";
+            case IN_FORCE -> waiver.lastDay().isEmpty() ? "It does not expire."
+                    : "It holds until " + waiver.until() + ".";
             case IDLE -> "It waives nothing: no run shows this. Is it still needed?";
             case EXPIRED -> "It expired on " + waiver.until() + " and waives nothing" + (runs == 0 ? "; no run shows this." : ".");
         };

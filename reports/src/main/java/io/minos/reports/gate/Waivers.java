@@ -28,7 +28,8 @@ record Waivers(List<Waiver> all, LocalDate today) {
     List<Fingerprint> unwaived(Judgement run, List<Violation> violations, List<RunFinding> findings) {
         Baseline baseline = baseline();
         List<RunFinding.Sign> signs = findings.stream().flatMap(finding -> finding.symptoms().stream()).toList();
-        List<RunFinding.Sign> open = findings.stream().flatMap(finding -> baseline.unaccepted(finding).stream()).toList();
+        List<RunFinding.Sign> open = findings.stream().flatMap(finding -> baseline.unaccepted(finding).stream())
+                .toList();
         return violations.stream().filter(violation -> uncovered(run, violation).isPresent())
                 .map(Violation::fingerprint)
                 .filter(fingerprint -> shows(signs, fingerprint) ? shows(open, fingerprint) : !open.isEmpty()).toList();
@@ -65,7 +66,8 @@ record Waivers(List<Waiver> all, LocalDate today) {
                 .filter(item -> byId.all().stream().noneMatch(listed -> listed.id().equals(item.id())))
                 .map(item -> new Triage.Item(item.finding(), item.runs(), "Its fingerprints are waived."));
         // Each waiver's use is reported by itself, so the triage needs no notes on entries.
-        return new Triage(Baseline.NONE, byId.fresh(), Stream.concat(byId.known().stream(), others).toList(), List.of());
+        return new Triage(Baseline.NONE, byId.fresh(), Stream.concat(byId.known().stream(), others).toList(),
+                List.of());
     }
 
     /** Returns a sentence about what no waiver of its fingerprint covers of a violation; empty if they cover all. */

@@ -323,6 +323,6 @@ class GateCandidateTest extends GateFixture {
         assertThat(minos("accept", "runs", baseline, "--reason=reported")).as(printed).isZero();
         assertThat(gate("{}", "runs", baseline)).isEqualTo(SHIP);
         assertThat(report("gate.md")).containsSubsequence("SHIP WITH 1 WAIVER", "0 new, 1 known", "<details>");
-        assertThat(json("gate.json").path("known")).hasSize(1);
+        assertThat(json("gate.json").at("/triage/known")).hasSize(1);
     }
 }

@@ -78,6 +78,7 @@ public final class PolicyText {
         List<String> subjects = found.isEmpty() ? List.of("stale-read") : found.stream()
                 .map(entry -> YamlText.quoted(entry.finding()) + (entry.with().isEmpty() ? "" : entry.with().stream()
                         .map(YamlText::quoted).collect(Collectors.joining(", ", ", with: [", "]")))).toList();
-        subjects.forEach(each -> yaml.comment("  - {finding: " + each + ", reason: WHY, owner: WHO, until: YYYY-MM-DD}"));
+        subjects.forEach(each ->
+                yaml.comment("  - {finding: " + each + ", reason: WHY, owner: WHO, until: YYYY-MM-DD}"));
     }
 }

@@ -80,7 +80,8 @@ final class Sweeps {
                 kept.add(state.path("directory").asText());
             }
         }
-        return !kept.isEmpty() && given.stream().map(run -> sweep.relativize(run).toString()).toList().containsAll(kept);
+        return !kept.isEmpty()
+                && given.stream().map(run -> sweep.relativize(run).toString()).toList().containsAll(kept);
     }
 
     private static Path absolute(Path path) {

@@ -1,6 +1,7 @@
 package io.minos.scenarios.suite;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ final class RunNames {
     }
 
     private static SuiteRun labelled(SuiteRun run, String label) {
-        return label.isEmpty() ? run : new SuiteRun(run.name().replaceFirst("-\\d+$", "-" + label + "$0"), run.source(),
-                run.scenario(), run.seed(), run.set());
+        String name = label.isEmpty() ? run.name() : run.name().replaceFirst("-\\d+$", "-" + label + "$0");
+        return Components.changed(run, (component, value) -> component.equals("name") ? name : value);
     }
 }

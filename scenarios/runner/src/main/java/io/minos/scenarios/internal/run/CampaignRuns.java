@@ -44,8 +44,9 @@ public final class CampaignRuns {
      * @param planned how a run is done; what is wrong with one is found out here, before anything starts
      * @return the exit code, for all runs of the shard
      */
-    public static int perform(Suite suite, Shard shard, Path directory, Optional<Duration> timeLimit, Baseline baseline,
+    public static int perform(Suite given, Shard shard, Path directory, Optional<Duration> timeLimit, Baseline baseline,
             Function<SuiteRun, RunSeries.Part> planned, PrintWriter terminal) {
+        Suite suite = given.namedFor(directory);
         try (var campaign = CampaignDirectory.open(directory, suite.campaign(shard), baseline)) {
             Set<String> names = campaign.left();
             List<RunSeries.Renamed> left = suite.runs().stream().filter(run -> names.contains(run.name()))

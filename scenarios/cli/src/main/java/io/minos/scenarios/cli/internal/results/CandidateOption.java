@@ -54,7 +54,8 @@ final class CandidateOption {
 
     private static CandidatePattern ofTarget(String target, String text) {
         if (target.startsWith(Scenario.Cluster.MAELSTROM)) {
-            Scenario scenario = ScenarioFile.read(ConfiguredFile.ofTarget(target).orElseThrow(), ScenarioFile::scenario);
+            Scenario scenario =
+                    ScenarioFile.read(ConfiguredFile.ofTarget(target).orElseThrow(), ScenarioFile::scenario);
             MaelstromProgram program = MaelstromFile.of(new Overrides(Optional.of(target), Optional.empty(),
                     Optional.empty(), Optional.empty(), Optional.empty()).apply(scenario).cluster());
             return ofFiles(program.title(), Executables.filesOf(program.command(), program.directory()), text);
