@@ -15,8 +15,8 @@ class RunFindingsTest {
 
     @Test
     void damage_explains_neither_what_came_before_it_nor_what_is_unrelated() {
-        assertThat(new Violating().at(3, "watch/reliable").at(20, "set/lost", "watch/live").ids())
-                .containsExactly("lost-write", "lost-watch-event", "watch/live");
+        assertThat(new Violating().at(3, "lease/gone").at(20, "set/lost", "watch/live").ids())
+                .containsExactly("lost-write", "early-lease-expiry", "watch/live");
     }
 
     @Test
