@@ -51,6 +51,7 @@ public final class Circumstances {
     private final Map<String, Supplier<Stream<String>>> logs;
     /** For each circumstance, the members that met it, and when they did. */
     private final Map<CircumstanceRule, Map<String, TreeSet<Long>>> metNanos = new HashMap<>();
+    private final Map<CircumstanceRule, Long> lowestRevisions = new HashMap<>();
 
     /** @param logs each node's log, line by line */
     public Circumstances(Supplier<History> history, Map<String, Supplier<Stream<String>>> logs) {
@@ -60,10 +61,23 @@ public final class Circumstances {
 
     /** Returns whether one of the members whose responses make up the anomaly had met the circumstance by then. */
     boolean precedesAtSameMember(CircumstanceRule circumstance, Anomaly anomaly) {
-        // A crash has no responses, and its summary begins with its member.
-        Stream<String> members = anomaly.calls().isEmpty() ? Stream.of(anomaly.summary().split(" ", 2)[0])
-                : anomaly.calls().stream().map(Call::node);
-        return members.anyMatch(member -> precedesAt(member, circumstance, anomaly));
+        if (anomaly.calls().isEmpty()) {
+            // A crash may have no time, and its summary begins with its member.
+            String member = anomaly.summary().split(" ", 2)[0];
+            return seenNanos(anomaly) == 0 ? members(circumstance).containsKey(member)
+                    : precedesAt(member, circumstance, anomaly);
+        }
+        return anomaly.calls().stream().anyMatch(call -> precedesAt(call.node(), circumstance, anomaly));
+    }
+
+    /** Returns whether a member went back behind a revision of the anomaly after it had met the circumstance. */
+    boolean rewinds(CircumstanceRule circumstance, Anomaly anomaly) {
+        Map<String, TreeSet<Long>> members = members(circumstance);
+        long lowest = lowestRevisions.computeIfAbsent(circumstance, rule -> history.get().operations().stream()
+                .filter(later -> later.revision() > 0 && members.containsKey(later.answeredBy())
+                        && members.get(later.answeredBy()).first() < later.invokedNanos())
+                .mapToLong(Operation::revision).min().orElse(Long.MAX_VALUE));
+        return anomaly.calls().stream().anyMatch(call -> call.revision() > lowest);
     }
 
     private boolean precedesAt(String member, CircumstanceRule circumstance, Anomaly anomaly) {
@@ -178,6 +192,7 @@ public final class Circumstances {
         if (rule.source() == Source.FAULT) {
             EventIndex.of(run).faults().stream().filter(fault -> rule.faults().stream().anyMatch(fault::mayHave))
                     .forEach(fault -> fault.targets().stream().filter(node -> hasEvidence(rule, fault, node))
+                            .filter(node -> rule.following().isEmpty() || followsLine(rule, fault, node))
                             .forEach(node -> met.accept(node, fault.injectedNanos())));
         } else if (rule.source() == Source.CRASH) {
             crashes(run).forEach((node, times) -> firstCrash(rule, node, times).ifPresent(at -> met.accept(node, at)));
@@ -188,6 +203,12 @@ public final class Circumstances {
                     .forEach(hit -> met.accept(node, hit.nanos())));
         }
         return found;
+    }
+
+    private boolean followsLine(CircumstanceRule rule, RecordedFault fault, String node) {
+        long nanos = fault.record().effectNanos();
+        return hits(node, rule.following(), Optional.empty()).stream()
+                .anyMatch(hit -> hit.nanos() <= nanos && nanos - hit.nanos() <= AFTERMATH_NANOS);
     }
 
     private static boolean hasEvidence(CircumstanceRule rule, RecordedFault fault, String node) {

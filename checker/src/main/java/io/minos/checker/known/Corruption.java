@@ -21,6 +21,9 @@ record Corruption(CircumstanceRule circumstance, Set<String> symptoms) {
             "serializable-txn", "bank", "list-append", "counter", "long-fork", "set", "durable-writes", "watch", "lease",
             "lock", "lock-service", "election", "durability", "convergence", "hash", "revision", "serializable-reads",
             "session", "compaction", "versions", "responses", "backup");
+    /** These order the operations by revision, so they may blame an earlier one whose revision is given out again. */
+    private static final Set<String> BY_REVISION = Set.of("api", "linearizable-register", "linearizable-txn",
+            "serializable-txn", "serializable-reads", "compaction", "versions");
 
     /** Returns whether a damaged member can violate this check. */
     static boolean canViolate(String check) {
@@ -37,7 +40,8 @@ record Corruption(CircumstanceRule circumstance, Set<String> symptoms) {
     boolean explains(String check, Anomaly anomaly, Circumstances run) {
         // Damaged users and roles explain later decisions, unless a shape points to a bug of their own.
         boolean ofAuth = check.equals(AUTH) && anomaly.shape() == null && symptoms.contains(AUTH + "/unauthorized");
-        return isSymptom(check, anomaly, run) || ((CONSEQUENCES.contains(check) || ofAuth) && run.precedes(circumstance, anomaly));
+        return isSymptom(check, anomaly, run) || (BY_REVISION.contains(check) && run.rewinds(circumstance, anomaly))
+                || ((CONSEQUENCES.contains(check) || ofAuth) && run.precedes(circumstance, anomaly));
     }
 
     private boolean isSymptom(String check, Anomaly anomaly, Circumstances run) {

@@ -49,20 +49,26 @@ class OwnFindingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"n2, 25e.snap.db, etcd-snapshot-power-cut", "n3, 25e.snap.db, -", "n2, db.tmp.7, -"})
-    void a_divergence_needs_the_lost_rename_of_a_snapshot_at_one_of_its_members(String node, String file, String name) {
-        List<Event> events = new ArrayList<>(Notation.history(STARTED + "fault f1 power-cut n1 | healed f1 true"
-                + " | 0:n1 sfinal * x=2~3 @3 | 0:n2 sfinal * x=1~2 @3").events());
+    @CsvSource(textBlock = """
+            n2 lost the rename of snap/25e.snap.db to snap/db, 01, etcd-snapshot-power-cut
+            n3 lost the rename of snap/25e.snap.db to snap/db, 19, -
+            n2 lost the rename of snap/db.tmp.7 to snap/db,    19, -
+            n2: what was only written is gone,                 19, etcd-snapshot-power-cut
+            n2: what was only written is gone,                 01, -
+            """)
+    void a_divergence_needs_a_lost_snapshot_at_one_of_its_members(String loss, String second, String name) {
+        List<Event> events = new ArrayList<>(Notation.history(STARTED + "+20000 | fault f1 power-cut n1"
+                + " | healed f1 true | 0:n1 sfinal * x=2~3 @3 | 0:n2 sfinal * x=1~2 @3").events());
         for (Event event : events) {
             if (event.f().equals(F.FAULT_INJECT)) {
                 ((ObjectNode) event.value()).putArray("target").add("n1").add("n2").add("n3");
             } else if (event.f().equals(F.FAULT_HEALED)) {
-                ((ObjectNode) event.value()).putArray("evidence").addObject().put("what", "disk").put("detail",
-                        node + " kept nothing. It lost the rename of member/snap/" + file + " to member/snap/db");
+                ((ObjectNode) event.value()).putArray("evidence").addObject().put("what", "disk").put("detail", loss);
             }
         }
+        String log = "00:00:" + second + ".000 \"closing old backend file\"";
 
-        assertThat(names("etcd", "3.7.5", History.of(events), "", new Convergence())).containsOnly(name);
+        assertThat(names("etcd", "3.7.5", History.of(events), log, new Convergence())).containsOnly(name);
     }
 
     @ParameterizedTest

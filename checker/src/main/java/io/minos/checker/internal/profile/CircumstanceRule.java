@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param source what shows it
  * @param logged the line that shows it or, for a crash, the line that begins the work which the crash interrupts
  * @param until the line that ends that work
- * @param following a line that the member must have logged earlier
+ * @param following a line that the member must have logged earlier or, for a fault, just before it
  * @param faults the traits of the faults that bring it about at their targets
  * @param evidence a part of what such a fault's evidence says about the member
  * @param ongoing whether the member must have logged the line just before the anomaly, and not only at some time
@@ -52,7 +52,7 @@ public record CircumstanceRule(Source source, Optional<LogPattern> logged, Optio
             rule.withOnly("crash", "during", "until", "nodes", "sent", "everyMember");
             if (rule.has("during") != rule.has("until")) throw rule.wrong("needs both during and until, or neither");
         } else if (source == Source.FAULT) {
-            rule.withOnly("faults", "evidence", "nodes", "sent", "everyMember");
+            rule.withOnly("faults", "evidence", "following", "nodes", "sent", "everyMember");
         } else if (rule.has("logged")) {
             rule.withOnly("logged", "following", "ongoing", "nodes", "sent", "everyMember");
         } else {

@@ -81,7 +81,6 @@ logs:
     - message: '"listener failed","error":"server is stopping"'
       under: [changes-members, damages-files]
       why: etcd stops when it learns of its removal while it starts
-  noise: ['rafthttp|cannot get the version|failed to reach the peer']
   snapshotInstalled: ['"applied snapshot"|finished applying incoming snapshot']
   # The lines of etcd's Raft library. Stores with several Raft groups reuse small ids, so only 64-bit ids are read.
   elected: ['\bbecame leader at term (?<term>\d+)']
@@ -105,6 +104,11 @@ circumstances:
   alarm-with-auth: {logged: 'alarm NOSPACE raised|"alarm raised".*"NOSPACE"', sent: auth-change}
   clock-fault: {faults: [skews-clock]}
   lost-snapshot-rename: {faults: [loses-unsynced-data], evidence: 'rename of \S+\.snap\.db to \S*snap/db\b'}
+  # On a real file system, the evidence cannot list what was lost.
+  ext4-power-cut-after-snapshot:
+    faults: [loses-unsynced-data]
+    evidence: 'what was only written is gone'
+    following: '"closing old backend file"'
 
 # These are from the track record of etcd's robustness tests (tests/robustness/README.md), and the versions are from its
 # changelogs and the tags that have the fix. The first that fits is named, so the narrower of two comes first.
@@ -123,6 +127,19 @@ knownBugs:
     symptoms: [node-logs/panic]
     words: 'failed to update; member unknown'
     after: lost-snapshot-rename
+    atSameMember: true
+  - name: Minos finding etcd-snapshot-power-cut
+    what: a member that loses power after it has installed a snapshot restarts with its old database
+    versions: [3.5 to 3.7.99]
+    symptoms: [convergence/behind, convergence/diverged, durability/lost, revision/went-back]
+    after: ext4-power-cut-after-snapshot
+    corrupts: true
+  - name: Minos finding etcd-snapshot-power-cut
+    what: a member that loses power after it has installed a snapshot restarts with its old database
+    versions: [3.5 to 3.7.99]
+    symptoms: [node-logs/panic]
+    words: 'failed to update; member unknown'
+    after: ext4-power-cut-after-snapshot
     atSameMember: true
   - name: Minos finding etcd-watch-start
     what: a watch without a start revision receives a concurrent write from before the revision of its creation

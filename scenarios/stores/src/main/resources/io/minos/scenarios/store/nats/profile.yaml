@@ -43,7 +43,7 @@ knownBugs:
     symptoms: [linearizable-register/from-nowhere, responses/unwritten]
     words: 'cas (\S+) \S+→(\S+) → refused, was \1=\2 '
     after: leader-change
-    consequences: [versions, watch/phantom]
+    consequences: [versions, watch/phantom, responses/unwritten]
   - name: Minos finding nats-slow-catch-up
     what: a former leader needs 2 s for each uncommitted write before it catches up
     versions: [2.15 to 2.15.99]
