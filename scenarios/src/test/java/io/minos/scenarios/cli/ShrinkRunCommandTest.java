@@ -61,6 +61,10 @@ class ShrinkRunCommandTest {
     @Test
     void the_first_crash_is_preserved_unless_matching_chooses_another() throws IOException {
         shrinkCrashes();
+        assertThat(printed.toString()).containsPattern("shrinking crash: .*lease # is missing");
+
+        FileTrees.delete(temporary.resolve("out"));
+        shrinkCrashes("--fingerprint", "node-logs");
         assertThat(printed.toString()).contains("shrinking node-logs/none/panic", "(--matching): panic: lease # is missing");
 
         FileTrees.delete(temporary.resolve("out"));
@@ -92,5 +96,25 @@ class ShrinkRunCommandTest {
     @Test
     void an_unknown_fingerprint_is_refused_with_those_that_the_run_has() {
         assertRefused(shrink(true, "", "--fingerprint", "watch"), "set/read/lost");
+    }
+
+    @Test
+    void a_new_finding_is_preferred_to_a_known_one_unless_that_is_named() throws IOException {
+        String facts = """
+                ,"command":"./minos run kills","profile":{"logs":{"crashes":[{"kind":"panic","message":"nobody asks"}]},\
+                "knownBugs":[{"name":"issue 12","what":"a loss","symptoms":["set/lost"]}]}""";
+
+        shrink(true, facts);
+        assertThat(temporary.resolve("out/shrink.json")).content().contains("\"finding\" : \"crash: ");
+
+        FileTrees.delete(temporary.resolve("out"));
+        shrink("--finding", "12");
+        assertThat(temporary.resolve("out/shrink.json")).content().contains("\"finding\" : \"issue 12");
+        assertThat(temporary.resolve("out/issue.md")).content().contains("Its symptoms match issue 12, ");
+    }
+
+    @Test
+    void an_unknown_finding_is_refused_with_those_that_the_run_has() {
+        assertRefused(shrink(true, "", "--finding", "leak"), "it has lost-write");
     }
 }

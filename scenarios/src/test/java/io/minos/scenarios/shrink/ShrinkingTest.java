@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.internal.profile.OlderProfiles;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
@@ -19,8 +20,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +44,7 @@ class ShrinkingTest {
     }
 
     private ShrinkResult shrink(Path run, Duration budget, ScenarioRunner runner) {
-        return Shrinking.of(run, LostWriteRun.LOST).within(budget).withClock(nanos::get).into(temporary.resolve("out"),
+        return Shrinking.ofFinding(run, "lost-write").within(budget).withClock(nanos::get).into(temporary.resolve("out"),
                 (file, directory, failFast) -> {
                     nanos.addAndGet(ScenarioFile.read(file).duration().plusSeconds(3).toNanos());
                     return runner.run(file, directory, failFast);
@@ -143,7 +148,7 @@ class ShrinkingTest {
                         6. **15.000 s** Client 1 sends `range s/0/*` (Range) to n2.""")
                 .contains("`snapshot-count=200`", "etcd \\\n  --name=n1", "became follower at term 2", "n1 is `8e9e`",
                         "minos run scenario.yaml")
-                .containsOnlyOnce("failed to reach").doesNotContain("before the load", "nobody asks", "SIGKILL")
+                .containsOnlyOnce("failed to reach").doesNotContain("before the load", "SIGKILL")
                 .doesNotContainPattern("#\\d");
     }
 
@@ -275,5 +280,86 @@ class ShrinkingTest {
         assertThat(temporary.resolve(SavedScenario.FILE)).doesNotExist();
         SavedScenario.write(temporary, ScenarioFile.parse("f", LostWriteRun.SCENARIO), 1);
         assertThat(ScenarioFile.read(temporary.resolve(SavedScenario.FILE)).seed()).hasValue(1);
+    }
+
+    @Test
+    void a_run_that_outlasts_the_time_limit_is_abandoned_and_the_result_says_so() throws IOException {
+        Path run = original("e1", LostWriteRun.SCENARIO);
+        Scenario scenario = ScenarioFile.read(run.resolve(SavedScenario.FILE));
+        FailingRun failing = FailingRun.ofFinding(run, scenario, Shrinking.judgement(run), "lost-write").orElseThrow();
+        ScenarioRunner hangs = (file, directory, failFast) -> {
+            try {
+                new CountDownLatch(1).await(1, TimeUnit.MINUTES);
+                throw new AssertionError("the run was not interrupted");
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        };
+
+        try (var runs = new ShrinkDirectory(temporary.resolve("out"), failing, hangs, Duration.ofMillis(50), nanos::get,
+                line -> { })) {
+            runs.run(scenario, ShrinkSearch.Purpose.CONTROL, "again", false);
+            ShrinkResult result = runs.finish();
+
+            assertThat(Thread.interrupted()).isFalse();
+            assertThat(runs.timeLeft()).isZero();
+            assertThat(result.runs()).isZero();
+            assertThat(result.issue()).content().contains("ran out of its time limit of 50ms");
+        }
+    }
+
+    @Test
+    void a_draft_quotes_what_the_other_nodes_and_passing_runs_do_not_log() throws IOException {
+        Path run = original("e1", LostWriteRun.SCENARIO);
+        String at = "2026-01-01 10:00:15.000 ";
+        String everywhere = at + "INFO election of 7 begins\n";
+        String underPartitions = IntStream.range(0, 26).mapToObj(i -> at + "INFO step x" + (char) ('a' + i) + "\n")
+                .collect(Collectors.joining());
+        Files.writeString(run.resolve("nodes/n1.log"), everywhere + (at + "WARN retrying\n").repeat(50) + underPartitions
+                + at + "INFO skipping the journal\njava.io.IOException: torn\n\tat a.B.c(B.java:1)\n");
+        Files.writeString(run.resolve("nodes/n2.log"), everywhere.replace("7", "0x1f"));
+        LostWriteRun.write(temporary.resolve("passed"), false, "e1", "");
+        Files.writeString(temporary.resolve("passed/nodes/n1.log"), underPartitions);
+        var logs = new LogExcerpt(FailingRun.ofFinding(run, ScenarioFile.parse("f", LostWriteRun.SCENARIO),
+                Shrinking.judgement(run), "lost-write").orElseThrow());
+        var passing = new PassingLogs();
+
+        assertThat(logs.entries(passing).toString()).contains("step xa").doesNotContain("election", "retrying", "skipping");
+        passing.add(temporary.resolve("passed"));
+        assertThat(logs.entries(passing).get("n1")).map(LogEntry::quoted)
+                .endsWith(at + "INFO skipping the journal\njava.io.IOException: torn");
+    }
+
+    @Test
+    void the_title_is_the_worst_consequence_and_the_steps_lead_to_it() throws IOException {
+        Path run = temporary.resolve("diverged");
+        LostWriteRun.judged(run, """
+                0 "process":"runner","type":"info","f":"run","value":{"historyVersion":1,"target":"mine"}
+                10 "process":"0","node":"n1","type":"invoke","f":"add","value":KV
+                20 "process":"0","node":"n1","type":"ok","f":"add","value":KV
+                30 "process":"1","node":"n2","type":"invoke","f":"members","value":{"prefix":"s/0/"}
+                40 "process":"1","node":"n2","type":"ok","f":"members","value":{"prefix":"s/0/","kvs":[],"count":0}
+                20000 "process":"2","node":"n1","type":"invoke",FINAL}
+                20010 "process":"2","node":"n1","type":"ok",FINAL,"kvs":[KV],"count":1},"facts":{"revision":2}
+                20020 "process":"2","node":"n2","type":"invoke",FINAL}
+                20030 "process":"2","node":"n2","type":"ok",FINAL,"kvs":[],"count":0},"facts":{"revision":2}
+                """.replace("KV", "{\"key\":\"s/0/1\",\"value\":\"e\"}")
+                .replace("FINAL", "\"f\":\"final-read\",\"value\":{\"prefix\":\"s/\",\"serializable\":true"));
+
+        ShrinkResult result = Shrinking.ofFinding(run, "divergence", ScenarioFile.parse("f", LostWriteRun.SCENARIO))
+                .within(Duration.ZERO).into(temporary.resolve("out"), ShrinkingTest::losesUnderPartitions);
+
+        assertThat(result.issue()).content().startsWith("# mine: members ")
+                .containsSubsequence("`write s/0/1=e`", "shows the violation", "The damage remains.", "## Expected");
+    }
+
+    @Test
+    void a_loss_is_documented_only_if_a_fault_before_it_is_outside_the_guarantees() throws IOException {
+        Path run = original("e1", LostWriteRun.SCENARIO);
+        FailingRun failing = FailingRun.ofFinding(run, ScenarioFile.parse("f", LostWriteRun.SCENARIO),
+                Shrinking.judgement(run), "lost-write").orElseThrow();
+
+        assertThat(failing.beyond(Guarantees.UNSTATED.without("partition"))).isPresent();
+        assertThat(failing.beyond(Guarantees.UNSTATED.without("kill"))).isEmpty();
     }
 }

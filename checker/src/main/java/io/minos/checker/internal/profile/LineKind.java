@@ -8,12 +8,8 @@ public enum LineKind {
     CRASH_REPORT("crashReport"),
     /** Looks like an error, and only says that the process exits because of an earlier one. */
     EXIT_NOTICE("exitNotice"),
-    /** A warning that every partition or kill causes many times, which the draft of an issue omits. */
-    NOISE("noise"),
     /** Says that a write found no space. A client's error may say so too. */
     NO_SPACE("noSpace"),
-    /** Says that the node's role has changed, which the draft of an issue quotes. */
-    ROLE_CHANGE("roleChange"),
     SNAPSHOT_INSTALLED("snapshotInstalled"),
     SNAPSHOT_SAVED("snapshotSaved"),
     /** The node has become the leader of a term. */

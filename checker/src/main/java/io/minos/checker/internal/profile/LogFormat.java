@@ -53,7 +53,9 @@ public record LogFormat(List<CrashMessage> crashes, List<ExcusedCrash> excused, 
     }
 
     static LogFormat read(ProfileNode general, ProfileNode logs) {
-        logs.withOnly(Stream.concat(Stream.of("from", "crashes", "excused", "routineTraces", "timestamp"),
+        // Stored runs and older profiles have noise and roleChange, which are ignored.
+        logs.withOnly(Stream.concat(
+                Stream.of("from", "crashes", "excused", "routineTraces", "timestamp", "noise", "roleChange"),
                 Stream.of(LineKind.values()).map(kind -> kind.field)).toArray(String[]::new));
         Map<LineKind, List<LogPattern>> lines = new EnumMap<>(LineKind.class);
         for (LineKind kind : LineKind.values()) lines.put(kind, both(general, logs, kind.field, kind::read));

@@ -27,5 +27,4 @@ logs:
       why: a node must stop when it finds its files damaged
   crashReport: ['^panic: |^fatal error: |^Exception in thread|^Traceback |"level":"(?:panic|fatal)"| C \| |\bFATAL\b']
   noSpace: ['(?i)no.space|ENOSPC|space exceeded|disk (is )?full|quota exceeded']
-  roleChange: ['(?i)became (?:leader|follower)|(?:elected|lost|changed) leader|stepped down|\b(?:LEADING|FOLLOWING)\b']
   snapshotSaved: ['saved (a )?snapshot']

@@ -148,8 +148,8 @@ class StoreProfileTest {
             logs: {a: "\\d"}                         # line 2: this is not YAML
             logs: {from: [mysql]}                    # line 2: logs.from[0] cannot be "mysql"
             logs: {elected: [leader]}                # line 2: logs.elected[0] lacks a group; add (?<term>…)
-            logs: {noise: ['(']}                     # line 2: logs.noise[0] is not a regular expression
-            logs: {noise: ['a|']}                    # line 2: logs.noise[0] matches an empty line
+            logs: {noSpace: ['(']}                     # line 2: logs.noSpace[0] is not a regular expression
+            logs: {noSpace: ['a|']}                    # line 2: logs.noSpace[0] matches an empty line
             logs: {excused: [{message: a}]}          # line 2: logs.excused[0] lacks under; add it
             logs: {excused: [{under: []}]}           # line 2: logs.excused[0].under is empty; name a trait
             logs: {timestamp: {format: 'HH:mm'}}     # line 2: logs.timestamp.format must describe a date
@@ -170,7 +170,7 @@ class StoreProfileTest {
         Path file = Files.writeString(directory.resolve("wide.yaml"), "wal: für", StandardCharsets.UTF_16);
 
         assertThat(StoreProfile.read(file.toUri().toURL()).at("wal").text()).isEqualTo("für");
-        assertThatThrownBy(() -> read("logs:\n\tnoise: [a]")).hasMessageContaining(" line 2: this is not YAML");
+        assertThatThrownBy(() -> read("logs:\n\tnoSpace: [a]")).hasMessageContaining(" line 2: this is not YAML");
     }
 
     @Test

@@ -9,12 +9,15 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Judgement.FaultRecord;
+import io.minos.reports.internal.finding.RunFindings.Example;
+import io.minos.reports.text.Sighting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,6 +29,7 @@ final class EventSequence {
     private static final int CALLS_MAX = 12;
     private static final int FAULTS_MAX = 6;
     private static final int TEXT_MAX = 600;
+    private static final Set<String> FINAL_CHECKS = Set.of("convergence", "durability");
     private static final Pattern REFERENCE =
             Pattern.compile("(?:[Rr]esponse )?#(\\d{1,18})(?: process \\S+ on [\\w.-]+)?");
 
@@ -48,6 +52,7 @@ final class EventSequence {
         addFaults();
         long from = steps.stream().mapToLong(Step::nanos).min().orElse(run.events().loadNanos());
         addCluster(from);
+        addOutcome();
         steps.sort(Comparator.comparingLong(Step::nanos));
     }
 
@@ -55,9 +60,9 @@ final class EventSequence {
         return seenNanos;
     }
 
-    /** Returns the times of the steps. */
-    List<Long> nanos() {
-        return steps.stream().map(Step::nanos).toList();
+    /** Returns the time of the first step, or zero if there is none. */
+    long firstNanos() {
+        return steps.isEmpty() ? 0 : steps.get(0).nanos();
     }
 
     String markdown() {
@@ -175,6 +180,7 @@ final class EventSequence {
                     ? " (the " + terms.leader() + ")" : "";
             boolean traces = words.hit(fault).isPresent();
             steps.add(new Step(traces ? fault.injectedNanos() : fault.effectNanos(), -1, words.injected(fault, who + role)
+                    + words.details(fault)
                     + (fault.effective() || FaultWords.onlyRecords(fault) ? "" : " There is no evidence that this had an effect.")));
             if (words.crashedAtCall(fault)) {
                 fault.target().forEach(node -> addCrash(fault, node));
@@ -204,6 +210,19 @@ final class EventSequence {
                 .filter(exit -> exit.nanos() >= fault.effectNanos() && exit.nanos() <= seenNanos)
                 .findFirst().ifPresent(exit -> steps.add(new Step(exit.nanos(), -1,
                         DraftText.prose(node) + " crashes: " + DraftText.code(hit) + "."))));
+    }
+
+    /** Adds what shows that the damage lasts: the heals that were still to come, and a final read or comparison. */
+    private void addOutcome() {
+        run.symptoms().stream().filter(each -> FINAL_CHECKS.contains(each.check().check())).map(Example::anomaly)
+                .filter(last -> run.seenNanos(last).orElse(0) > seenNanos).findFirst().ifPresent(last -> {
+                    run.injected().stream().filter(fault -> fault.effectNanos() <= seenNanos)
+                            .forEach(fault -> run.events().faultNanos(F.FAULT_HEAL, fault.id()).stream()
+                                    .filter(nanos -> nanos > seenNanos).forEach(nanos -> steps.add(new Step(nanos, -1,
+                                            words.healed(fault, DraftText.prose(DraftText.list(fault.target())))))));
+                    steps.add(new Step(run.seenNanos(last).orElseThrow(), -1,
+                            "The damage remains. " + DraftText.prose(Sighting.of(last))));
+                });
     }
 
     private void addCluster(long fromNanos) {

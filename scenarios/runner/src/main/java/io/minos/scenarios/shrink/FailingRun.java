@@ -1,6 +1,7 @@
 package io.minos.scenarios.shrink;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryReader;
@@ -16,6 +17,9 @@ import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.RunFinding;
+import io.minos.reports.internal.finding.RunFindings;
+import io.minos.reports.internal.finding.RunFindings.Example;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
@@ -42,24 +46,97 @@ import org.jspecify.annotations.Nullable;
  * A run that shows the violation.
  *
  * @param example the violation with the fewest operations among those with the symptom
+ * @param finding the bug that the example belongs to
+ * @param byIdentity whether shrinking preserves the finding, whatever its symptoms, or else the symptom
  */
 record FailingRun(Path directory, Scenario scenario, Judgement judgement, Symptom symptom, CheckResult check,
-        Anomaly example, RunEvents events) implements ShrinkSearch.Failure {
+        Anomaly example, RunEvents events, RunFinding finding, boolean byIdentity) implements ShrinkSearch.Failure {
     /** The history ends before the nodes are stopped and the run is judged. */
     private static final Duration JUDGING = Duration.ofSeconds(3);
     private static final String ADAPTER_NOTATION = "Requests reach the store through an adapter. One that covers a"
             + " prefix, such as `range r/*`, is not atomic: it may stand for a separate read of each key that was"
             + " written.";
+    private static final Set<String> COMPARISONS = Set.of("convergence", "hash");
     private static final Pattern WORD = Pattern.compile("[\\w.]+");
 
     /** Returns nothing if the judgement has no violation with this symptom. */
     static Optional<FailingRun> of(Path directory, Scenario scenario, Judgement judgement, Symptom symptom) {
         return symptom.exampleIn(judgement).map(example -> {
             CheckResult check = judgement.checks().stream().filter(each -> each.anomalies().contains(example)).findFirst().orElseThrow();
-            Set<Long> lines = check.anomalies().stream().flatMap(FailingRun::lines).collect(Collectors.toSet());
-            return new FailingRun(directory, scenario, judgement, symptom, check, example,
-                    RunEvents.read(directory.resolve(Reports.HISTORY), lines));
+            List<RunFinding> findings = RunFindings.of(judgement);
+            RunFinding finding = findings.stream()
+                    .filter(each -> each.symptoms().stream().anyMatch(sign -> sign.summary().equals(example.summary())))
+                    .findFirst().or(() -> findings.stream()
+                            .filter(each -> each.fingerprints().contains(symptom.fingerprint().toString())).findFirst())
+                    .orElse(findings.get(0));
+            return new FailingRun(directory, scenario, judgement, symptom, check, example, events(directory, judgement),
+                    finding, false);
         });
+    }
+
+    /** Returns nothing if the judgement has no finding with this id. */
+    static Optional<FailingRun> ofFinding(Path directory, Scenario scenario, Judgement judgement, String id) {
+        // A comparison of members shows the outcome, and a client's requests show how it came about.
+        Comparator<Example> bestFirst = Comparator.comparing(each -> COMPARISONS.contains(each.check().check())
+                || each.anomaly().onProbeKey());
+        return RunFindings.of(judgement).stream().filter(finding -> finding.id().equals(id)).findFirst()
+                .flatMap(finding -> RunFindings.examples(judgement, finding).stream().min(bestFirst)
+                        .map(FailingRun::earliestLike)
+                        .map(best -> new FailingRun(directory, scenario, judgement,
+                                Symptom.of(best.fingerprint(), best.anomaly().summary()), best.check(), best.anomaly(),
+                                events(directory, judgement), finding, true)));
+    }
+
+    /** Of equally small violations, the one that begins first is the nearest to the cause. */
+    private static Example earliestLike(Example best) {
+        Anomaly small = best.anomaly();
+        Symptom symptom = Symptom.of(best.fingerprint(), small.summary());
+        return best.check().anomalies().stream()
+                .filter(other -> other.kind().equals(small.kind()) && Objects.equals(other.shape(), small.shape())
+                        && Objects.equals(other.looksLike(), small.looksLike()) && !other.onProbeKey()
+                        && !other.calls().isEmpty() && other.calls().size() == small.calls().size()
+                        && Symptom.of(best.fingerprint(), other.summary()).equals(symptom))
+                .min(Comparator.comparingLong(other -> other.calls().get(0).invokedNanos()))
+                .map(first -> new Example(best.check(), best.fingerprint(), first)).orElse(best);
+    }
+
+    /** Returns another run if it shows what shrinking preserves of this one. */
+    Optional<FailingRun> recurrenceIn(Path other, Scenario itsScenario, Judgement itsJudgement) {
+        return byIdentity ? ofFinding(other, itsScenario, itsJudgement, finding.id())
+                : of(other, itsScenario, itsJudgement, symptom);
+    }
+
+    private static RunEvents events(Path directory, Judgement judgement) {
+        return RunEvents.read(directory.resolve(Reports.HISTORY), judgement.checks().stream()
+                .flatMap(check -> check.anomalies().stream()).flatMap(FailingRun::lines).collect(Collectors.toSet()));
+    }
+
+    /** Returns an example of each of the finding's symptoms, the gravest first. */
+    List<Example> symptoms() {
+        return RunFindings.examples(judgement, finding);
+    }
+
+    /** Returns the node that gave the wrong response, or that crashed. */
+    Optional<String> culprit() {
+        Impossible wrong = example.impossible();
+        return example.calls().isEmpty() ? Optional.of(example.summary().split(" ", 2)[0]) : example.calls().stream()
+                .filter(call -> wrong == null || call.index() == wrong.operation()).map(Call::node)
+                .reduce((earlier, later) -> later);
+    }
+
+    /** Returns a clause if the run demanded more than the store documents, in a way that may explain the violation. */
+    Optional<String> beyond(Guarantees documented) {
+        long seen = seenNanos(example).orElse(Long.MAX_VALUE);
+        List<String> kinds = events.index().faults().stream()
+                .filter(fault -> fault.wasInjected() && fault.injectedNanos() <= seen)
+                .flatMap(fault -> fault.kinds().stream()).toList();
+        Guarantees demanded = scenario.promises();
+        boolean isLoss = finding.fingerprints().stream().anyMatch(each -> each.matches(".*/lost(-write)?"));
+        return kinds.stream().filter(kind -> demanded.covers(kind) && !documented.covers(kind)).findFirst()
+                .map(kind -> "it guarantees nothing under the fault " + kind)
+                .or(() -> Optional.of("a fault may lose acknowledged writes")
+                        .filter(any -> isLoss && !kinds.isEmpty() && demanded.durable() && !documented.durable()))
+                .filter(any -> symptom.message().isEmpty());
     }
 
     Fingerprint fingerprint() {
@@ -123,9 +200,10 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
 
     @Override
     public Observation observation() {
-        Anomaly first = check.anomalies().stream()
+        Stream<Anomaly> alike = check.anomalies().stream()
                 .filter(other -> other.kind().equals(example.kind()) && Objects.equals(other.shape(), example.shape())
-                        && Symptom.of(fingerprint(), other.summary()).equals(Symptom.of(fingerprint(), example.summary())))
+                        && Symptom.of(fingerprint(), other.summary()).equals(Symptom.of(fingerprint(), example.summary())));
+        Anomaly first = Stream.concat(alike, symptoms().stream().map(Example::anomaly).filter(any -> byIdentity))
                 .min(Comparator.comparingLong(other -> seenNanos(other).orElse(Long.MAX_VALUE))).orElse(example);
         OptionalLong seen = seenNanos(first);
         boolean isFirst = seen.isPresent() && judgement.checks().stream()

@@ -3,6 +3,7 @@ package io.minos.scenarios.shrink;
 import io.minos.checker.history.Event;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.events.RecordedFault.Observation;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.nemesis.fault.FaultKind;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 
 /** Says what a fault did, for somebody who does not know the kinds of faults. */
 final class FaultWords {
+    private static final int EVIDENCE_MAX = 800;
     private static final Set<String> CRASHES = Set.of("kill", "power-cut", "torn-write");
 
     private final EventIndex events;
@@ -35,6 +37,7 @@ final class FaultWords {
             case "partition-one-way" -> "All traffic " + ("in".equals(fault.parameters().get("direction"))
                     ? "from the other nodes to " + who : "from " + who + " to the other nodes") + " is dropped";
             case "power-cut" -> "The power of " + who + " is cut: the process ends, and what it had not synced is lost";
+            case "disk-full" -> fault.parameters().isEmpty() ? "The disk of " + who + " is filled up" : "";
             default -> "";
         };
         if (!sentence.isEmpty()) {
@@ -52,6 +55,15 @@ final class FaultWords {
                 + " begins" + (byLinks || who.isEmpty() ? "" : ", with " + who + " as its target") + "."
                 + Stream.of(FaultKind.values()).filter(kind -> kind.text().equals(fault.kind()))
                         .map(kind -> " " + DraftText.prose(kind.deed())).findFirst().orElse("");
+    }
+
+    /** Returns further sentences, each after a space: what the fault waited for, and what a power cut took. */
+    String details(FaultRecord fault) {
+        return events.fault(fault.id()).stream().flatMap(known -> known.evidence().stream()
+                        .filter(seen -> seen.what().equals("moment")
+                                || (seen.what().equals("disk") && known.mayHave(FaultTrait.LOSES_UNSYNCED_DATA))))
+                .map(seen -> (seen.what().equals("moment") ? " Its timing: " : " The disk afterwards: ")
+                        + DraftText.code(DraftText.cut(seen.detail(), EVIDENCE_MAX)) + ".").collect(Collectors.joining());
     }
 
     /** Returns whether this is an {@code io-point} that leaves every call as it is. */
@@ -101,6 +113,7 @@ final class FaultWords {
             case "kill", "power-cut" -> who + is + "started again on the same data directory.";
             case "pause" -> who + is + "continued with SIGCONT.";
             case "partition", "partition-one-way", "client-partition" -> "The network works again.";
+            case "disk-full" -> "The space on " + who + " is freed.";
             default -> "The fault " + DraftText.code(fault.kind()) + (who.isEmpty() ? "" : " of " + who) + " ends.";
         };
     }
@@ -119,7 +132,21 @@ final class FaultWords {
             case "kill" -> role + is + "killed";
             case "pause" -> role + is + "paused";
             case "partition", "partition-one-way" -> role + is + "partitioned";
+            case "power-cut" -> "a power cut of " + role;
+            case "disk-full" -> "a full disk on " + role;
             default -> fault.kind().replace('-', ' ') + " on " + role;
+        };
+    }
+
+    /** Returns a noun for a title that names several faults, such as {@code a power cut}. */
+    String noun(FaultRecord fault) {
+        return switch (crashedAtCall(fault) ? "kill" : fault.kind()) {
+            case "kill" -> "a crash";
+            case "pause" -> "a pause";
+            case "partition", "partition-one-way" -> "a partition";
+            case "power-cut" -> "a power cut";
+            case "disk-full" -> "a full disk";
+            default -> fault.kind().replace('-', ' ');
         };
     }
 }

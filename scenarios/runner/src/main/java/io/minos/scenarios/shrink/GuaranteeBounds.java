@@ -1,5 +1,6 @@
 package io.minos.scenarios.shrink;
 
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.nemesis.cluster.Capability;
@@ -75,6 +76,12 @@ final class GuaranteeBounds {
             flags.forEach(flag -> groups.add(Set.of(flag)));
         }
         return groups;
+    }
+
+    /** Returns what the store documents for the scenario's settings. */
+    static Guarantees documented(Scenario scenario) {
+        return scenario.cluster().isMaelstrom() ? Guarantees.UNSTATED : program(scenario.cluster().target())
+                .map(store -> store.documentedPromises(scenario.cluster().flags())).orElse(Guarantees.UNSTATED);
     }
 
     private static Optional<StoreProgram> program(String target) {

@@ -1,10 +1,12 @@
 package io.minos.scenarios.shrink;
 
-import io.minos.checker.history.Event;
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.profile.LineKind;
+import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.profile.StoreTerms;
-import io.minos.checker.logs.LogClock;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.KnownBug;
@@ -12,25 +14,25 @@ import io.minos.checker.verdict.Violations;
 import io.minos.reports.Caveats;
 import io.minos.reports.RunFacts;
 import io.minos.reports.internal.ViolationHeadline;
+import io.minos.reports.internal.finding.RunFindings.Example;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.text.Demand;
 import io.minos.reports.text.Sighting;
 import io.minos.scenarios.internal.parameters.ConfiguredFile;
-import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.YamlText;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.time.Instant;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,29 +41,41 @@ import java.util.stream.Stream;
 final class IssueDraft {
     private static final int TITLE_MAX = 110;
     private static final int EXPLANATIONS_MAX = 6;
-    private static final int LOGS_MAX = 5;
+    private static final int CONSEQUENCES_MAX = 4;
+    private static final int CRASH_LINES_MAX = 20;
     private static final int DESCRIPTION_MAX = 4_000;
 
+    /**
+     * What a draft needs beside its run.
+     *
+     * @param documented the guarantees that the store itself gives
+     * @param exhaustedLimit present if shrinking has run out of this time
+     */
+    record Context(LogExcerpt logs, PassingLogs passing, Guarantees documented, Optional<Duration> exhaustedLimit) {}
 
+    private final Context context;
     private final FailingRun run;
     private final ShrinkResult result;
     private final StoreTerms terms;
     private final EventSequence sequence;
     private final List<String> paragraphs = new ArrayList<>();
 
-    private IssueDraft(FailingRun run, ShrinkResult result) {
+    private IssueDraft(FailingRun run, ShrinkResult result, Context context) {
+        this.context = context;
         this.run = run;
         this.result = result;
         this.terms = run.terms();
         this.sequence = new EventSequence(run);
     }
 
-    static String of(FailingRun run, ShrinkResult result) {
-        var draft = new IssueDraft(run, result);
+    static String of(FailingRun run, ShrinkResult result, Context context) {
+        var draft = new IssueDraft(run, result, context);
         draft.summary();
         draft.setup();
         draft.events();
         draft.verdict();
+        draft.consequences();
+        draft.crash();
         draft.logs();
         draft.reproduction();
         return String.join("\n\n", draft.paragraphs) + "\n";
@@ -77,39 +91,51 @@ final class IssueDraft {
 
     private void summary() {
         var words = new FaultWords(run.events().index());
-        List<String> faults = faultsBefore().map(fault -> words.brief(fault, role(fault))).distinct().toList();
+        List<String> each = faultsBefore().map(fault -> words.brief(fault, role(fault))).distinct().toList();
+        List<String> faults = each.size() == 1 ? each : faultsBefore().map(words::noun).distinct().toList();
         // A reader takes what a title names for the cause, so it names faults only if few are left.
         String circumstances = faults.isEmpty() ? ", without any fault"
                 : faults.size() <= 2 ? " after " + DraftText.list(faults) : "";
         add("# " + DraftText.prose(store() + ": " + symptom() + circumstances));
+        run.beyond(context.documented()).ifPresentOrElse(why -> add("**Do not file this as it is.** With these settings,"
+                + " the store documents that " + DraftText.prose(why) + ". The run demanded more. State the store's"
+                + " `promises` in the scenario, and see whether it still fails."),
+                () -> add(run.scenario().promises().stated() ? "" : terms.caveat()));
         add("Found by Minos, a Jepsen-style test that records the requests and responses of concurrent clients while it"
                 + " injects faults, and checks them afterwards. " + rate()
                 + " The cause in the code has not been looked for.");
-        KnownBug bug = run.example().looksLike();
+        KnownBug bug = run.finding().knownBug();
         add(bug != null ? duplicate(bug)
                 : "It matches none of the known bugs that Minos has on record; the tracker has not been searched.");
-        add(run.scenario().promises().stated() ? "" : terms.caveat());
+        context.exhaustedLimit().ifPresent(limit -> add("Shrinking ran out of its time limit of " + YamlText.duration(limit)
+                + (result.finished() ? ", so the repeat rate rests on few runs." : ", so a smaller scenario may do.")));
     }
 
     private Stream<FaultRecord> faultsBefore() {
         return run.injected().stream().filter(fault -> fault.effectNanos() <= sequence.seenNanos());
     }
 
+    /** Returns the finding's worst consequence, which need not be the violation that the steps show. */
     private String symptom() {
-        ViolationHeadline headline = ViolationHeadline.of(run.check(), run.example());
         // Where no request shows it, the summary quotes the log, and that is what people search for.
-        if (run.example().calls().isEmpty()) {
-            return DraftText.cut(Sighting.of(run.example()).replaceAll("\\.$", ""), TITLE_MAX);
+        if (run.example().calls().isEmpty() || !run.symptom().message().isEmpty()) {
+            String message = Symptom.of(run.fingerprint(), run.example().summary()).message();
+            boolean staysDown = run.symptoms().stream().anyMatch(each -> each.check().check().equals(RecoveryCheck.NAME));
+            return DraftText.cut((message.isEmpty() ? Sighting.of(run.example())
+                    : (staysDown ? "a node cannot restart: " : "a node crashes: ") + message).replaceAll("\\.$", ""),
+                    TITLE_MAX);
         }
-        return run.example().cycle().isEmpty() ? headline.clause() : headline.name();
+        Example worst = run.symptoms().get(0);
+        return worst.anomaly().cycle().isEmpty() ? run.finding().symptoms().get(0).title()
+                : ViolationHeadline.of(worst.check(), worst.anomaly()).name();
     }
 
     private static String duplicate(KnownBug bug) {
         String link = bug.link().matches("https://[\\w./%-]+") ? "<" + bug.link() + ">" : DraftText.code(bug.link());
         String fix = bug.mendedIn().isEmpty() ? "for which Minos knows of no fix"
                 : "which is fixed in " + DraftText.prose(DraftText.list(bug.mendedIn()));
-        return "**This may be a duplicate.** Its symptoms match " + DraftText.prose(bug.name()) + " (" + link + "), "
-                + fix + ".";
+        return "**This may be a duplicate.** Its symptoms match " + DraftText.prose(bug.name())
+                + (bug.link().isEmpty() ? "" : " (" + link + ")") + ", " + fix + ".";
     }
 
     private String role(FaultRecord fault) {
@@ -168,19 +194,11 @@ final class IssueDraft {
     private Optional<String> startCommand() {
         Optional<String> recorded = run.events().notes(F.NODE_STATE).map(note -> RunEvents.text(note, "command"))
                 .filter(command -> !command.isEmpty()).findFirst();
-        return recorded.or(() -> nodeLogs().values().stream().findFirst().flatMap(log -> {
+        return recorded.or(() -> LogExcerpt.logsIn(run.directory()).values().stream().findFirst().flatMap(log -> {
             try (Stream<String> lines = log.get()) {
                 return lines.findFirst().filter(line -> line.startsWith("+ ")).map(line -> line.substring(2));
             }
         }));
-    }
-
-    private Map<String, Supplier<Stream<String>>> nodeLogs() {
-        try {
-            return RunLogs.in(run.directory());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private void events() {
@@ -214,21 +232,42 @@ final class IssueDraft {
         add(count > 1 && run.symptom().message().isEmpty() ? "This run has " + Units.count(count, "violation") + " of this kind." : "");
     }
 
-    private void logs() {
-        Instant started = RunFacts.began(run.judgement().run()).orElse(null);
-        List<String> excerpts = new ArrayList<>();
-        nodeLogs().forEach((node, log) -> {
-            long firstStart = run.events().notes(F.NODE_STATE).filter(note -> RunEvents.text(note, "node").equals(node))
-                    .mapToLong(Event::timeNanos).findFirst().orElse(0);
-            List<String> lines = LogExcerpt.of(log, new LogClock(started, firstStart), run, sequence.nanos(),
-                    sequence.seenNanos());
-            if (!lines.isEmpty() && excerpts.size() < LOGS_MAX) {
-                excerpts.add(DraftText.prose(node) + ":\n\n" + DraftText.block("text", String.join("\n", lines)));
+    private void consequences() {
+        Set<String> names = new HashSet<>(Set.of(ViolationHeadline.of(run.check(), run.example()).name()));
+        String others = run.symptoms().stream().filter(each -> !Symptom.isStackTrace(each.fingerprint()))
+                .filter(each -> names.add(ViolationHeadline.of(each.check(), each.anomaly()).name()))
+                .limit(CONSEQUENCES_MAX).map(each -> "- " + DraftText.prose(DraftText.cut(Sighting.of(each.anomaly()), 400)))
+                .collect(Collectors.joining("\n"));
+        add(others.isEmpty() ? "" : "The same run also shows this, probably from the same cause:", others);
+    }
+
+    /** Quotes the report of this crash or, if no report begins with its message, the node's first. */
+    private void crash() {
+        Supplier<Stream<String>> log = LogExcerpt.logsIn(run.directory()).get(run.culprit().orElse(""));
+        Symptom symptom = Symptom.of(run.fingerprint(), run.example().summary());
+        if (log == null || (symptom.message().isEmpty() && !run.example().calls().isEmpty())) {
+            return;
+        }
+        LogFormat format = run.profile().logs();
+        Stream.<Predicate<String>>of(symptom::isLoggedIn, line -> format.is(LineKind.CRASH_REPORT, line)).map(begins -> {
+            try (Stream<String> lines = log.get()) {
+                return lines.dropWhile(begins.negate()).limit(CRASH_LINES_MAX)
+                        .map(line -> DraftText.cut(line, LogEntry.LINE_MAX)).collect(Collectors.joining("\n"));
             }
-        });
+        }).filter(report -> !report.isEmpty()).findFirst()
+                .ifPresent(report -> add("## The crash", DraftText.block("text", report)));
+    }
+
+    private void logs() {
+        List<String> excerpts = new ArrayList<>();
+        context.logs().entries(context.passing()).forEach((node, entries) -> excerpts.add(DraftText.prose(node) + ":\n\n"
+                + DraftText.block("text", entries.stream().map(LogEntry::quoted).collect(Collectors.joining("\n")))));
         if (!excerpts.isEmpty()) {
-            add("## Log lines", "Crashes, changes of role and warnings from the time of these steps, chosen by pattern."
-                    + " They need not be related." + memberIds(String.join("\n", excerpts)));
+            List<String> compared = new ArrayList<>(List.of("the rest of the log"));
+            if (run.scenario().cluster().nodes() > 1) compared.add("the other nodes");
+            if (context.passing().runs() > 0) compared.add(Quantity.of(context.passing().runs(), "passing run"));
+            add("## Log lines", "These lines from the time of the steps are rare, compared with " + DraftText.list(compared)
+                    + ". They need not be related." + memberIds(String.join("\n", excerpts)));
             paragraphs.addAll(excerpts);
         }
     }
@@ -263,9 +302,8 @@ final class IssueDraft {
         add(DraftText.block("sh", "minos " + mutant + "run scenario.yaml"
                         + (run.fact("command").contains(" --classpath ") ? " --classpath CLASSPATH" : "")),
                 "Minos " + DraftText.prose(run.fact("version")) + " starts the nodes, runs the load and the faults, and"
-                        + " checks the responses. The bug has recurred if it ends with `INVALID`, and its"
-                        + " `result.json` lists " + DraftText.code(run.fingerprint().toString())
-                        + (run.symptom().message().isEmpty() ? "" : " with the message above")
+                        + " checks the responses. The bug has recurred if it ends with `INVALID`, and names "
+                        + DraftText.code(run.finding().id())
                         + ". Timing differs from run to run, so it may take several runs.");
     }
 }

@@ -1,91 +1,167 @@
 package io.minos.scenarios.shrink;
 
-import io.minos.checker.internal.profile.LineKind;
-import io.minos.checker.internal.profile.LogFormat;
-import io.minos.checker.logs.LogClock;
-import io.minos.checker.verdict.Call;
-import java.util.Collection;
+import io.minos.checker.history.F;
+import io.minos.checker.internal.events.NodeExit;
+import io.minos.checker.verdict.Judgement.FaultRecord;
+import io.minos.scenarios.logs.RunLogs;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.BinaryOperator;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Chooses the lines of a node's log that a maintainer would look for: warnings and changes of state near the steps. */
+/**
+ * Chooses the log entries that are rare near the cause of a violation, without any rule about the store.
+ *
+ * <p>An entry weighs less the more often its node logs the like, the more other nodes do, and the more passing runs have
+ * it. Passing runs rule nothing out, because a run that misses a race logs nearly the same. The faults and their heals
+ * divide the time into periods, and each choice lowers the weight of its period, so that every step gets its lines.
+ */
 final class LogExcerpt {
-    private static final int CHANGES_MAX = 5;
-    private static final int WARNINGS_MAX = 3;
-    private static final int CRASH_LINES_MAX = 20;
-    private static final int LINE_MAX = 300;
-    private static final int TEMPLATES_MAX = 1_000;
+    static final int TEMPLATES_MAX = 5_000;
+
+    private static final int ENTRIES_MAX = 24;
+    private static final int ENTRIES_BEFORE_CRASH = 4;
+    private static final long BEFORE_CRASH_NANOS = 3_000_000_000L;
+    private static final double WEIGHT_MIN = 0.2;
+    private static final double ALL_OTHER_NODES_DISCOUNT = 0.9;
+    private static final double ALL_PASSING_RUNS_DISCOUNT = 0.4;
+    private static final double BYSTANDER_WEIGHT = 0.3;
+    private static final double DECAY_IN_PERIOD = 0.88;
     private static final long BEFORE_NANOS = 500_000_000;
     /** The clocks of a log and of the history agree only to some tenths of a second. */
     private static final long AFTER_NANOS = 300_000_000;
-    private static final Pattern CHANGE =
-            Pattern.compile("(?i)(?:appl|restor|receiv|send)\\w* (?:\\w+ ){0,2}snapshot|corrupt|mismatch|truncat");
-    private static final Pattern WARNING = Pattern.compile("(?i)\\b(?:warn(?:ing)?|error|failed)\\b| [WE] \\| |\\d # "
-            + "|compact|defrag|revok");
-    private static final Pattern VARIABLE = Pattern.compile("[0-9a-f]*+(?<=\\d)|\\b[0-9a-f]{8,}\\b|\\d++");
+    /** The first such word of an entry is its level. */
+    private static final Pattern LEVEL = Pattern.compile("(?i)\\b(?:(?<error>err|error|fatal|panic|severe|[EC](?= \\|))"
+            + "|(?<warning>wrn|warn|warning|W(?= \\|))|(?<debug>dbg|debug|trace)|inf|info|I(?= \\|))\\b");
 
-    private record Line(int number, boolean isChange, long distanceNanos, String text) {}
+    /** @param fromNanos when the period begins on this node */
+    private record Period(String node, long fromNanos) {}
 
-    private LogExcerpt() {}
+    private record Candidate(Period period, String template, LogEntry entry) {}
 
-    /**
-     * Returns a crash if the violation is one and this log has it, and otherwise a few lines from the first step on.
-     *
-     * @param stepNanos the times of the steps, in order
-     */
-    static List<String> of(Supplier<Stream<String>> log, LogClock clock, FailingRun run, List<Long> stepNanos,
-            long seenNanos) {
-        LogFormat format = run.profile().logs();
-        if (run.example().calls().isEmpty()) {
-            try (Stream<String> lines = log.get()) {
-                List<String> crash = lines.dropWhile(line -> !format.is(LineKind.CRASH_REPORT, line))
-                        .limit(CRASH_LINES_MAX).map(line -> DraftText.cut(line, LINE_MAX)).toList();
-                if (!crash.isEmpty()) {
-                    return crash;
-                }
-            }
-        }
-        long from = Math.max(run.events().loadNanos(), (stepNanos.isEmpty() ? 0 : stepNanos.get(0)) - BEFORE_NANOS);
-        // A change of role may explain any step, and a warning rather a response.
-        List<Long> responseNanos = run.example().calls().stream().map(Call::completedNanos).filter(Objects::nonNull)
-                .map(nanos -> Math.min(nanos, seenNanos)).toList();
-        // Of lines that differ only in numbers, the one nearest to a step stands for all.
-        Map<String, Line> byTemplate = new HashMap<>();
-        try (Stream<String> lines = log.get()) {
-            Iterator<String> all = lines.iterator();
-            for (int number = 0; all.hasNext() && byTemplate.size() < TEMPLATES_MAX; number++) {
-                String text = all.next();
-                long nanos = clock.nanos(text).orElse(-1);
-                if (nanos < from || nanos > seenNanos + AFTER_NANOS) {
-                    continue;
-                }
-                boolean isChange = format.is(LineKind.CRASH_REPORT, text) || format.is(LineKind.ROLE_CHANGE, text)
-                        || CHANGE.matcher(text).find();
-                if (isChange || (WARNING.matcher(text).find() && !format.is(LineKind.NOISE, text))) {
-                    long distance = (isChange ? stepNanos : responseNanos).stream()
-                            .mapToLong(step -> Math.abs(step - nanos))
-                            .min().orElse(seenNanos - nanos);
-                    var line = new Line(number, isChange, distance, DraftText.cut(text, LINE_MAX));
-                    byTemplate.merge(VARIABLE.matcher(line.text()).replaceAll(""), line,
-                            BinaryOperator.minBy(Comparator.comparingLong(Line::distanceNanos)));
-                }
-            }
-        }
-        return Stream.concat(nearest(byTemplate.values(), true, CHANGES_MAX),
-                nearest(byTemplate.values(), false, WARNINGS_MAX))
-                .sorted(Comparator.comparingInt(Line::number)).map(Line::text).toList();
+    private final FailingRun run;
+    private final long fromNanos;
+    private final long untilNanos;
+    /** For each node, how often it logged each template. */
+    private final Map<String, Map<String, Integer>> counts = new LinkedHashMap<>();
+    /** The templates of a cluster that starts. */
+    private final Set<String> beforeLoad = new HashSet<>();
+    private final List<Candidate> candidates = new ArrayList<>();
+
+    /** Reads the logs of the run. */
+    LogExcerpt(FailingRun run) {
+        var sequence = new EventSequence(run);
+        this.run = run;
+        this.fromNanos = Math.max(run.events().loadNanos(), sequence.firstNanos() - BEFORE_NANOS);
+        this.untilNanos = sequence.seenNanos() + AFTER_NANOS;
+        logsIn(run.directory()).forEach(this::read);
     }
 
-    private static Stream<Line> nearest(Collection<Line> lines, boolean changes, int count) {
-        return lines.stream().filter(line -> line.isChange() == changes)
-                .sorted(Comparator.comparingLong(Line::distanceNanos).thenComparingInt(Line::number)).limit(count);
+    static Map<String, Supplier<Stream<String>>> logsIn(Path directory) {
+        try {
+            return RunLogs.in(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void read(String node, Supplier<Stream<String>> log) {
+        TreeSet<Long> periods = new TreeSet<>(Set.of(LogEntry.NO_TIME));
+        faultsOf(node).forEach(fault -> {
+            periods.add(fault.injectedNanos());
+            run.events().faultNanos(F.FAULT_HEAL, fault.id()).ifPresent(periods::add);
+        });
+        Map<String, Integer> own = counts.computeIfAbsent(node, absent -> new HashMap<>());
+        Map<String, Candidate> latest = new HashMap<>();
+        LogEntry.read(log, run.events().clock(node), entry -> {
+            String template = entry.template();
+            boolean isNear = entry.nanos() == LogEntry.NO_TIME
+                    || (entry.nanos() >= fromNanos && entry.nanos() <= untilNanos);
+            // Entries near the cause have room of their own, however much was logged before them.
+            if (own.size() >= (isNear ? 2 : 1) * TEMPLATES_MAX && !own.containsKey(template)) {
+                return;
+            }
+            own.merge(template, 1, Integer::sum);
+            if (isNear) {
+                var candidate = new Candidate(new Period(node, periods.floor(entry.nanos())), template, entry);
+                latest.merge(template, candidate, (first, next) -> first.period.equals(next.period) ? first : next);
+            } else if (entry.nanos() < run.events().loadNanos()) {
+                beforeLoad.add(template);
+            }
+        });
+        // In a log with timestamps, what precedes them is a banner.
+        boolean hasTimes = latest.values().stream().anyMatch(each -> each.entry.nanos() != LogEntry.NO_TIME);
+        latest.values().stream().filter(each -> !hasTimes || each.entry.nanos() != LogEntry.NO_TIME)
+                .sorted(Comparator.comparingInt(each -> each.entry.number())).forEach(candidates::add);
+    }
+
+    private Stream<FaultRecord> faultsOf(String node) {
+        return run.injected().stream()
+                .filter(fault -> fault.target().contains(node) && fault.injectedNanos() <= untilNanos);
+    }
+
+    /** Returns the chosen entries of each node that has any, in the order of its log. */
+    Map<String, List<LogEntry>> entries(PassingLogs passing) {
+        Map<Candidate, Double> weights = new LinkedHashMap<>();
+        candidates.forEach(each -> weights.put(each, weight(each, passing)));
+        weights.values().removeIf(weight -> weight < WEIGHT_MIN);
+        List<Candidate> chosen = run.events().index().exits().stream().filter(exit -> !exit.isOrderly())
+                .flatMap(exit -> lastBefore(exit, weights.keySet())).distinct().limit(ENTRIES_MAX / 3)
+                .collect(Collectors.toCollection(ArrayList::new));
+        chosen.forEach(weights::remove);
+        while (chosen.size() < ENTRIES_MAX && !weights.isEmpty()) {
+            // Of equal entries this takes the first, which is the nearest to the fault.
+            Candidate best = Collections.max(weights.entrySet(), Map.Entry.comparingByValue()).getKey();
+            chosen.add(best);
+            weights.keySet().removeIf(each -> each.template.equals(best.template));
+            weights.replaceAll((each, weight) -> each.period.equals(best.period) ? weight * DECAY_IN_PERIOD : weight);
+        }
+        return chosen.stream().sorted(Comparator.comparingInt(each -> each.entry.number()))
+                .collect(Collectors.groupingBy(each -> each.period.node, TreeMap::new,
+                        Collectors.mapping(Candidate::entry, Collectors.toList())));
+    }
+
+    /** Returns the last rare entries before a crash, which say what it has interrupted. */
+    private static Stream<Candidate> lastBefore(NodeExit exit, Set<Candidate> rare) {
+        List<Candidate> before = rare.stream().filter(each -> each.period.node.equals(exit.node())
+                && each.entry.nanos() <= exit.nanos() && each.entry.nanos() >= exit.nanos() - BEFORE_CRASH_NANOS).toList();
+        return before.stream().skip(Math.max(0, before.size() - ENTRIES_BEFORE_CRASH));
+    }
+
+    private double weight(Candidate candidate, PassingLogs passing) {
+        String node = candidate.period.node;
+        if (beforeLoad.contains(candidate.template)) {
+            return 0;
+        }
+        long others = counts.values().stream().filter(log -> log.containsKey(candidate.template)).count() - 1;
+        boolean isInvolved = faultsOf(node).findAny().isPresent() || run.culprit().filter(node::equals).isPresent();
+        return level(candidate.entry) * (isInvolved ? 1 : BYSTANDER_WEIGHT)
+                * (1 - ALL_OTHER_NODES_DISCOUNT * Math.sqrt((double) others / Math.max(1, counts.size() - 1)))
+                * (1 - ALL_PASSING_RUNS_DISCOUNT * passing.share(candidate.template))
+                / Math.sqrt(counts.get(node).get(candidate.template));
+    }
+
+    private static double level(LogEntry entry) {
+        Matcher level = LEVEL.matcher(entry.text());
+        if (!level.find()) {
+            return 1;
+        }
+        return level.group("error") != null ? 4 : level.group("warning") != null ? 1.2
+                : level.group("debug") != null ? 0.3 : 1;
     }
 }

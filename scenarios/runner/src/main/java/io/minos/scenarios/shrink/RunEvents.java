@@ -3,8 +3,10 @@ package io.minos.scenarios.shrink;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.logs.LogClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +51,7 @@ final class RunEvents {
             events.followWatches(event);
             events.findLoad(event);
             if (event.process().equals(Event.NEMESIS) || event.f().equals(F.PHASE) || event.f().equals(F.NODE_STATE)
-                    || event.f().equals(F.FAIL_FAST)) {
+                    || event.f().equals(F.FAIL_FAST) || event.f().equals(F.RUN)) {
                 events.notes.add(event);
                 events.index.observe(event);
             } else if (event.f().equals(F.COMPACT) && event.type() == Event.Type.OK) {
@@ -92,6 +94,11 @@ final class RunEvents {
 
     Optional<Event> line(@Nullable Long index) {
         return Optional.ofNullable(chosen.get(index));
+    }
+
+    /** Returns a new clock for a node's log. */
+    LogClock clock(String node) {
+        return LogClock.of(History.part(Stream.concat(notes(F.RUN), notes(F.NODE_STATE)).toList()), node);
     }
 
     EventIndex index() {

@@ -3,6 +3,7 @@ package io.minos.scenarios.shrink;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
@@ -23,10 +24,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -48,13 +52,18 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
     private final ArrayNode attempts = JSON.createArrayNode();
     private final List<Path> failingRuns = new ArrayList<>();
     private final ShutdownHook atShutdown;
+    private final PassingLogs passing = new PassingLogs();
+    private final Map<Path, LogExcerpt> excerpts = new HashMap<>();
+    private final Guarantees documented;
     private State<FailingRun> state;
     private Optional<String> failure = Optional.empty();
-    /** What the last run showed instead, if it had the fingerprint but not the message. */
+    /** What the last run showed instead, if it had the fingerprint but not the message or the identity. */
     private Optional<String> otherCrash = Optional.empty();
     private int failuresInRow;
     private int begun;
     private int judged;
+    private boolean abandonedRun;
+    private boolean timedOut;
     private volatile boolean stopped;
 
     ShrinkDirectory(Path directory, FailingRun original, ScenarioRunner runner, Duration budget, LongSupplier nanos,
@@ -67,6 +76,9 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
         this.startNanos = nanos.getAsLong();
         this.progress = progress;
         this.state = new State<>(original.scenario(), original, RepeatRate.NONE, false, false);
+        this.documented = GuaranteeBounds.documented(original.scenario());
+        original.beyond(documented).ifPresent(why -> progress.accept("This may be no bug: the store documents that " + why
+                + ", and the scenario's promises demand more."));
         atShutdown = new ShutdownHook("shrink-shutdown", this::stop);
     }
 
@@ -79,7 +91,7 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
     }
 
     private boolean isStopped() {
-        return stopped || Thread.currentThread().isInterrupted();
+        return stopped || abandonedRun || Thread.currentThread().isInterrupted();
     }
 
     @Override
@@ -97,7 +109,15 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
             if (purpose != Purpose.MEASUREMENT) {
                 Reports.replace(file, SavedScenario.text(scenario));
             }
-            Attempt<FailingRun> attempt = attempt(scenario, file, run, purpose, failFast);
+            Attempt<FailingRun> attempt;
+            var deadline = new RunDeadline(timeLeft());
+            try (deadline) {
+                attempt = attempt(scenario, file, run, purpose, failFast);
+            }
+            if (deadline.hasExpired()) {
+                abandonedRun = true;
+                progress.accept("        run " + begun + " was abandoned at the time limit");
+            }
             if (isStopped()) {
                 if (!stopped) {
                     FileTrees.delete(run); // at a shutdown, its nodes may still be stopping
@@ -119,7 +139,10 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
     private Attempt<FailingRun> attempt(Scenario scenario, Path file, Path run, Purpose purpose, boolean failFast) {
         try {
             Judgement judgement = runner.run(file, run, failFast);
-            Optional<FailingRun> failing = FailingRun.of(run, scenario, judgement, original.symptom());
+            Optional<FailingRun> failing = original.recurrenceIn(run, scenario, judgement);
+            if (judgement.verdict() != Verdict.INVALID) {
+                passing.add(run);
+            }
             otherCrash = failing.isPresent() ? Optional.empty()
                     : new Symptom(original.fingerprint(), "").exampleIn(judgement).map(Anomaly::summary);
             failuresInRow = 0;
@@ -169,12 +192,15 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
         boolean interrupted = Thread.interrupted();
         try {
             Files.createDirectories(directory);
-            Reports.replace(result.scenario(), "# Violates " + original.fingerprint().toString().replaceAll("\\R", " ")
+            Reports.replace(result.scenario(), "# Violates " + result.fingerprint().toString().replaceAll("\\R", " ")
                     + "\n" + SavedScenario.text(state.scenario()));
             for (String page : List.of(Reports.HTML, Reports.TIMELINE)) {
                 copy(state.failure().directory().resolve(page), directory.resolve(page));
             }
-            Reports.replace(result.issue(), IssueDraft.of(state.failure(), result));
+            excerpts.keySet().retainAll(Set.of(result.failingRun()));
+            LogExcerpt logs = excerpts.computeIfAbsent(result.failingRun(), run -> new LogExcerpt(state.failure()));
+            Reports.replace(result.issue(), IssueDraft.of(state.failure(), result, new IssueDraft.Context(logs, passing,
+                    documented, Optional.of(budget).filter(limit -> timedOut))));
             Reports.replace(directory.resolve(ShrinkResult.FILE), json(result).toPrettyString() + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -194,15 +220,17 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
     }
 
     private ShrinkResult result() {
-        return new ShrinkResult(original.fingerprint(), ScenarioSize.of(original.scenario()),
+        return new ShrinkResult(state.failure().fingerprint(), ScenarioSize.of(original.scenario()),
                 ScenarioSize.of(state.scenario()), state.repeated(), state.finished(), state.rate(), judged,
-                Optional.ofNullable(state.failure().example().looksLike()), failure, directory,
+                Optional.ofNullable(state.failure().finding().knownBug()), failure, directory,
                 state.failure().directory());
     }
 
     private ObjectNode json(ShrinkResult result) {
         ObjectNode json = JSON.createObjectNode().put("formatVersion", FORMAT_VERSION)
-                .put("fingerprint", result.fingerprint().toString()).put("matching", Passwords.masked(original.symptom().message()))
+                .put("finding", state.failure().finding().id()).put("fingerprint", result.fingerprint().toString())
+                .put("matching", Passwords.masked(state.failure().symptom().message()))
+                .put("timeLimitMillis", budget.toMillis()).put("timedOut", timedOut)
                 .put("run", relative(original.directory())).put("failingRun", relative(result.failingRun()))
                 .put("repeated", result.repeated()).put("finished", result.finished()).put("runs", result.runs());
         json.set("repeatRate", JSON.valueToTree(result.repeatRate()));
@@ -219,6 +247,7 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
 
     /** Deletes the failing runs other than the result's, and returns the result. */
     ShrinkResult finish() {
+        timedOut = result().isCutShort() && !Thread.currentThread().isInterrupted();
         save(state);
         try {
             for (Path run : failingRuns) {

@@ -37,9 +37,16 @@ public record ShrinkResult(Fingerprint fingerprint, ScenarioSize before, Scenari
         return directory.resolve("issue.md");
     }
 
+    /** Returns whether the search or the measurement of the repeat rate was cut short, although runs were possible. */
+    boolean isCutShort() {
+        return failure.isEmpty() && (repeated ? !finished || repeatRate.runs() < ShrinkSearch.MEASURED_RUNS_MIN
+                : repeatRate.runs() < ShrinkSearch.MEASURED_RUNS_MAX);
+    }
+
     /** Returns the outcome in words, with the size and the repeat rate. */
     public String sentence() {
-        String ended = failure.map(reason -> " Shrinking ended early: " + reason).orElse("");
+        String ended = failure.map(reason -> " Shrinking ended early: " + reason)
+                .orElse(isCutShort() ? " The time ran out before all was tried." : "");
         if (repeated) {
             String rate = repeatRate.runs() == 0 ? "; its repeat rate was not measured."
                     : ", which then failed in " + repeatRate.text() + ".";

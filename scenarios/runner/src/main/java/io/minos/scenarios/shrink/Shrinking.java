@@ -3,12 +3,12 @@ package io.minos.scenarios.shrink;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.internal.liveness.AvailabilityCheck;
 import io.minos.checker.judge.JudgementFile;
-import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
 import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -18,8 +18,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Shrinks one violation of a run on real processes, and measures how often the result fails.
@@ -55,12 +57,33 @@ public final class Shrinking {
     /** As {@link #of(Path, Symptom)}, for a run whose scenario is known from elsewhere. */
     public static Shrinking of(Path run, Symptom symptom, Scenario scenario) {
         Judgement judgement = judgement(run);
-        long seed = judgement.run().get("seed") instanceof Number number
-                ? number.longValue() : scenario.seed().orElse(0);
-        Scenario start = focused(SavedScenario.portable(scenario, seed), symptom.fingerprint());
+        String check = symptom.fingerprint().promise();
+        Scenario start = focused(scenario, judgement, check.equals(AvailabilityCheck.NAME),
+                scenario.checks().contains(check) ? List.of(check) : scenario.checks());
+        return from(() -> FailingRun.of(run, start, judgement, symptom), run + " has no violation " + symptom);
+    }
+
+    /**
+     * Shrinks the scenario that the run's directory holds, as long as it has the finding with this id.
+     *
+     * @throws ScenarioException if the directory has no such finding or no scenario, or its run cannot be repeated
+     */
+    public static Shrinking ofFinding(Path run, String id) {
+        return ofFinding(run, id, ScenarioFile.read(run.resolve(SavedScenario.FILE)));
+    }
+
+    /** As {@link #ofFinding(Path, String)}, for a run whose scenario is known from elsewhere. */
+    public static Shrinking ofFinding(Path run, String id, Scenario scenario) {
+        Judgement judgement = judgement(run);
+        boolean isOutage = RunFindings.of(judgement).stream().anyMatch(finding -> finding.id().equals(id)
+                && finding.fingerprints().get(0).startsWith(AvailabilityCheck.NAME + "/"));
+        Scenario start = focused(scenario, judgement, isOutage, scenario.checks());
+        return from(() -> FailingRun.ofFinding(run, start, judgement, id), run + " has no example of the finding " + id);
+    }
+
+    private static Shrinking from(Supplier<Optional<FailingRun>> original, String refusal) {
         try {
-            return FailingRun.of(run, start, judgement, symptom).map(Shrinking::new)
-                    .orElseThrow(() -> new ScenarioException(run + " has no violation " + symptom));
+            return original.get().map(Shrinking::new).orElseThrow(() -> new ScenarioException(refusal));
         } catch (HarnessFailure damaged) {
             throw new ScenarioException(damaged.getMessage());
         }
@@ -105,15 +128,14 @@ public final class Shrinking {
     }
 
     /** Drops what only judges other things, and the texts that would be wrong of a smaller scenario. */
-    private static Scenario focused(Scenario scenario, Fingerprint fingerprint) {
-        boolean isOutage = fingerprint.promise().equals(AvailabilityCheck.NAME);
-        boolean isNamed = scenario.checks().contains(fingerprint.promise());
-        return ScenarioReductions.changed(scenario, Map.of("description", "",
-                "limits", isOutage ? scenario.limits() : Map.of(),
-                "checks", isNamed ? List.of(fingerprint.promise()) : scenario.checks()));
+    private static Scenario focused(Scenario scenario, Judgement judgement, boolean isOutage, List<String> checks) {
+        long seed = judgement.run().get("seed") instanceof Number number
+                ? number.longValue() : scenario.seed().orElse(0);
+        return ScenarioReductions.changed(SavedScenario.portable(scenario, seed),
+                Map.of("description", "", "limits", isOutage ? scenario.limits() : Map.of(), "checks", checks));
     }
 
-    /** Sets the time for all runs, 10 minutes by default. No run starts that is not expected to end within it. */
+    /** Sets the time for all runs, 10 minutes by default. A run that is still under way then is abandoned. */
     public Shrinking within(Duration time) {
         budget = time;
         return this;

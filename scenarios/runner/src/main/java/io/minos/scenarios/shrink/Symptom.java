@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a hunt groups violations by, and what shrinking preserves. All panics share a fingerprint, and so do all crash
+ * What shrinking preserves in place of a finding, if asked to. All panics share a fingerprint, and so do all crash
  * loops, so a crash is also identified by what the node logged.
  *
  * @param message without numbers, directories and the timestamp, which differ between runs; empty if the violation quotes no log
@@ -65,6 +65,11 @@ public record Symptom(Fingerprint fingerprint, String message) {
         return Exhibit.of(judgement).stream().filter(exhibit -> exhibit.fingerprint().equals(fingerprint))
                 .flatMap(exhibit -> examples(exhibit).stream())
                 .filter(this::isShownBy).findFirst();
+    }
+
+    /** Returns whether this line of a log has the message. A summary ends the line that it quotes with a period. */
+    boolean isLoggedIn(String line) {
+        return !message.isEmpty() && of(fingerprint, LOGGED + line + ".").message().startsWith(message);
     }
 
     private boolean isShownBy(Anomaly anomaly) {

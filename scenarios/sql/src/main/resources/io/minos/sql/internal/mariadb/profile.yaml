@@ -39,7 +39,6 @@ settings:
 logs:
   timestamp: {pattern: '^(?<time>\d{4}-\d\d-\d\d [ \d]\d:\d\d:\d\d)', format: 'yyyy-MM-dd ppH:mm:ss'}
   exitNotice: ['\[ERROR\] (Aborting|Plugin .InnoDB. |Unknown/unsupported storage engine|InnoDB: Plugin init)']
-  noise: ['Aborted connection|Got error \d+ when reading table']
   crashes:
     - {kind: panic, message: 'Assertion .*fail'}
     - {kind: fatal, message: '\[FATAL\] InnoDB: '}

@@ -56,8 +56,6 @@ logs:
       under: [damages-files]
       why: a server must not start on a damaged WAL
   crashReport: ['PANIC:  |was terminated by signal']
-  roleChange: ['selected new timeline|entering standby mode|started streaming WAL']
-  noise: ['ERROR:  (could not serialize|duplicate key|deadlock detected|canceling statement due to lock timeout)']
   exitNotice: ['is shut down|restart_after_crash|startup process (failure|\(PID \d+\) exited)']
 
 terms: {leader: primary}

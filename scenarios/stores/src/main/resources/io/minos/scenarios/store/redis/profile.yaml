@@ -22,7 +22,6 @@ settings:
 logs:
   crashReport: ['REDIS BUG REPORT START']
   noSpace: ['(?i)MISCONF']
-  roleChange: ['(?i)switch-master|MASTER MODE|REPLICAOF|Full resync']
   snapshotInstalled: ['REPLICA sync: Finished with success']
 
 circumstances:

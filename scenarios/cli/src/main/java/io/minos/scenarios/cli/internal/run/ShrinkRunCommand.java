@@ -6,6 +6,8 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
 import io.minos.reports.RunFacts;
+import io.minos.reports.internal.finding.RunFinding;
+import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.files.Sha256;
@@ -30,9 +32,11 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -48,7 +52,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "  minos shrink runs/20260101-120000-default-7",
-            "  minos shrink runs/mine --fingerprint set/read/lost --time-limit 5m --out lost",
+            "  minos shrink runs/mine --finding lost-write --time-limit 5m --out lost",
             "",
             "Exit codes: 1 the violation was reproduced, 2 it was not, 254 usage error,",
             "  255 harness error."
@@ -57,9 +61,12 @@ public final class ShrinkRunCommand extends StoreCommand {
     @Parameters(index = "0", paramLabel = "RUN", description = "Directory of an INVALID run.")
     private Path run;
 
+    @Option(names = "--finding", paramLabel = "NAME",
+            description = "Name of the finding to reproduce, or a part of it (default: the gravest new finding).")
+    private @Nullable String finding;
+
     @Option(names = "--fingerprint", paramLabel = "TEXT",
-            description = "Fingerprint of the violation to reproduce, or a prefix of it (default: the most frequent "
-                    + "violation of the first failed check).")
+            description = "Reproduce a violation with this fingerprint, or a prefix of it, instead of a finding.")
     private String wanted = "";
 
     @Option(names = "--matching", paramLabel = "TEXT",
@@ -76,6 +83,14 @@ public final class ShrinkRunCommand extends StoreCommand {
             description = "New or empty directory for the result (default: runs/<time>-shrink-<scenario>).")
     private @Nullable Path out;
 
+    /**
+     * What shrinking preserves.
+     *
+     * @param options the options that choose it again
+     * @param notes lines about the other choices
+     */
+    private record Subject(String name, String options, List<String> notes, Function<Scenario, Shrinking> shrinking) {}
+
     @Override
     protected int perform() throws Exception {
         Judgement judgement = Shrinking.judgement(run);
@@ -86,33 +101,56 @@ public final class ShrinkRunCommand extends StoreCommand {
 
     private int shrink(Judgement judgement) {
         Duration budget = Overrides.duration(timeLimit);
-        List<Violations> all = Shrinking.violations(judgement);
-        Symptom symptom = symptom(all, judgement);
-        Fingerprint fingerprint = symptom.fingerprint();
+        Subject subject = wanted.isEmpty() && matching == null ? byFinding(judgement) : bySymptom(judgement);
         Scenario scenario = scenario(judgement);
-        Shrinking shrinking = Shrinking.of(run, symptom, scenario);
+        Shrinking shrinking = subject.shrinking().apply(scenario);
         var runs = new ShrinkRuns(ENVIRONMENT);
         runs.requireRunnable(scenario, judgement);
         Path directory = RunSeries.directory("shrink-" + scenario.name(), out);
         PrintWriter terminal = terminal();
-        terminal.println("shrinking " + fingerprint + " for up to " + timeLimit + ": "
-                + ScenarioSize.of(scenario).line());
-        if (all.size() > 1 && !fingerprint.toString().equals(wanted)) {
-            terminal.println("--fingerprint chooses among the run's violations:");
-            all.forEach(each -> terminal.printf(Locale.ROOT, "%,8d  %s%n", each.count(), each.fingerprint()));
-        }
-        if (!symptom.message().isEmpty()) {
-            terminal.println(PlainText.line("only crashes with this message count (--matching): " + symptom.message()));
-        }
+        terminal.println(PlainText.line("shrinking " + subject.name() + " for up to " + timeLimit + ": "
+                + ScenarioSize.of(scenario).line()));
+        subject.notes().forEach(note -> terminal.println(PlainText.line(note)));
         ShrinkResult result;
         try (var interruption = new Interruption(terminal, () -> "the smallest scenario so far is in " + directory)) {
             result = shrinking.within(budget).reportingTo(terminal::println).into(directory, runs);
         }
-        conclude(result, symptom, terminal);
+        conclude(result, subject, terminal);
         if (result.failure().isPresent()) {
             throw new HarnessFailure("shrinking ended early, since its runs failed: " + result.failure().get());
         }
         return (result.repeated() ? Verdict.INVALID : Verdict.UNKNOWN).exitCode();
+    }
+
+    private Subject byFinding(Judgement judgement) {
+        List<RunFinding> all = Triage.of(judgement).all().stream().map(Triage.Item::finding).toList();
+        String ids = all.stream().map(each -> RunFacts.quoted(each.id())).collect(Collectors.joining(", "));
+        String id = all.stream().filter(each -> finding == null || each.id().contains(finding))
+                .min(Comparator.comparing(each -> !each.id().equals(finding)))
+                .orElseThrow(() -> new ScenarioException(run + " has no finding " + finding + "; it has " + ids)).id();
+        return new Subject(id, "--finding " + RunFacts.quoted(id),
+                all.size() > 1 ? List.of("--finding chooses among the run's findings: " + ids) : List.of(),
+                scenario -> Shrinking.ofFinding(run, id, scenario));
+    }
+
+    private Subject bySymptom(Judgement judgement) {
+        if (finding != null) {
+            throw new ScenarioException("--finding excludes --fingerprint and --matching; keep one or the others");
+        }
+        List<Violations> all = Shrinking.violations(judgement);
+        Symptom symptom = symptom(all, judgement);
+        String name = symptom.fingerprint().toString();
+        List<String> notes = new ArrayList<>();
+        if (all.size() > 1 && !name.equals(wanted)) {
+            notes.add("--fingerprint chooses among the run's violations:");
+            all.forEach(each -> notes.add(String.format(Locale.ROOT, "%,8d  %s", each.count(), each.fingerprint())));
+        }
+        if (!symptom.message().isEmpty()) {
+            notes.add("only crashes with this message count (--matching): " + symptom.message());
+        }
+        return new Subject(name, "--fingerprint " + RunFacts.quoted(name)
+                + (symptom.message().isEmpty() ? "" : " --matching " + RunFacts.quoted(symptom.message())), notes,
+                scenario -> Shrinking.of(run, symptom, scenario));
     }
 
     private Symptom symptom(List<Violations> all, Judgement judgement) {
@@ -181,18 +219,21 @@ public final class ShrinkRunCommand extends StoreCommand {
         return scenario;
     }
 
-    private static void conclude(ShrinkResult result, Symptom symptom, PrintWriter terminal) {
+    private void conclude(ShrinkResult result, Subject subject, PrintWriter terminal) {
         terminal.println();
         terminal.println(result.sentence());
         if (result.repeated() && !result.finished() && result.failure().isEmpty()) {
-            terminal.println("The time ended before all was tried. To continue from here:");
-            terminal.println("  minos shrink " + RunFacts.quoted(result.failingRun().toString()) + " --fingerprint "
-                    + RunFacts.quoted(symptom.fingerprint().toString())
-                    + (symptom.message().isEmpty() ? "" : " --matching " + RunFacts.quoted(symptom.message())));
+            terminal.println("To continue from here:");
+            terminal.println("  minos shrink " + RunFacts.quoted(result.failingRun().toString()) + " " + subject.options()
+                    + " --time-limit " + RunFacts.quoted(timeLimit));
         }
         result.knownBug().ifPresent(bug -> terminal.println(bug.sentence()));
         terminal.println("scenario  " + result.scenario());
         terminal.println("report    " + result.report());
         terminal.println("draft     " + result.issue());
+        if (result.repeated()) {
+            terminal.println("To keep it as a regression scenario: minos regression "
+                    + RunFacts.quoted(result.directory().toString()) + " ci/regressions");
+        }
     }
 }
