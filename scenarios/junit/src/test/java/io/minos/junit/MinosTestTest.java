@@ -37,7 +37,7 @@ class MinosTestTest {
     }
 
     static class Failing {
-        @MinosTest(simulated = true, seed = 1, seeds = 20, mutant = BUG)
+        @MinosTest(simulated = true, seed = 1, seeds = 20, timeLimit = "10s", mutant = BUG)
         void fails() {}
     }
 
@@ -60,7 +60,9 @@ class MinosTestTest {
     @Test
     void a_broken_promise_fails_with_the_seed_the_command_and_the_report() {
         assertThat(failure(Failing.class)).isInstanceOf(AssertionError.class)
-                .hasMessageStartingWith("INVALID: ").hasMessageContaining("\nseed    ").hasMessageContaining("minos --mutant " + BUG + " sim --seed ").hasMessageContaining("report.html");
+                .hasMessageStartingWith("INVALID: ").hasMessageContaining("\nseed    ")
+                .hasMessageContaining("minos --mutant " + BUG + " sim --seconds-simulated 10")
+                .hasMessageContaining(" --seed ").hasMessageContaining("report.html");
     }
 
     @Test

@@ -172,8 +172,8 @@ class CampaignCommandTest {
 
     @Test
     void what_does_not_fit_into_the_time_is_missing() {
-        assertThat(CampaignRuns.perform(suite, Shard.WHOLE, directory.resolve("out"), Optional.of(Duration.ofSeconds(30)),
-                baseline, this::fake, new PrintWriter(out, true))).isEqualTo(2);
+        assertThat(CampaignRuns.perform(suite, Shard.WHOLE, directory.resolve("out"),
+                Optional.of(Duration.ofSeconds(30)), baseline, this::fake, new PrintWriter(out, true))).isEqualTo(2);
         assertThat(performed).isEmpty();
         assertThat(out.toString()).contains("MISSING: 8 runs: 8 missing");
     }

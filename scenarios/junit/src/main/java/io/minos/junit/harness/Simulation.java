@@ -36,7 +36,8 @@ final class Simulation {
         this.installation = installation;
         this.wishes = new Wishes(plan);
         if (plan.of("baseline").isPresent()) {
-            throw new ScenarioException("baseline does not apply to a simulation, which ends at any violation; remove it");
+            throw new ScenarioException(
+                    "baseline does not apply to a simulation, which ends at any violation; remove it");
         }
         for (String real : List.of("target", "workloads", "hosts")) {
             if (plan.of(real).isPresent()) {

@@ -91,8 +91,8 @@ public final class Hunt implements AutoCloseable {
     public static Hunt open(Path directory, HuntSubject subject, Shard shard, OptionalLong seed, LongSupplier freshSeed,
             HuntRunner runner, HuntLimits limits, Baseline baseline, Consumer<String> console) throws IOException {
         CampaignState planned = CampaignState.ofHunt(subject.sha256(), shard);
-        return new Hunt(HuntDirectory.open(directory, subject, planned, seed, freshSeed, baseline), runner, limits, console,
-                Timing.REAL);
+        return new Hunt(HuntDirectory.open(directory, subject, planned, seed, freshSeed, baseline), runner, limits,
+                console, Timing.REAL);
     }
 
     /** Moves a hunt that this subject cannot resume out of the way, and returns a sentence if there was one. */

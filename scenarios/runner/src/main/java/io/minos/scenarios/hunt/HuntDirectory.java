@@ -91,7 +91,8 @@ final class HuntDirectory implements AutoCloseable {
         HuntJson.Origin earlier = HuntJson.origin(directory);
         if (!earlier.subject().sha256().equals(subject.sha256())) {
             List<String> differences = subject.differences(earlier.subject());
-            return Optional.of("differs in " + (differences.isEmpty() ? "its store" : String.join(" and ", differences)));
+            return Optional.of("differs in "
+                    + (differences.isEmpty() ? "its store" : String.join(" and ", differences)));
         }
         return earlier.runs() < Suite.RUNS_MAX ? Optional.empty() : Optional.of("has as many runs as a hunt can have");
     }

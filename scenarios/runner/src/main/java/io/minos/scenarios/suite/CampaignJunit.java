@@ -65,7 +65,8 @@ final class CampaignJunit {
         }
         List<String> lines = new ArrayList<>(List.of((triage.sentence() + " "
                 + (run.doubt().isEmpty() ? triage.all().get(0).finding().summary() : run.reason())).strip(), ""));
-        triage.all().forEach(item -> lines.add((item.id() + " – " + item.finding().title() + ". " + item.note()).strip()));
+        triage.all().forEach(item ->
+                lines.add((item.id() + " – " + item.finding().title() + ". " + item.note()).strip()));
         lines.addAll(List.of("", "Report: " + CampaignDirectory.RUNS + "/" + run.name() + "/" + Reports.HTML,
                 "Fingerprints:"));
         lines.addAll(run.fingerprints());

@@ -92,7 +92,8 @@ final class CampaignSummary {
         Map<String, String> known = namesByRun(triage.known());
         Map<Boolean, List<CampaignRun>> byFolded = runs.stream().filter(run -> run.ending() != Ending.VALID)
                 .sorted(Comparator.comparing(CampaignRun::outcome).reversed()).collect(Collectors.partitioningBy(
-                        run -> known.containsKey(run.name()) && !fresh.containsKey(run.name()) && run.doubt().isEmpty()));
+                        run -> known.containsKey(run.name()) && !fresh.containsKey(run.name())
+                                && run.doubt().isEmpty()));
         if (!byFolded.get(false).isEmpty()) {
             heading("Not valid");
             rows(byFolded.get(false),

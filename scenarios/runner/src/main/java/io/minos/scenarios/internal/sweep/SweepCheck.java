@@ -25,7 +25,8 @@ public final class SweepCheck {
     /** The load ends at the crash and does not resume, so only the recorded run can satisfy these checks. */
     private static final List<String> OF_LOAD =
             List.of(new EnoughEvidence().name(), new FaultsEffective().name(), new AssertionCheck().name());
-    private static final String NO_LOAD = "no load follows the crash of a sweep, so its recorded run was checked instead";
+    private static final String NO_LOAD =
+            "no load follows the crash of a sweep, so its recorded run was checked instead";
 
     private SweepCheck() {}
 
@@ -37,7 +38,8 @@ public final class SweepCheck {
         } catch (HarnessFailure missingOrDamaged) {
             Path scenario = run.resolve(SavedScenario.FILE);
             boolean sweeps = Files.exists(scenario) && Files.readString(scenario).contains("\n" + NAME + ": ");
-            return sweeps ? add(rechecked, Verdict.UNKNOWN, "the sweep's result is lost; repeat the run", 0) : rechecked;
+            return sweeps ? add(rechecked, Verdict.UNKNOWN, "the sweep's result is lost; repeat the run", 0)
+                    : rechecked;
         }
         Judgement judgement = stored.skipped().stream().anyMatch(check -> OF_LOAD.contains(check.check())
                 && NO_LOAD.equals(check.reason())) ? withoutLoad(rechecked) : rechecked;
