@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.IoPoints;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.RunFindings;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.draw.Feature;
@@ -52,6 +54,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -279,7 +282,13 @@ public final class DrawnRuns implements HuntRunner {
 
     @Override
     public ShrinkOutput shrink(Path run, Symptom symptom, Path out, Duration budget) {
-        ShrinkResult result = Shrinking.of(run, symptom).within(budget).into(out, new ShrinkRuns(environment));
+        // A new consequence of an accepted finding must itself stay. Of any other finding, each symptom will do.
+        ShrinkResult result = RunFindings.of(Shrinking.judgement(run)).stream()
+                .filter(each -> symptom.equals(Symptom.of(Fingerprint.of(each.fingerprints().get(0)), each.summary()))
+                        && environment.baseline().unaccepted(each).equals(each.symptoms()))
+                .min(Comparator.comparing(each -> each.knownBug() != null))
+                .map(finding -> Shrinking.ofFinding(run, finding.id())).orElseGet(() -> Shrinking.of(run, symptom))
+                .within(budget).into(out, new ShrinkRuns(environment));
         Map<String, Path> files = new LinkedHashMap<>();
         files.put("scenario", result.scenario());
         files.put("report", result.report());
