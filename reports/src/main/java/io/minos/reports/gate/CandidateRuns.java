@@ -6,6 +6,7 @@ import io.minos.reports.internal.Times;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.Provenance;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,6 +45,8 @@ final class CandidateRuns {
             age(run.provenance(), limits, now).or(() -> length(run, limits, names))
                     .ifPresent(why -> excluded.put(run, why));
         }
+        own.stream().filter(this::isWaivedCrashState).forEach(run ->
+                excluded.put(run, "It is a crash state with waived violations; its sweep's recorded run counts."));
         this.undecided = own.stream().filter(run -> !run.decided() && !excluded.containsKey(run)).toList();
         undecided.forEach(run -> excluded.put(run, "It is undecided: " + run.undecided().says()));
         excludeRepeats(names);
@@ -96,6 +99,13 @@ final class CandidateRuns {
         return involved().filter(run -> run.verdict() == Verdict.INVALID && !isOwn(run.provenance())).toList();
     }
 
+    /** A crash state has no load after its fault, so without its violations it is always undecided. */
+    private boolean isWaivedCrashState(WeighedRun run) {
+        Path parent = run.run().directory().getParent();
+        return !run.decided() && !run.violations().isEmpty() && parent != null && parent.endsWith("states")
+                && own.stream().anyMatch(other -> other.run().directory().equals(parent.resolveSibling("recording")));
+    }
+
     private boolean mayInvolve(Provenance run) {
         Candidate build = run.candidate();
         // Only the first and the last program of an upgrade run have a digest. Those between are known by version.
@@ -103,13 +113,16 @@ final class CandidateRuns {
         if (!build.equals(run.initial())) {
             passed.remove(build.version());
         }
+        boolean unidentified = build.version().isEmpty() && (build.sha256().isEmpty() || candidate.sha256().isEmpty());
         return mayBe(build) || mayBe(run.initial()) || build.store().isEmpty()
                 || (build.store().equals(candidate.store())
-                        && (run.isMixed() || build.version().isEmpty() || passed.contains(candidate.version())));
+                        && (run.isMixed() || unidentified || passed.contains(candidate.version())));
     }
 
+    /** Two scenario files may start the same files, and each then gives the store its own name. */
     private boolean mayBe(Candidate build) {
-        return build.equals(candidate)
+        return build.equals(candidate) || (!build.sha256().isEmpty() && build.sha256().equals(candidate.sha256())
+                        && build.version().equals(candidate.version()))
                 || (build.name().equals(candidate.name()) && (build.sha256().isEmpty() || candidate.sha256().isEmpty()));
     }
 

@@ -334,10 +334,13 @@ class GateOversightsTest extends GateFixture {
                 "{name: mine, cluster: {start: 'sh store.sh {port}', adapter: sh}, workloads: [{kind: register}]}");
         Path suite = write(directory.resolve("all.yaml"),
                 "{scenarios: [mine.yaml], targets: ['program:" + file + "'], seeds: 1}");
-        FakeRun tested = run("kills", 1).with("target", "mine");
+        FakeRun tested = run("kills", 1).with("target", "mine").without("targetVersion");
         Sha256.facts(Stores.program("program:" + file).files()).forEach(tested::with);
-        tested.in("runs/a");
+        tested.in("runs/a").with("target", "alias").verdict(Verdict.INVALID).in("same-files");
+        run("kills", 1).with("target", "mine").of("", REBUILD).verdict(Verdict.INVALID).in("before-the-fix");
 
+        assertThat(gate("{}", "runs", "before-the-fix", "--candidate=" + file)).isEqualTo(SHIP);
+        assertThat(gate("{}", "runs", "same-files", "--candidate=" + file)).isEqualTo(NOT_ENOUGH);
         for (Object candidate : List.of(file, suite, "program:" + file)) {
             write(script, "fixed");
             assertThat(gate("{}", "runs", "--candidate=" + candidate)).as(printed).isEqualTo(SHIP);
@@ -388,7 +391,7 @@ class GateOversightsTest extends GateFixture {
         write(file, result.formatted("invalid", true));
         assertThat(gate("unknown: 9", "sweep")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("{}", "sweep", "fixed", "--candidate=@bbbbbbbb")).isEqualTo(SHIP);
-        run("kills", 1).verdict(Verdict.INVALID).in("sweep/states/1");
+        run("kills", 1).verdict(Verdict.INVALID).withCheckFact("alsoUnknown", "no load").in("sweep/states/1");
         assertThat(gate("{}", "sweep/recording")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("{}", "sweep")).isEqualTo(DO_NOT_SHIP);
         assertThat(gate(WAIVER, "sweep")).isEqualTo(SHIP);
