@@ -42,6 +42,8 @@ public final class RegressionFile {
     private final Checkout checkout;
 
     /**
+     * Reads the result of a shrink.
+     *
      * @param shrunk the directory that {@code shrink} or a hunt has written
      * @param root the top of the user's repository
      */

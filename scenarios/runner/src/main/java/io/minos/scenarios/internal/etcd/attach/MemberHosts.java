@@ -63,7 +63,8 @@ final class MemberHosts {
             throw new IOException(given.isPresent()
                     ? "this host does not have the address " + name + ": correct its address or its prefix"
                     : "the member listens to its peers at " + name + ":" + url.getPort()
-                            + ", which is not on this host: name the hosts in the order of the URLs, or give its address");
+                            + ", which is not on this host: name the hosts in the order of the URLs,"
+                            + " or give its address");
         } else if (found.group(1).equals("closed")) {
             throw new IOException("nothing on this host listens on the member's peer port " + url.getPort()
                     + ": give a prefix that leads into the member's network");
