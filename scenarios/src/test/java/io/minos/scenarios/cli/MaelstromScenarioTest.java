@@ -64,7 +64,7 @@ class MaelstromScenarioTest {
         assertThat(minos("recheck", run)).isZero();
         Path policy = directory.resolve("policy.yaml");
         assertThat(minos("gate", "--init", directory.resolve("all"), "--out", policy)).as(out.toString()).isZero();
-        assertThat(minos("gate", policy, directory.resolve("all"))).as(out.toString()).isZero();
+        assertThat(minos("gate", policy, directory.resolve("all"), "--candidate", suite)).as(out.toString()).isZero();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.node.config.Invocation;
 import io.minos.node.config.NodeConfig;
 import io.minos.scenarios.cli.Manual.Command;
+import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.scenario.Template;
 import io.minos.scenarios.sim.search.MutantSearch;
 import java.io.IOException;
@@ -104,6 +105,7 @@ class ManualCommandsTest {
             "levels runs/mine", "levels DIR/run",
             "^gate (.*)runs", "gate $1DIR/judged",
             "^gate policy\\.yaml", "gate DIR/policy.yaml",
+            "--candidate bin/etcd", "--candidate DIR/bin/etcd",
             "^accept first", "accept DIR/judged",
             "--baseline baseline\\.yaml", "--baseline DIR/baseline.yaml",
             "--until 2030", "--until 2999",
@@ -112,9 +114,12 @@ class ManualCommandsTest {
     private static final Map<String, String> FILES = Map.of(
             "small.yaml", "name: small\nduration: 2s\nseed: 7\nworkloads: [{kind: register}]\nfaults: [{kind: kill, at: 500ms, for: 500ms}]\n",
             "baseline.yaml", "accepted: []\n",
+            "bin/etcd", "a build",
             "policy.yaml", "scenarios: [small]\n",
             "judged/run/result.json", "{\"formatVersion\": 1, \"verdict\": \"valid\", \"reason\": \"\", \"run\": {\"scenario\": \"small\", "
-                    + "\"target\": \"etcd\", \"targetVersion\": \"3.6.17\"}, "
+                    + "\"target\": \"etcd\", \"targetVersion\": \"3.6.17\", "
+                    + "\"targetSha256\": \"" + Sha256.ofText("a build") + "\"}, "
+                    + "\"faults\": [{\"id\": \"f1\", \"kind\": \"kill\", \"effective\": true}], "
                     + "\"checks\": [{\"check\": \"set\", \"promise\": \"\", \"verdict\": \"valid\", \"reason\": \"\"}], \"availability\": {}, \"counts\": {}}",
             "registers.edn", "{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}\n",
             "lists.edn", "{:process 0, :type :ok, :f :txn, :value [[:append :x 1]]}\n{:process 1, :type :ok, :f :txn, :value [[:r :x [1]]]}\n",

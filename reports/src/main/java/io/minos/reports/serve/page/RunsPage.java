@@ -111,7 +111,11 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         VerdictMark.badge(page, run.verdict());
         page.close().open("td", "class", "run").leaf("a", name, "href", Links.file(run.path(), Reports.HTML));
         page.leaf("a", run.path().isEmpty() ? served : run.path(), "href", Links.run(run.path()), "class", "path", "title", "Its files").close();
-        page.leaf("td", build(run), "class", "store").leaf("td", Times.minute(run.began()), "class", "began");
+        page.open("td", "class", "store").text(run.subject().store());
+        if (hasNamesake(run)) {
+            page.leaf("small", "@" + run.sha256());
+        }
+        page.close().leaf("td", Times.minute(run.began()), "class", "began");
         page.leaf("td", run.subject().loadMillis() == 0 ? "" : Units.millis(run.subject().loadMillis()), "class", "number load");
         page.leaf("td", Units.count(run.operations()), "class", "number operations").open("td", "class", "broken");
         List<Triage.Item> fresh = run.triage().fresh();
@@ -160,12 +164,11 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         }
     }
 
-    /** Returns the run's store, with its digest if another build has the same name. */
-    private String build(JudgedRun run) {
-        boolean ambiguous = !run.sha256().isEmpty() && contents.runs().stream().anyMatch(other ->
+    /** Returns whether another build has the same store and version. */
+    private boolean hasNamesake(JudgedRun run) {
+        return !run.sha256().isEmpty() && contents.runs().stream().anyMatch(other ->
                 !other.sha256().equals(run.sha256()) && other.subject().target().equals(run.subject().target())
                         && other.subject().version().equals(run.subject().version()));
-        return run.subject().store() + (ambiguous ? "@" + run.sha256() : "");
     }
 
     private void others(Markup page) {
