@@ -297,7 +297,7 @@ class ShrinkingTest {
         };
 
         try (var runs = new ShrinkDirectory(temporary.resolve("out"), failing, hangs, Duration.ofMillis(50), nanos::get,
-                line -> { })) {
+                0, line -> { })) {
             runs.run(scenario, ShrinkSearch.Purpose.CONTROL, "again", false);
             ShrinkResult result = runs.finish();
 

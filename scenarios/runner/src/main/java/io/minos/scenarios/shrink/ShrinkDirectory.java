@@ -62,18 +62,20 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
     private int failuresInRow;
     private int begun;
     private int judged;
+    /** This much time is kept for saving the last run, whose logs may be long. */
+    private long saveNanosMax;
     private boolean abandonedRun;
     private boolean timedOut;
     private volatile boolean stopped;
 
     ShrinkDirectory(Path directory, FailingRun original, ScenarioRunner runner, Duration budget, LongSupplier nanos,
-            Consumer<String> progress) {
+            long startNanos, Consumer<String> progress) {
         this.directory = directory;
         this.original = original;
         this.runner = runner;
         this.budget = budget;
         this.nanos = nanos;
-        this.startNanos = nanos.getAsLong();
+        this.startNanos = startNanos;
         this.progress = progress;
         this.state = new State<>(original.scenario(), original, RepeatRate.NONE, false, false);
         this.documented = GuaranteeBounds.documented(original.scenario());
@@ -96,7 +98,8 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
 
     @Override
     public Duration timeLeft() {
-        return isStopped() || failure.isPresent() ? Duration.ZERO : budget.minusNanos(nanos.getAsLong() - startNanos);
+        return isStopped() || failure.isPresent() ? Duration.ZERO
+                : budget.minusNanos(nanos.getAsLong() - startNanos + saveNanosMax);
     }
 
     @Override
@@ -186,6 +189,7 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
         if (stopped) {
             return;
         }
+        long beganNanos = nanos.getAsLong();
         state = newState;
         ShrinkResult result = result();
         // An interrupt would close the files that are being written.
@@ -205,6 +209,7 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
+            saveNanosMax = Math.max(saveNanosMax, nanos.getAsLong() - beganNanos);
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }

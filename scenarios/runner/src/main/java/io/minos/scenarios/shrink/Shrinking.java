@@ -40,8 +40,11 @@ public final class Shrinking {
     private Duration budget = DEFAULT_BUDGET;
     private Consumer<String> progress = line -> { };
     private LongSupplier nanos = System::nanoTime;
+    /** How long reading the original run took, which counts towards the time limit. */
+    private long readingNanos;
 
-    private Shrinking(FailingRun original) {
+    private Shrinking(FailingRun original, long readingNanos) {
+        this.readingNanos = readingNanos;
         this.original = original;
     }
 
@@ -82,8 +85,10 @@ public final class Shrinking {
     }
 
     private static Shrinking from(Supplier<Optional<FailingRun>> original, String refusal) {
+        long beganNanos = System.nanoTime();
         try {
-            return original.get().map(Shrinking::new).orElseThrow(() -> new ScenarioException(refusal));
+            return original.get().map(run -> new Shrinking(run, System.nanoTime() - beganNanos))
+                    .orElseThrow(() -> new ScenarioException(refusal));
         } catch (HarnessFailure damaged) {
             throw new ScenarioException(damaged.getMessage());
         }
@@ -149,6 +154,7 @@ public final class Shrinking {
 
     Shrinking withClock(LongSupplier nanoTime) {
         nanos = nanoTime;
+        readingNanos = 0;
         return this;
     }
 
@@ -159,7 +165,8 @@ public final class Shrinking {
      * @throws UncheckedIOException if the result cannot be written
      */
     public ShrinkResult into(Path directory, ScenarioRunner runner) {
-        try (var runs = new ShrinkDirectory(directory, original, runner, budget, nanos, progress)) {
+        long startNanos = nanos.getAsLong() - readingNanos;
+        try (var runs = new ShrinkDirectory(directory, original, runner, budget, nanos, startNanos, progress)) {
             new ShrinkSearch<>(original.scenario(), original, runs).search();
             return runs.finish();
         }
