@@ -136,7 +136,7 @@ public final class Circumstances {
         return watches(anomaly).anyMatch(stream -> stream.watch().askProgress());
     }
 
-    /** Returns whether the anomaly is in the first response with events, and that came with the watch's confirmation. */
+    /** Returns whether the anomaly is in the first response with events, which came with the confirmation. */
     private boolean isInFirstEvents(Anomaly anomaly) {
         return watches(anomaly).anyMatch(stream -> stream.responses().stream()
                 .filter(response -> !response.events().isEmpty()).limit(1)
@@ -144,7 +144,7 @@ public final class Circumstances {
                         && first.timeNanos() - stream.responses().get(0).timeNanos() <= QUEUED_RESPONSE_NANOS));
     }
 
-    /** Returns whether the watch's member had reported none of the response's revisions before the watch was requested. */
+    /** Returns whether the member had reported none of the response's revisions when it got the watch. */
     private boolean racesWithCreation(Anomaly anomaly) {
         return watches(anomaly).anyMatch(stream -> {
             Operation watch = stream.request();

@@ -8,9 +8,7 @@ import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.KnownBug;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -63,14 +61,17 @@ public final class KnownBugs {
     }
 
     /**
-     * Returns those of these bugs that a report can name. Of two bugs that show in the same way, it always names the
+     * Returns the published ones that a report can name. Of two bugs that show in the same way, it always names the
      * first.
      */
     public List<KnownBug> distinguishable() {
-        Map<String, KnownBug> byName = new LinkedHashMap<>();
-        rows.stream().filter(row -> lookingLike(row).findFirst().orElseThrow().equals(row))
-                .forEach(row -> byName.putIfAbsent(row.bug().name(), row.bug()));
-        return List.copyOf(byName.values());
+        return rows.stream().filter(row -> isPublished(row) && lookingLike(row).findFirst().orElseThrow().equals(row))
+                .map(row -> row.bug()).toList();
+    }
+
+    /** A benchmark must not score Minos by the bugs that it has found itself, which have no link. */
+    private static boolean isPublished(BugDescription row) {
+        return !row.bug().link().isEmpty();
     }
 
     /** Returns whether none of these bugs is the one of this name, or shows in the same way. */
@@ -93,9 +94,9 @@ public final class KnownBugs {
         return new KnownBugs(documented, row -> rows.contains(row) || row.bug().name().equals(name));
     }
 
-    /** Returns the names of a store's bugs, in whichever version. */
+    /** Returns the names of a store's published bugs, in whichever version. */
     public static List<String> namesOf(String store) {
-        return new KnownBugs(documented(store), row -> true).names();
+        return new KnownBugs(documented(store), KnownBugs::isPublished).names();
     }
 
     /** The same result, each anomaly with the bug that it looks like by itself. A bug that needs a circumstance is not named. */
@@ -131,7 +132,8 @@ public final class KnownBugs {
         return unnamedAfterDivergence(named);
     }
 
-    private static List<CheckResult> withConsequences(BugDescription row, List<CheckResult> results, Circumstances run) {
+    private static List<CheckResult> withConsequences(BugDescription row, List<CheckResult> results,
+            Circumstances run) {
         List<Anomaly> causes = results.stream().flatMap(result -> result.anomalies().stream()
                 .filter(anomaly -> fits(row, result.check(), anomaly, run))).toList();
         return renamed(results, row.bug(), (check, anomaly) -> anomaly.looksLike() == null
@@ -146,8 +148,8 @@ public final class KnownBugs {
     }
 
     /**
-     * Members that have diverged for an unknown reason serve stale reads, lose leases and skip events. From then on such
-     * a symptom is no sign of a known bug, unless that has words or requests of its own.
+     * Members that have diverged for an unknown reason serve stale reads, lose leases and skip events. From then on
+     * such a symptom is no sign of a known bug, unless that has words or requests of its own.
      */
     private List<CheckResult> unnamedAfterDivergence(List<CheckResult> results) {
         long divergedNanos = results.stream().flatMap(result -> result.anomalies().stream()

@@ -98,7 +98,8 @@ class CorruptionTest {
 
     @Test
     void an_earlier_operation_is_a_consequence_if_the_member_went_back_behind_its_revision() {
-        String line = "nodes n1 n2 n3 | " + STALE_READ + " | +5000 | node n2 exited | +5000 | 2:n2 sr z - @1 | " + DIVERGED;
+        String line = "nodes n1 n2 n3 | " + STALE_READ + " | +5000 | node n2 exited | +5000 | 2:n2 sr z - @1 | "
+                + DIVERGED;
 
         assertThat(issues(new Run("3.5.5", line, 137, "defrag@4990").judged())).isEqualTo("14685");
     }

@@ -209,7 +209,8 @@ class KnownBugsTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             zookeeper; 3.10.0; true;  The current epoch, a, is older than the last zxid, 47244640300
-            zookeeper; 3.10.0; false; No snapshot found, but there are log entries.
+            zookeeper; 3.10.0; true;  No snapshot found, but there are log entries.
+            zookeeper; 3.10.0; false; Unable to load database on disk
             redis;     7.0.15; true;  358:S 30 Dec 2026 10:28:32.837 # Bad file format reading the append only file appendonly.aof.9.incr.aof
             redis;     7.0.15; false; 358:S 30 Dec 2026 10:28:32.837 # Invalid AOF manifest file format
             etcd;      3.6.17; true;  panic: consistent_index(466) isn't equal to snapshot index (464) [recovered]

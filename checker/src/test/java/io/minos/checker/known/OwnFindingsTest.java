@@ -10,7 +10,9 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.internal.durability.Convergence;
+import io.minos.checker.internal.linear.LinearizableRegister;
 import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.checker.internal.watch.WatchCheck;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Anomaly;
@@ -24,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +91,20 @@ class OwnFindingsTest {
         assertThat(names("nats", "2.15.3", log, seen("convergence", "behind", second, "x", ""))).containsExactly(name);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            kine-progress-goes-back; w1 watch x from 1 asking | 0 w x 1 @5 | w1 > x=1~5 | w1 progress @4 | w1.
+            -;                       w1 watch x from 1 asking | 0 w x 1 @2 | w1 progress @2 | w1 > x=1~2 | w1.
+            kine-lost-put;           (0 w x 1 @2 | 1 w x 2 @2 | 0)
+            -;                       (0 w x 1 @2 | 1 w y 2 @2 | 0)
+            kine-refused-create;     0 w x 1 @2 | 0 del x 1 @3 | 0 cas x - !2 - @3
+            -;                       0 w x 1 @2 | 0 cas x 1 !2 1~2 @2
+            """)
+    void a_bug_of_kine_is_told_from_its_neighbour_by_its_words(String name, String line) {
+        assertThat(names("kine", "0.17.8", Notation.history(line), "", new WatchCheck(), new RevisionMonotonic(),
+                new LinearizableRegister())).containsOnly(name);
+    }
+
     @Test
     void a_consequence_needs_the_key_of_its_cause() {
         assertThat(names("nats", "2.15.3", "",
@@ -117,12 +134,16 @@ class OwnFindingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"etcd", "zookeeper", "nats"})
+    @ValueSource(strings = {"etcd", "zookeeper", "nats", "kine"})
     void a_profile_names_exactly_the_findings_that_have_a_page(String store) throws IOException {
         try (Stream<Path> files = Files.list(Path.of("..", "docs", "findings"))) {
-            assertThat(files.map(file -> file.getFileName().toString()).filter(name -> name.matches(store + "-.*\\.md")))
-                    .hasSameElementsAs(Stream.of(store, store + "/postgres").map(KnownBugs::namesOf).flatMap(List::stream)
-                            .filter(name -> name.startsWith(PREFIX)).map(name -> name.split(" ", -1)[2] + ".md").toList());
+            assertThat(files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.matches(store + "-.*\\.md")))
+                    .hasSameElementsAs(Stream.of(store, store + "/postgres").map(StoreProfile::bundled)
+                            .flatMap(Optional::stream).flatMap(profile -> profile.knownBugs(store).stream())
+                    .map(row -> row.bug().name())
+                            .filter(name -> name.startsWith(PREFIX))
+                            .map(name -> name.split(" ", -1)[2] + ".md").toList());
         }
     }
 
@@ -137,12 +158,13 @@ class OwnFindingsTest {
         return names(store, version, Notation.history(STARTED + "leader n1 2 | leader n2 3"), log, List.of(found));
     }
 
-    private static List<String> names(String store, String version, History history, String log, Check check) {
+    private static List<String> names(String store, String version, History history, String log, Check... checks) {
         return names(store, version, history, log,
-                new Judge(Runnable::run, Duration.ofMinutes(1)).judge(history, List.of(check)).checks());
+                new Judge(Runnable::run, Duration.ofMinutes(1)).judge(history, List.of(checks)).checks());
     }
 
-    private static List<String> names(String store, String version, History history, String log, List<CheckResult> found) {
+    private static List<String> names(String store, String version, History history, String log,
+            List<CheckResult> found) {
         return KnownBugs.of(store, version).namedIn(found, new Circumstances(() -> history, Map.of("n2", log::lines)))
                 .stream().flatMap(check -> check.anomalies().stream()).map(Anomaly::looksLike)
                 .map(bug -> bug == null ? "-" : bug.name().replace(PREFIX, "")).toList();

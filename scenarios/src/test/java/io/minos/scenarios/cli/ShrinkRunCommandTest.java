@@ -101,7 +101,8 @@ class ShrinkRunCommandTest {
     @Test
     void a_new_finding_is_preferred_to_a_known_one_unless_that_is_named() throws IOException {
         String facts = """
-                ,"command":"./minos run kills","profile":{"logs":{"crashes":[{"kind":"panic","message":"nobody asks"}]},\
+                ,"command":"./minos run kills",\
+                "profile":{"logs":{"crashes":[{"kind":"panic","message":"nobody asks"}]},\
                 "knownBugs":[{"name":"issue 12","what":"a loss","symptoms":["set/lost"]}]}""";
 
         shrink(true, facts);

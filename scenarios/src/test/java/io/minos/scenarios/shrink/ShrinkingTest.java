@@ -44,7 +44,8 @@ class ShrinkingTest {
     }
 
     private ShrinkResult shrink(Path run, Duration budget, ScenarioRunner runner) {
-        return Shrinking.ofFinding(run, "lost-write").within(budget).withClock(nanos::get).into(temporary.resolve("out"),
+        return Shrinking.ofFinding(run, "lost-write").within(budget)
+                .withClock(nanos::get).into(temporary.resolve("out"),
                 (file, directory, failFast) -> {
                     nanos.addAndGet(ScenarioFile.read(file).duration().plusSeconds(3).toNanos());
                     return runner.run(file, directory, failFast);
@@ -315,7 +316,8 @@ class ShrinkingTest {
         String everywhere = at + "INFO election of 7 begins\n";
         String underPartitions = IntStream.range(0, 26).mapToObj(i -> at + "INFO step x" + (char) ('a' + i) + "\n")
                 .collect(Collectors.joining());
-        Files.writeString(run.resolve("nodes/n1.log"), everywhere + (at + "WARN retrying\n").repeat(50) + underPartitions
+        Files.writeString(run.resolve("nodes/n1.log"),
+                everywhere + (at + "WARN retrying\n").repeat(50) + underPartitions
                 + at + "INFO skipping the journal\njava.io.IOException: torn\n\tat a.B.c(B.java:1)\n");
         Files.writeString(run.resolve("nodes/n2.log"), everywhere.replace("7", "0x1f"));
         LostWriteRun.write(temporary.resolve("passed"), false, "e1", "");
@@ -324,7 +326,8 @@ class ShrinkingTest {
                 Shrinking.judgement(run), "lost-write").orElseThrow());
         var passing = new PassingLogs();
 
-        assertThat(logs.entries(passing).toString()).contains("step xa").doesNotContain("election", "retrying", "skipping");
+        assertThat(logs.entries(passing).toString()).contains("step xa")
+                .doesNotContain("election", "retrying", "skipping");
         passing.add(temporary.resolve("passed"));
         assertThat(logs.entries(passing).get("n1")).map(LogEntry::quoted)
                 .endsWith(at + "INFO skipping the journal\njava.io.IOException: torn");

@@ -126,8 +126,8 @@ public final class StoreProfile {
     public List<BugDescription> currentBugs(String name) {
         List<BugDescription> current = bundled(name).map(profile -> profile.knownBugs(name)).orElse(List.of());
         List<String> names = current.stream().map(row -> row.bug().name()).toList();
-        return Stream.concat(knownBugs(name).stream().filter(row -> !names.contains(row.bug().name())), current.stream())
-                .toList();
+        return Stream.concat(knownBugs(name).stream().filter(row -> !names.contains(row.bug().name())),
+                current.stream()).toList();
     }
 
     /** Returns the store's terms. A store that shares the profile of another has the general ones. */

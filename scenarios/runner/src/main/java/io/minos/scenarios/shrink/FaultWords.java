@@ -63,7 +63,8 @@ final class FaultWords {
                         .filter(seen -> seen.what().equals("moment")
                                 || (seen.what().equals("disk") && known.mayHave(FaultTrait.LOSES_UNSYNCED_DATA))))
                 .map(seen -> (seen.what().equals("moment") ? " Its timing: " : " The disk afterwards: ")
-                        + DraftText.code(DraftText.cut(seen.detail(), EVIDENCE_MAX)) + ".").collect(Collectors.joining());
+                        + DraftText.code(DraftText.cut(seen.detail(), EVIDENCE_MAX)) + ".")
+                                .collect(Collectors.joining());
     }
 
     /** Returns whether this is an {@code io-point} that leaves every call as it is. */

@@ -97,7 +97,8 @@ final class IssueDraft {
         String circumstances = faults.isEmpty() ? ", without any fault"
                 : faults.size() <= 2 ? " after " + DraftText.list(faults) : "";
         add("# " + DraftText.prose(store() + ": " + symptom() + circumstances));
-        run.beyond(context.documented()).ifPresentOrElse(why -> add("**Do not file this as it is.** With these settings,"
+        run.beyond(context.documented()).ifPresentOrElse(
+                why -> add("**Do not file this as it is.** With these settings,"
                 + " the store documents that " + DraftText.prose(why) + ". The run demanded more. State the store's"
                 + " `promises` in the scenario, and see whether it still fails."),
                 () -> add(run.scenario().promises().stated() ? "" : terms.caveat()));
@@ -107,7 +108,8 @@ final class IssueDraft {
         KnownBug bug = run.finding().knownBug();
         add(bug != null ? duplicate(bug)
                 : "It matches none of the known bugs that Minos has on record; the tracker has not been searched.");
-        context.exhaustedLimit().ifPresent(limit -> add("Shrinking ran out of its time limit of " + YamlText.duration(limit)
+        context.exhaustedLimit().ifPresent(limit -> add("Shrinking ran out of its time limit of "
+                + YamlText.duration(limit)
                 + (result.finished() ? ", so the repeat rate rests on few runs." : ", so a smaller scenario may do.")));
     }
 
@@ -120,7 +122,8 @@ final class IssueDraft {
         // Where no request shows it, the summary quotes the log, and that is what people search for.
         if (run.example().calls().isEmpty() || !run.symptom().message().isEmpty()) {
             String message = Symptom.of(run.fingerprint(), run.example().summary()).message();
-            boolean staysDown = run.symptoms().stream().anyMatch(each -> each.check().check().equals(RecoveryCheck.NAME));
+            boolean staysDown = run.symptoms().stream()
+                    .anyMatch(each -> each.check().check().equals(RecoveryCheck.NAME));
             return DraftText.cut((message.isEmpty() ? Sighting.of(run.example())
                     : (staysDown ? "a node cannot restart: " : "a node crashes: ") + message).replaceAll("\\.$", ""),
                     TITLE_MAX);
@@ -236,7 +239,8 @@ final class IssueDraft {
         Set<String> names = new HashSet<>(Set.of(ViolationHeadline.of(run.check(), run.example()).name()));
         String others = run.symptoms().stream().filter(each -> !Symptom.isStackTrace(each.fingerprint()))
                 .filter(each -> names.add(ViolationHeadline.of(each.check(), each.anomaly()).name()))
-                .limit(CONSEQUENCES_MAX).map(each -> "- " + DraftText.prose(DraftText.cut(Sighting.of(each.anomaly()), 400)))
+                .limit(CONSEQUENCES_MAX)
+                .map(each -> "- " + DraftText.prose(DraftText.cut(Sighting.of(each.anomaly()), 400)))
                 .collect(Collectors.joining("\n"));
         add(others.isEmpty() ? "" : "The same run also shows this, probably from the same cause:", others);
     }
@@ -249,7 +253,8 @@ final class IssueDraft {
             return;
         }
         LogFormat format = run.profile().logs();
-        Stream.<Predicate<String>>of(symptom::isLoggedIn, line -> format.is(LineKind.CRASH_REPORT, line)).map(begins -> {
+        Stream.<Predicate<String>>of(symptom::isLoggedIn,
+                line -> format.is(LineKind.CRASH_REPORT, line)).map(begins -> {
             try (Stream<String> lines = log.get()) {
                 return lines.dropWhile(begins.negate()).limit(CRASH_LINES_MAX)
                         .map(line -> DraftText.cut(line, LogEntry.LINE_MAX)).collect(Collectors.joining("\n"));
@@ -260,13 +265,15 @@ final class IssueDraft {
 
     private void logs() {
         List<String> excerpts = new ArrayList<>();
-        context.logs().entries(context.passing()).forEach((node, entries) -> excerpts.add(DraftText.prose(node) + ":\n\n"
+        context.logs().entries(context.passing()).forEach((node, entries) -> excerpts.add(
+                DraftText.prose(node) + ":\n\n"
                 + DraftText.block("text", entries.stream().map(LogEntry::quoted).collect(Collectors.joining("\n")))));
         if (!excerpts.isEmpty()) {
             List<String> compared = new ArrayList<>(List.of("the rest of the log"));
             if (run.scenario().cluster().nodes() > 1) compared.add("the other nodes");
             if (context.passing().runs() > 0) compared.add(Quantity.of(context.passing().runs(), "passing run"));
-            add("## Log lines", "These lines from the time of the steps are rare, compared with " + DraftText.list(compared)
+            add("## Log lines", "These lines from the time of the steps are rare, compared with "
+                    + DraftText.list(compared)
                     + ". They need not be related." + memberIds(String.join("\n", excerpts)));
             paragraphs.addAll(excerpts);
         }

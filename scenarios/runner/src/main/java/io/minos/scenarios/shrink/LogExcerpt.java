@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 /**
  * Chooses the log entries that are rare near the cause of a violation, without any rule about the store.
  *
- * <p>An entry weighs less the more often its node logs the like, the more other nodes do, and the more passing runs have
- * it. Passing runs rule nothing out, because a run that misses a race logs nearly the same. The faults and their heals
+ * <p>An entry weighs less the more often its node logs the like, the more other nodes do, and the more passing runs
+ * have it. Passing runs rule nothing out, because a run that misses a race logs nearly the same. Faults and heals
  * divide the time into periods, and each choice lowers the weight of its period, so that every step gets its lines.
  */
 final class LogExcerpt {
@@ -139,7 +139,8 @@ final class LogExcerpt {
     /** Returns the last rare entries before a crash, which say what it has interrupted. */
     private static Stream<Candidate> lastBefore(NodeExit exit, Set<Candidate> rare) {
         List<Candidate> before = rare.stream().filter(each -> each.period.node.equals(exit.node())
-                && each.entry.nanos() <= exit.nanos() && each.entry.nanos() >= exit.nanos() - BEFORE_CRASH_NANOS).toList();
+                && each.entry.nanos() <= exit.nanos()
+                && each.entry.nanos() >= exit.nanos() - BEFORE_CRASH_NANOS).toList();
         return before.stream().skip(Math.max(0, before.size() - ENTRIES_BEFORE_CRASH));
     }
 

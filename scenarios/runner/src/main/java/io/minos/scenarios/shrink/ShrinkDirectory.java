@@ -79,7 +79,8 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
         this.progress = progress;
         this.state = new State<>(original.scenario(), original, RepeatRate.NONE, false, false);
         this.documented = GuaranteeBounds.documented(original.scenario());
-        original.beyond(documented).ifPresent(why -> progress.accept("This may be no bug: the store documents that " + why
+        original.beyond(documented).ifPresent(why -> progress.accept(
+                "This may be no bug: the store documents that " + why
                 + ", and the scenario's promises demand more."));
         atShutdown = new ShutdownHook("shrink-shutdown", this::stop);
     }

@@ -81,7 +81,8 @@ public final class Shrinking {
         boolean isOutage = RunFindings.of(judgement).stream().anyMatch(finding -> finding.id().equals(id)
                 && finding.fingerprints().get(0).startsWith(AvailabilityCheck.NAME + "/"));
         Scenario start = focused(scenario, judgement, isOutage, scenario.checks());
-        return from(() -> FailingRun.ofFinding(run, start, judgement, id), run + " has no example of the finding " + id);
+        return from(() -> FailingRun.ofFinding(run, start, judgement, id),
+                run + " has no example of the finding " + id);
     }
 
     private static Shrinking from(Supplier<Optional<FailingRun>> original, String refusal) {

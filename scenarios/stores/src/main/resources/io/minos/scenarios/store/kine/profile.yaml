@@ -20,3 +20,25 @@ settings:
     - client.plain-puts: [false]
     # The last value of each of these is the store's default, which Minos otherwise replaces.
     - watch-progress-notify-interval: ['', '', 5s]
+
+# These have their pages in docs/findings. They hold on PostgreSQL too, since that store has the same name.
+knownBugs:
+  # The put that loses returns the revision of the one that wins.
+  - name: Minos finding kine-lost-put
+    what: a put is acknowledged and has no effect if another write of its key is concurrent
+    versions: [0.17 to 0.17.99]
+    symptoms: [revision/shared]
+    words: ': write (\S+)=.*\n.*: write \1='
+    consequences: [linearizable-register, revision, versions, watch/contradiction, watch/reliable]
+  - name: Minos finding kine-progress-goes-back
+    what: a requested progress notification is below a delivered event or the start of its watch
+    versions: [0.17 to 0.17.99]
+    symptoms: [watch/progress-out-of-step, watch/progress-before-start]
+    words: '^Progress said revision '
+    after: progress-request
+  - name: Minos finding kine-refused-create
+    what: creating a deleted key is refused during a compaction
+    versions: [0.17 to 0.17.99]
+    symptoms: [linearizable-register, responses/wrong-comparison, versions/wrong-comparison]
+    words: 'cas \S+ missing→\S+ → refused, was (\S+ )?missing|\(cas\), \S+ was not missing .* but it was missing'
+    consequences: [linearizable-register, versions/wrong-comparison]

@@ -40,10 +40,11 @@ knownBugs:
   - name: Minos finding nats-refused-update
     what: a former leader refuses a conditional write that the new leader applies
     versions: [2.12 to 2.15.99]
-    symptoms: [linearizable-register/from-nowhere, responses/unwritten]
-    words: 'cas (\S+) \S+→(\S+) → refused, was \1=\2 '
+    symptoms: [linearizable-register/from-nowhere, responses/unwritten, versions]
+    # The refusal shows the request's own value. Long values are shortened, so the second form goes by the request.
+    words: 'cas (\S+) \S+→(\S+) → refused, was \1=\2 |^The response to (#\d+) .*which only \3 wrote, and that failed\.\n.*: cas '
     after: leader-change
-    consequences: [versions, watch/phantom, responses/unwritten]
+    consequences: [linearizable-register/from-nowhere, versions, watch/phantom, responses/unwritten]
   - name: Minos finding nats-slow-catch-up
     what: a former leader needs 2 s for each uncommitted write before it catches up
     versions: [2.15 to 2.15.99]

@@ -224,7 +224,8 @@ public final class ShrinkRunCommand extends StoreCommand {
         terminal.println(result.sentence());
         if (result.repeated() && !result.finished() && result.failure().isEmpty()) {
             terminal.println("To continue from here:");
-            terminal.println("  minos shrink " + RunFacts.quoted(result.failingRun().toString()) + " " + subject.options()
+            terminal.println("  minos shrink " + RunFacts.quoted(result.failingRun().toString()) + " "
+                    + subject.options()
                     + " --time-limit " + RunFacts.quoted(timeLimit));
         }
         result.knownBug().ifPresent(bug -> terminal.println(bug.sentence()));

@@ -25,3 +25,21 @@ logs:
     - {kind: fatal, message: '\] LOG:  .* was terminated by signal (4|6|7|8|11)\b'}
   # A server process logs its panic, and the postmaster then logs that this process has aborted.
   repeatsCrash: ['\(PID (?<process>\d+)\) was terminated by signal 6\b']
+
+circumstances:
+  lagging-instance: {faults: [cuts-links, stalls], nodes: several}
+
+# These have their pages in docs/findings.
+knownBugs:
+  - name: Minos finding kine-skipped-events
+    what: the watches of an instance that lags behind a compaction skip the compacted events
+    versions: [0.17 to 0.17.99]
+    symptoms: [watch/gap-below-compaction, watch/deletion-at-compaction]
+    after: lagging-instance
+    atSameMember: true
+  # A list that lacks a write which was acknowledged before it also violates other checks, and stays new there.
+  - name: Minos finding kine-incomplete-list
+    what: a list lacks a concurrent write below its revision
+    versions: [0.17 to 0.17.99]
+    symptoms: [versions/wrong-absence]
+    words: '^According to #\d+ \((members|range)\)'
