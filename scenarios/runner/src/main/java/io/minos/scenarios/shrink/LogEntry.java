@@ -36,7 +36,8 @@ record LogEntry(int number, long nanos, String text) {
                 String whole = rest.next();
                 String line = whole.substring(0, Math.min(whole.length(), KEPT_MAX));
                 long nanos = clock.nanos(line).orElse(NO_TIME);
-                if (line.isBlank() || (nanos == NO_TIME && Character.isWhitespace(line.charAt(0)))) {
+                boolean isStartCommand = line.startsWith("+ "); // Minos has written that line.
+                if (line.isBlank() || isStartCommand || (nanos == NO_TIME && Character.isWhitespace(line.charAt(0)))) {
                     continue;
                 }
                 boolean continues = nanos == NO_TIME && lastNanos != NO_TIME;
