@@ -11,6 +11,8 @@ class RunFindingsTest {
         assertThat(new Violating().at(12, "linearizable-register/nonlinearizable").at(30, "set/lost").ids())
                 .isEqualTo(new Violating().at(15, "durability/lost", "revision/went-back", "watch/reliable").ids())
                 .containsExactly("lost-write");
+        assertThat(new Violating().at(12, "revision/went-back", "api/wrong-success").ids())
+                .isEqualTo(new Violating().at(15, "set/stale", "watch/live").ids()).containsExactly("stale-read");
     }
 
     @Test
