@@ -7,7 +7,7 @@ import static io.minos.nemesis.fault.FaultKind.PARTITION;
 import static io.minos.nemesis.fault.FaultKind.PAUSE;
 import static io.minos.nemesis.fault.FaultKind.TRANSFER_LEADER;
 
-import io.minos.scenarios.plan.SweepNeeds;
+import io.minos.scenarios.plan.Plan;
 import java.util.Locale;
 import java.util.function.Predicate;
 
@@ -38,8 +38,8 @@ enum Move {
     DAMAGE_SERIES(SeriesMoves::damage, setup -> !setup.recipes(SeriesMoves::isDamage).isEmpty()),
     /** {@link SweepScenario} has the faults of the run whose crash states are tried. */
     CRASH_STATES((faults, dice, setup) -> { }, setup -> setup.has(KILL) && setup.points().hasPoints()
-            && !setup.subject().hasTestCommands() && setup.workloads().stream().anyMatch(SweepNeeds::allow)
-            && SweepNeeds.missing(setup.offer()).isEmpty()),
+            && !setup.subject().hasTestCommands() && setup.workloads().stream().anyMatch(Plan::canSweep)
+            && Plan.missingForSweep(setup.offer()).isEmpty()),
     FINAL_RESTART(RecoveryMoves::finalRestart, Setup::canCrash),
     MAJORITY_HEALS(ElectionMoves::majorityHeals, setup -> setup.nodes() >= 3 && !setup.subject().hasBackends()
             && setup.has(PARTITION, PAUSE, KILL) && setup.subject().isAvailableWithMajority());

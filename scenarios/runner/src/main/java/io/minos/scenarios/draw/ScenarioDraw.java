@@ -5,6 +5,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;
 import io.minos.nemesis.fault.Moment;
+import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.KnownBugTriggers;
@@ -249,5 +250,10 @@ public final class ScenarioDraw {
         boolean drawn = kind == FaultKind.UPGRADE ? versions.areSeveral() : setup.has(kind);
         return drawn ? Optional.empty() : Optional.of(FaultRecipes.NOT_DRAWN
                 .getOrDefault(kind, "goes beyond what this cluster guarantees"));
+    }
+
+    /** Returns the short run of the subject's cluster that a recovery sweep records. */
+    public static Scenario forSweep(Scenario subject, Offer offer, Duration electionTimeout) {
+        return SweepScenario.of(subject, offer, electionTimeout);
     }
 }

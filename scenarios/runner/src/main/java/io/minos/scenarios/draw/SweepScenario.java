@@ -6,7 +6,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.plan.Offer;
-import io.minos.scenarios.plan.SweepNeeds;
+import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Builds the short run that a sweep records, in which a store does as many things to its files as it can. */
-public final class SweepScenario {
+final class SweepScenario {
     private static final Duration REST = Duration.ofSeconds(1);
     private static final Duration STEP = Duration.ofMillis(300);
     private static final double RATE_MAX = 100;
@@ -34,7 +34,7 @@ public final class SweepScenario {
     }
 
     /** Keeps the subject's cluster and guarantees, and those of its workloads that final reads can judge. */
-    public static Scenario of(Scenario subject, Offer offer, Duration electionTimeout) {
+    static Scenario of(Scenario subject, Offer offer, Duration electionTimeout) {
         var built = new SweepScenario(subject, offer);
         Duration outage = electionTimeout.multipliedBy(2).plusSeconds(1);
         for (FaultKind kind : List.of(FaultKind.COMPACT, FaultKind.DEFRAGMENT, FaultKind.SNAPSHOT)) {
@@ -65,7 +65,7 @@ public final class SweepScenario {
     /** A set shows every lost write, and registers give a compaction something to discard. */
     private static List<Workload> workloads(Scenario subject, Offer offer) {
         List<Workload> kept = new ArrayList<>(subject.workloads());
-        kept.removeIf(workload -> !SweepNeeds.allow(workload));
+        kept.removeIf(workload -> !Plan.canSweep(workload));
         for (Workload added : List.of(new Workload.Set(), new Workload.Register())) {
             if (added.missing(offer::supports).isEmpty() && kept.stream().noneMatch(added.getClass()::isInstance)) {
                 kept.add(added);

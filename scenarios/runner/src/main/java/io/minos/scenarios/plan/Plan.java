@@ -463,4 +463,14 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             facts.put(Caveats.PLAN, String.join(" ", differences()));
         }
     }
+
+    /** Returns whether a recovery sweep can continue a run with this workload. */
+    public static boolean canSweep(Workload workload) {
+        return SweepNeeds.allow(workload);
+    }
+
+    /** Returns what the place or the machine lacks for a recovery sweep. */
+    public static Optional<String> missingForSweep(Offer offer) {
+        return SweepNeeds.missing(offer);
+    }
 }

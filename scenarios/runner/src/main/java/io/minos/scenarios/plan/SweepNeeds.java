@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Says which runs can be continued from any of their moments, as a recovery sweep does. */
-public final class SweepNeeds {
+final class SweepNeeds {
     private SweepNeeds() {}
 
     /** Leases, watches and logins need clients that outlive the crash. */
-    public static boolean allow(Workload workload) {
+    static boolean allow(Workload workload) {
         return workload instanceof Workload.Operating operating && operating.leases().isZero()
                 && !(workload.definition() instanceof EtcdWorkload)
                 && !(workload.definition() instanceof TestCommandsWorkload);
@@ -41,7 +41,7 @@ public final class SweepNeeds {
     }
 
     /** Returns what the place or the machine lacks. */
-    public static Optional<String> missing(Offer offer) {
+    static Optional<String> missing(Offer offer) {
         return offer.lacks(Capability.DISKS).map(Lack::reason).or(DiskRecorder::missing);
     }
 }

@@ -44,7 +44,7 @@ public final class RegressionFile {
     /**
      * Reads the result of a shrink.
      *
-     * @param shrunk the directory that {@code shrink} or a hunt has written
+     * @param shrunk the directory that a shrink or a hunt has written
      * @param root the top of the user's repository
      */
     public RegressionFile(Path shrunk, Path root) {

@@ -4,14 +4,13 @@ import io.minos.checker.history.Quantity;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.cluster.BypassRestart;
 import io.minos.scenarios.cluster.ClusterSpec;
-import io.minos.scenarios.draw.SweepScenario;
+import io.minos.scenarios.draw.ScenarioDraw;
 import io.minos.scenarios.internal.console.FailureLog;
 import io.minos.scenarios.internal.console.Interruption;
 import io.minos.scenarios.internal.sweep.RecoverySweep;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
-import io.minos.scenarios.plan.SweepNeeds;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -35,7 +34,7 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
         StoreProgram program = environment.program(subject.cluster().target());
         Scenario placed = program.isSingleNode() ? subject.onFirstNode() : subject;
         Offer offer = Plan.offer(subject.name(), placed.cluster(), program, false);
-        SweepNeeds.missing(offer).ifPresent(lack -> {
+        Plan.missingForSweep(offer).ifPresent(lack -> {
             throw new ScenarioException("a sweep " + lack);
         });
         Scenario configured = IoPointLearning.configured(placed);
@@ -44,7 +43,8 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
         }
         Duration election = ProgramProfile.of(program.profile()).electionTimeout(configured.cluster().flags())
                 .orElse(Duration.ofMillis(500));
-        return new PlannedSweep(environment, Plan.of(SweepScenario.of(configured, offer, election), program, false),
+        return new PlannedSweep(environment,
+                Plan.of(ScenarioDraw.forSweep(configured, offer, election), program, false),
                 program);
     }
 
