@@ -1,5 +1,6 @@
 package io.minos.checker.check;
 
+import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -28,6 +29,23 @@ final class Culprits {
         Operation last = operations.get(operations.size() - 1);
         Operation culprit = operations.stream().filter(operation -> operation.f().equals(F.WATCH)).findFirst().orElse(last);
         return new Impossible(culprit.index(), null, null);
+    }
+
+    /** Without revisions, all bugs of a register share a kind. The culprit's response tells some of them apart. */
+    static Anomaly withSymptom(Anomaly anomaly, History history) {
+        Impossible impossible = anomaly.impossible();
+        if (impossible == null || anomaly.shape() != null || !anomaly.kind().equals("nonlinearizable")) return anomaly;
+        return history.operation(impossible.operation()).filter(Operation::ok).map(culprit -> symptom(culprit, anomaly, history))
+                .map(symptom -> anomaly.with(new Impossible(impossible.operation(), impossible.line(), impossible.possible(), symptom)))
+                .orElse(anomaly);
+    }
+
+    private static @Nullable String symptom(Operation culprit, Anomaly anomaly, History history) {
+        if (culprit.action() instanceof Action.Cas cas && Boolean.TRUE.equals(cas.succeeded())) return "lost-update";
+        if (!(culprit.action() instanceof Action.Read read) || read.seen() == null) return null;
+        if (read.seen().kv() == null) return "missing-key";
+        return anomaly.operations().stream().map(history::operation).flatMap(Optional::stream)
+                .anyMatch(other -> other.ok() && other.completed() < culprit.index()) ? "stale-read" : null;
     }
 
     static Fingerprint fingerprint(String check, Anomaly anomaly, History history) {

@@ -86,7 +86,7 @@ public final class Ruling {
 
     public void anomaly(Anomaly anomaly) {
         anomalyCount++;
-        Anomaly known = withProbeKey(anomaly.impossible() == null ? anomaly.with(Culprits.of(anomaly, history)) : anomaly);
+        Anomaly known = Culprits.withSymptom(withProbeKey(anomaly.impossible() == null ? anomaly.with(Culprits.of(anomaly, history)) : anomaly), history);
         alike.computeIfAbsent(Culprits.fingerprint(check, known, history), absent -> new Alike()).add(known);
         if (unexcused == null) {
             unexcused = new UnexcusedExamples(history);

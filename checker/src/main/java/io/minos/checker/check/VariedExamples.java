@@ -1,10 +1,12 @@
 package io.minos.checker.check;
 
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.Impossible;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -17,7 +19,7 @@ final class VariedExamples {
     private static final int MESSAGES_MAX = 20;
     private static final int STRETCHES_MAX = 12;
 
-    /** Anomalies without operations, such as crashes, by their words. */
+    /** Anomalies without operations, such as crashes, by their words, and one anomaly of each symptom. */
     private final Map<String, Anomaly> byMessage = new LinkedHashMap<>();
     /** The first anomaly in each stretch of the history. The stretches grow so that there are few of them. */
     private final Map<Long, Anomaly> byStretch = new TreeMap<>();
@@ -30,6 +32,8 @@ final class VariedExamples {
             }
             return;
         }
+        Optional.ofNullable(anomaly.impossible()).map(Impossible::symptom)
+                .ifPresent(symptom -> byMessage.putIfAbsent(symptom, anomaly));
         byStretch.putIfAbsent(Collections.max(anomaly.operations()) / stretchEvents, anomaly);
         if (byStretch.size() > STRETCHES_MAX) {
             List<Anomaly> kept = List.copyOf(byStretch.values());

@@ -9,6 +9,7 @@ import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Fingerprint;
+import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The results of one check in the segments of a long run. It keeps one example for each fingerprint. */
 final class SegmentedCheck {
@@ -100,6 +102,8 @@ final class SegmentedCheck {
     private static boolean isSameBug(Anomaly one, Anomaly other) {
         return one.kind().equals(other.kind()) && Objects.equals(one.shape(), other.shape())
                 && Objects.equals(one.looksLike(), other.looksLike())
+                && Optional.ofNullable(one.impossible()).map(Impossible::symptom)
+                        .equals(Optional.ofNullable(other.impossible()).map(Impossible::symptom))
                 && (!one.operations().isEmpty() || one.kind().equals(NodeLogs.STACK_TRACE)
                         || NodeLogs.withoutNumbers(one.summary()).equals(NodeLogs.withoutNumbers(other.summary())));
     }

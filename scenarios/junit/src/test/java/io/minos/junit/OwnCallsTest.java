@@ -52,7 +52,7 @@ class OwnCallsTest {
 
         Verdict verdict = cluster.verdict();
         assertThatThrownBy(() -> VerdictAssert.assertThat(verdict).hasNothingNew())
-                .hasMessageStartingWith("INVALID: 1 new, 0 known. New: linearizability-violation.")
+                .hasMessageStartingWith("INVALID: 1 new, 0 known. New: stale-read.")
                 .hasMessageContaining("did not occur: lost-write")
                 .hasMessageContaining("(pause of n1), still in force");
     }

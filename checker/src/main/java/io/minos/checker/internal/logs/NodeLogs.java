@@ -48,6 +48,8 @@ public final class NodeLogs implements Check {
     public static final String HANDLED_TRACES = "handledStackTraces";
     /** The field of the run event that is false if the store declares that every stack trace in its log is a bug. */
     public static final String ROUTINE_TRACES = "routineStackTraces";
+    /** The start of the line that Python prints before every exception. */
+    public static final String PYTHON_TRACE = "Traceback (most recent call last)";
     private static final String GO_PANIC = "panic: ";
     /** Such a panic says nothing about its cause, so its anomaly quotes the entries before it. */
     private static final String GO_RUNTIME_ERROR = GO_PANIC + "runtime error: ";
@@ -154,6 +156,7 @@ public final class NodeLogs implements Check {
         /** Whether a new crash was reported last, so that its stack trace is reported too. */
         private boolean awaitsTrace;
         private boolean foundCrash;
+        private boolean inPythonTrace;
         /** Whether the lines belong to a crash that is an anomaly. */
         private boolean inAnomaly;
         private final List<Long> excusedNanos = new ArrayList<>();
@@ -181,6 +184,13 @@ public final class NodeLogs implements Check {
         void judge(String line) {
             OptionalLong stamp = clock.nanos(line);
             CrashMessage sign = sign(line);
+            if (inPythonTrace && !line.startsWith(" ")) {
+                // Every traceback begins with the same line, and only its last one names the exception.
+                inPythonTrace = false;
+                if (sign == null && reported.size() < REMEMBERED_MAX && reported.add(withoutNumbers(shortened(line)))) {
+                    ruling.anomaly(STACK_TRACE, node + " logged: " + shortened(line), null, List.of(), List.of());
+                }
+            }
             if (crash != null && (stamp.isPresent() || !crash.goesOnWith(line, sign))) crash = null;
             if (stamp.isPresent() || ENTRY.matcher(line).lookingAt() || HARMLESS_LEVEL.matcher(line).lookingAt()) {
                 entry = line;
@@ -270,6 +280,7 @@ public final class NodeLogs implements Check {
                 crash = null;
                 foundCrash = true;
                 inAnomaly = true;
+                inPythonTrace = line.startsWith(PYTHON_TRACE);
                 if (isRepetition(line, sign)) return;
                 Anomaly anomaly = new Anomaly(sign.kind(), node + " logged: " + shown.strip(), null, List.of(),
                         steps(line, decision));

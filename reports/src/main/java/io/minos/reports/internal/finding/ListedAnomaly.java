@@ -7,6 +7,7 @@ import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Fingerprint;
+import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Violations;
 import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.plot.Markup;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -51,7 +53,7 @@ record ListedAnomaly(CheckResult check, Anomaly anomaly, Fingerprint fingerprint
     }
 
     private static ListedAnomaly of(CheckResult check, Anomaly anomaly, Fingerprint fingerprint) {
-        String kind = check.check() + "/" + fingerprint.what();
+        String kind = check.check() + "/" + symptom(anomaly).orElse(fingerprint.what());
         boolean isOutage = check.check().equals(RecoveryCheck.NAME);
         String detail = isOutage || check.check().equals(NodeLogs.NAME) ? CrashText.in(anomaly.summary())
                 : check.check().equals(LeakCheck.NAME) ? anomaly.kind().replaceFirst("^leak-", "") : "";
@@ -62,6 +64,10 @@ record ListedAnomaly(CheckResult check, Anomaly anomaly, Fingerprint fingerprint
         String cause = rule.name() + (detail.isEmpty() ? "" : ": " + detail);
         return new ListedAnomaly(check, anomaly, fingerprint, kind, rule,
                 Markup.visible(cause).replaceAll("\\s+", " ").strip());
+    }
+
+    private static Optional<String> symptom(Anomaly anomaly) {
+        return Optional.ofNullable(anomaly.impossible()).map(Impossible::symptom);
     }
 
     ListedAnomaly causedBy(CauseRule other, String name) {
@@ -81,6 +87,7 @@ record ListedAnomaly(CheckResult check, Anomaly anomaly, Fingerprint fingerprint
 
     String title() {
         return rule.name().equals("divergence") && kind.endsWith("/behind") ? "members diverge for good"
-                : ViolationHeadline.of(check, anomaly).clause();
+                : rule.name().equals("missing-key") ? "a read does not find a key whose write was acknowledged"
+                : ViolationHeadline.of(check, symptom(anomaly).map(anomaly::shaped).orElse(anomaly)).clause();
     }
 }

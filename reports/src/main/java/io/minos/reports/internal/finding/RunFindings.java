@@ -28,7 +28,7 @@ public final class RunFindings {
     private static final long NEAR_NANOS = Duration.ofSeconds(2).toNanos();
     private static final Comparator<ListedAnomaly> GRAVEST_FIRST =
             Comparator.<ListedAnomaly>comparingInt(each -> each.rule().rank())
-                    .thenComparing(each -> each.anomaly().onProbeKey());
+                    .thenComparing(each -> each.anomaly().onProbeKey() || each.cause().contains(NodeLogs.PYTHON_TRACE));
 
     private final Judgement judgement;
     private final List<ListedAnomaly> all;

@@ -49,7 +49,11 @@ public record Triage(Baseline baseline, List<Item> fresh, List<Item> known, List
                     || finding.symptoms().stream().anyMatch(sign -> entry.names(sign.cause(), finding.store())));
             List<Baseline.Accepted> entries = baseline.inForce(finding.id(), finding.store());
             if (entries.isEmpty()) {
-                add(baseline.given() || finding.knownBug() == null ? fresh : known, finding, run, "");
+                add(baseline.given() || finding.knownBug() == null ? fresh : known, finding, run,
+                        baseline.entries().stream()
+                                .filter(entry -> entry.finding().equals(finding.id()) && !baseline.hasExpired(entry))
+                                .findFirst().map(entry -> "The baseline accepts it for the store " + entry.store()
+                                        + ", and not for " + finding.store() + ".").orElse(""));
                 return;
             }
             List<RunFinding.Sign> rest = baseline.unaccepted(finding);
@@ -118,7 +122,7 @@ public record Triage(Baseline baseline, List<Item> fresh, List<Item> known, List
                         + entry.until() + ".");
         String absent = unused.stream().map(Baseline.Accepted::finding).distinct().collect(Collectors.joining(", "));
         return Stream.concat(expired, absent.isEmpty() ? Stream.empty() : Stream.of("These entries of "
-                + baseline.file() + " did not occur: " + absent + ". Remove those that are fixed.")).toList();
+                + baseline.file() + " did not occur: " + absent + ".")).toList();
     }
 
     private static String names(String start, Stream<String> ids) {

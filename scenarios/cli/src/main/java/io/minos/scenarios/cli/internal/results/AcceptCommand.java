@@ -69,7 +69,8 @@ public final class AcceptCommand extends Subcommand {
         List<RunFinding> chosen = chosen(runs.values().stream().flatMap(List::stream).toList(), baseline);
         TriageText.console(Triage.of(runs, baseline)).forEach(line -> terminal().println(PlainText.line(line)));
         if (reason == null) {
-            terminal().println("Nothing was written. To accept the new findings, add --reason TEXT.");
+            terminal().println(chosen.stream().allMatch(baseline::accepts) ? "Nothing is new."
+                    : "Nothing was written. To accept the new findings, add --reason TEXT.");
             return 0;
         }
         List<Baseline.Accepted> added = baseline.missing(chosen, reason.strip(), lastDay);
@@ -81,7 +82,10 @@ public final class AcceptCommand extends Subcommand {
             }
         }
         terminal().println(added.isEmpty() ? "There is nothing to add to " + file + "." : "Added to " + file + ": "
-                + added.stream().map(Baseline.Accepted::finding).collect(Collectors.joining(", ")) + ".");
+                + added.stream().map(entry -> entry.finding()
+                        + (entry.with().isEmpty() ? "" : " with " + String.join(", ", entry.with()))
+                        + (entry.until().isEmpty() ? "" : ", until " + entry.until()))
+                        .collect(Collectors.joining("; ")) + ".");
         return 0;
     }
 
