@@ -80,9 +80,11 @@ public record Exhibit(CheckResult check, Fingerprint fingerprint, long count, An
         return exhibits;
     }
 
-    /** Returns the most telling exhibit of each of these findings. */
+    /** Returns the most telling exhibit of each of these findings. Among equals, a cause comes before its consequences. */
     static List<Exhibit> leading(List<Exhibit> exhibits, List<Triage.Item> findings) {
-        return findings.stream().flatMap(item -> exhibits.stream().filter(each -> each.shows(item.finding())).limit(1))
+        return findings.stream().flatMap(item -> exhibits.stream().filter(each -> each.shows(item.finding()))
+                        .sorted(Comparator.comparingInt(Exhibit::rank).thenComparingInt(
+                                each -> item.finding().fingerprints().indexOf(each.fingerprint().toString()))).limit(1))
                 .distinct().toList();
     }
 

@@ -3,7 +3,9 @@ package io.minos.reports.internal.finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +68,13 @@ class BaselineTest {
         assertThat(triage(Baseline.NONE, run).counts()).isEqualTo("0 new, 1 known");
         assertThat(triage(LOSS, run).counts()).isEqualTo("1 new, 0 known");
         assertThat(triage(LOSS, run).notes()).singleElement().asString().contains("did not occur: lost-write");
+    }
+
+    @Test
+    void the_headline_is_of_the_cause_and_not_of_a_consequence() {
+        Judgement run = new Violating().at(12, "api/wrong-kvs", "revision/applied-twice").run();
+
+        assertThat(Headline.of(run).sentence()).startsWith("Duplicate write");
     }
 
     @Test
