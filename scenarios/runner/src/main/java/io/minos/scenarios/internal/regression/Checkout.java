@@ -43,7 +43,7 @@ record Checkout(Path root) {
                 .replaceAll(path -> Matcher.quoteReplacement("./" + require(path.group()))));
     }
 
-    /** A file among a run's results does not count, since nobody commits those. */
+    /** A file among a run's results does not count, because results are not committed. */
     private Path require(String path) {
         return find(root.resolve(path).normalize())
                 .filter(found -> !Files.exists(root.resolve(found).resolveSibling(Reports.RESULT)))

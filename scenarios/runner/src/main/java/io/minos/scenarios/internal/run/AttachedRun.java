@@ -33,7 +33,7 @@ public record AttachedRun(RunEnvironment environment, Plan plan, String store, l
         return plan.scenario();
     }
 
-    /** Refuses hosts that are not the members', so that nobody confirms a run that cannot start. It writes nothing. */
+    /** Refuses hosts that do not match the members, before the user confirms the run. It writes nothing. */
     public void checkHosts() {
         if (scenario().cluster().hosts().isPresent() && store.equals(ExistingCluster.STORE)) {
             try {
