@@ -71,14 +71,14 @@ class ReadmeTest {
     void the_manual_has_every_scenario_check_and_planted_bug() {
         assertThat(Catalogue.names()).isNotEmpty().allSatisfy(name -> assertThat(Manual.text(DOCS.resolve("scenarios.md"))).contains("\n| `" + name + "` |"));
         assertThat(CheckRegistry.names()).isNotEmpty().allSatisfy(name -> assertThat(Manual.text(DOCS.resolve("verdicts.md"))).contains("\n| `" + name + "` |"));
-        assertThat(MutantSearch.catalogue()).isNotEmpty().allSatisfy(bug -> assertThat(Manual.text(DOCS.resolve("planted-bugs.md"))).contains("\n| `" + bug.id() + "` |"));
+        assertThat(MutantSearch.catalogue()).isNotEmpty().allSatisfy(bug -> assertThat(Manual.text(Path.of("node/mutants/README.md"))).contains("\n| `" + bug.id() + "` |"));
         assertThat(MutantSearch.setAside()).isNotEmpty().doesNotContainAnyElementsOf(MutantSearch.catalogue())
-                .allMatch(bug -> Manual.text(DOCS.resolve("planted-bugs.md")).contains("\n| `" + bug.id() + "` |"));
+                .allMatch(bug -> Manual.text(Path.of("node/mutants/README.md")).contains("\n| `" + bug.id() + "` |"));
     }
 
     @Test
     void the_legend_of_simulations_is_the_one_their_logs_begin_with() {
-        assertThat(Manual.text(DOCS.resolve("simulator.md"))).contains(String.join("\n", EventLog.legend()));
+        assertThat(Manual.text(Path.of("scenarios/sim/README.md"))).contains(String.join("\n", EventLog.legend()));
     }
 
     @Test

@@ -99,9 +99,9 @@ class SimulatedScenarioFileTest {
 
     @Test
     void the_readme_says_what_is_left_out() throws IOException {
-        String readme = Files.readString(Path.of("..", "docs", "simulator.md"));
+        String readme = Files.readString(Path.of("sim", "README.md"));
         String section = readme.substring(readme.indexOf("\nsimulation:") + 1, readme.indexOf("```", readme.indexOf("\nsimulation:")));
-        SimulatedScenario said = SimulatedScenarioFile.parse("simulator.md", SMALL + section);
+        SimulatedScenario said = SimulatedScenarioFile.parse("README.md", SMALL + section);
         SimulatedScenario leftOut = SimulatedScenarioFile.parse("f.yaml", SMALL);
 
         assertThat(said.world()).isEqualTo(leftOut.world());
