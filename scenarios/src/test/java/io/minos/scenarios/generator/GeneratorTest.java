@@ -8,6 +8,11 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Seen;
+import io.minos.checker.internal.workload.bank.BankWorkload;
+import io.minos.checker.internal.workload.counter.CounterWorkload;
+import io.minos.checker.internal.workload.listappend.ListAppendWorkload;
+import io.minos.checker.workload.OperationGenerator;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
@@ -72,22 +77,56 @@ class GeneratorTest {
     }
 
     @Test
-    void a_compare_and_set_mostly_expects_what_is_there() {
+    void a_compare_and_set_mostly_expects_what_is_there_and_often_a_former_value() {
         var store = new HashMap<String, String>();
         Generator generator = new Workload.Register(1, 2, 100).generator();
         var random = new SplittableRandom(11);
         int succeeded = 0;
         int tried = 0;
+        int stale = 0;
         for (int i = 0; i < 2_000; i++) {
             Generator.Step step = generator.next(random);
             Outcome<Answer> outcome = answer(store, step.operation());
-            if (step.operation().asked() instanceof Action.Cas) {
+            if (step.operation().asked() instanceof Action.Cas cas) {
                 tried++;
+                stale += cas.expect() != null && !cas.value().equals(store.get(cas.key())) ? 1 : 0;
                 succeeded += Boolean.TRUE.equals(((Action.Cas) outcome.orElseThrow().told()).succeeded()) ? 1 : 0;
             }
             generator = step.next().observe(step.operation(), outcome);
         }
-        assertThat((double) succeeded / tried).isBetween(0.7, 0.99);
+        assertThat((double) succeeded / tried).isBetween(0.6, 0.8);
+        assertThat((double) stale / tried).isBetween(0.15, 0.3);
+    }
+
+    static Stream<WorkloadDefinition> guarded() {
+        return Stream.of(new BankWorkload(), new CounterWorkload(), new ListAppendWorkload());
+    }
+
+    @ParameterizedTest
+    @MethodSource("guarded")
+    void a_single_client_sends_some_transactions_whose_guards_do_not_hold(WorkloadDefinition workload) {
+        Map<String, Seen> store = new HashMap<>();
+        Function<String, Seen> read = key -> store.getOrDefault(key, Seen.MISSING);
+        OperationGenerator generator = workload.generator(f -> true);
+        var random = new SplittableRandom(11);
+        int conflicts = 0;
+        for (int i = 0; i < 1_000; i++) {
+            OperationGenerator.Step step = generator.next(random, 0);
+            var txn = (Action.Txn) step.request();
+            boolean holds = txn.guards().stream().allMatch(guard -> guard.holds(read.apply(guard.key())));
+            conflicts += holds ? 0 : 1;
+            List<Action.Micro> performed = new ArrayList<>();
+            for (Action.Micro micro : txn.branch(holds)) {
+                if (micro instanceof Action.Micro.Write write) {
+                    store.put(write.key(), new Seen(new Kv(write.key(), write.value())));
+                }
+                performed.add(micro instanceof Action.Micro.Read
+                        ? new Action.Micro.Read(micro.key(), read.apply(micro.key())) : micro);
+            }
+            generator = step.next()
+                    .observe(new OperationGenerator.Completion(txn, txn.response(holds, performed), false));
+        }
+        assertThat(conflicts).isBetween(10, 60);
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.scenario.KubernetesWorkload;
 import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -73,6 +74,21 @@ class KubernetesWorkloadTest {
                 .path("revision"))
                 .hasSizeGreaterThan(50).isSubsetOf(continuations);
         assertThat(later).anyMatch(page -> page.revision() > call(page).request().path("revision").asLong());
+    }
+
+    @Test
+    void some_writes_expect_a_revision_that_was_replaced_before_they_were_sent() {
+        Map<String, Long> replacedAt = new HashMap<>();
+        int stale = 0;
+        for (Operation txn : answered(ApiCall.TXN).toList()) {
+            JsonNode compare = call(txn).request().at("/compare/0");
+            if (call(txn).madeRevision() && compare.path("mod_revision").asLong() > 0) {
+                replacedAt.put(compare.toString(), txn.completedNanos());
+            } else if (txn.invokedNanos() > replacedAt.getOrDefault(compare.toString(), Long.MAX_VALUE)) {
+                stale++;
+            }
+        }
+        assertThat(stale).isGreaterThan(60);
     }
 
     @Test

@@ -21,10 +21,13 @@ import org.jspecify.annotations.Nullable;
  * @param objects it observes the outcome of the first request of each of its operations, without the response's content
  * @param sent the first requests that are under way
  * @param ready the guarded transactions that wait for a client
+ * @param held a guarded transaction that waits until another has changed one of its keys, so that the store must refuse
+ *     it. Without these, only a race would show that a store ignores a guard.
  * @param nextTag makes the next value unique
  */
 public record ReadThenWrite(Encoding encoding, OperationGenerator objects, List<Sent> sent,
-        List<Action.Txn> ready, long nextTag) implements OperationGenerator {
+        List<Action.Txn> ready, Action.@Nullable Txn held, long nextTag) implements OperationGenerator {
+    private static final int HELD_ONE_IN = 10;
     /** How a workload keeps its objects in keys. */
     public interface Encoding {
         /** Returns the transaction with which an operation begins; by default it reads the operation's keys. */
@@ -48,31 +51,48 @@ public record ReadThenWrite(Encoding encoding, OperationGenerator objects, List<
         ready = List.copyOf(ready);
     }
 
+    public ReadThenWrite(Encoding encoding, OperationGenerator objects, List<Sent> sent, List<Action.Txn> ready,
+            long nextTag) {
+        this(encoding, objects, sent, ready, null, nextTag);
+    }
+
     @Override
     public Step next(RandomGenerator random, long nowNanos) {
         if (!ready.isEmpty()) {
             return new Step(ready.get(0),
-                    new ReadThenWrite(encoding, objects, sent, ready.subList(1, ready.size()), nextTag));
+                    new ReadThenWrite(encoding, objects, sent, ready.subList(1, ready.size()), held, nextTag));
         }
         Step step = objects.next(random, nowNanos);
         ObjectAction purpose = (ObjectAction) step.request();
         Action request = new Action.Txn(encoding.firstRequest(purpose));
         return new Step(request,
-                new ReadThenWrite(encoding, step.next(), plus(sent, new Sent(request, purpose)), ready, nextTag));
+                new ReadThenWrite(encoding, step.next(), plus(sent, new Sent(request, purpose)), ready, held,
+                        nextTag));
     }
 
     @Override
     public OperationGenerator observe(Completion completion) {
         int index = sent.stream().map(Sent::request).toList().indexOf(completion.request());
         if (index < 0) {
-            return this;
+            return held != null && outdates(completion.response(), held)
+                    ? new ReadThenWrite(encoding, objects, sent, plus(ready, held), null, nextTag) : this;
         }
         List<Sent> others = new ArrayList<>(sent);
         ObjectAction purpose = others.remove(index).purpose();
         Optional<Action.Txn> write = secondRequest(purpose, completion.response());
         Completion ofObjects = new Completion(purpose, completion.response(), completion.failed());
-        return new ReadThenWrite(encoding, objects.observe(ofObjects), others,
-                write.map(txn -> plus(ready, txn)).orElse(ready), nextTag + 1);
+        OperationGenerator next = objects.observe(ofObjects);
+        if (write.isPresent() && nextTag % HELD_ONE_IN == 0) {
+            // One that is still held is dropped, because its keys may have retired.
+            return new ReadThenWrite(encoding, next, others, ready, write.get(), nextTag + 1);
+        }
+        return new ReadThenWrite(encoding, next, others, write.map(txn -> plus(ready, txn)).orElse(ready), held,
+                nextTag + 1);
+    }
+
+    private static boolean outdates(@Nullable Action response, Action.Txn guarded) {
+        return response != null && response.effects().writes().stream()
+                .anyMatch(write -> guarded.guards().stream().anyMatch(guard -> guard.key().equals(write.key())));
     }
 
     private Optional<Action.Txn> secondRequest(ObjectAction purpose, @Nullable Action response) {

@@ -24,11 +24,28 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
     private static final int READ_PERCENT = 40;
     private static final int WRITE_PERCENT = 30;
     private static final int CAS_PERCENT = 24;
-    /** How often a compare-and-set expects what is thought to be there; otherwise it expects an absent key. */
-    private static final int INFORMED_PERCENT = 90;
+    /** How often a compare-and-set expects the current value, and a former one. The others expect a missing key. */
+    private static final int INFORMED_PERCENT = 65;
+    private static final int STALE_PERCENT = 25;
 
-    /** @param known what was there when last heard of, and most likely still is; null: nothing */
-    record Slot(String key, int used, @Nullable String known) {}
+    /**
+     * @param known what was there when last heard of, and most likely still is; null: nothing
+     * @param former the last value before that; null if there was none
+     */
+    record Slot(String key, int used, @Nullable String known, @Nullable String former) {
+        Slot(String key) {
+            this(key, 0, null, null);
+        }
+
+        Slot holding(@Nullable String value) {
+            return new Slot(key, used, value, known == null || known.equals(value) ? former : known);
+        }
+
+        /** Without stale expectations, only a race would show that a store does not compare. */
+        @Nullable String expectation(int percent) {
+            return percent < INFORMED_PERCENT ? known : percent < INFORMED_PERCENT + STALE_PERCENT ? former : null;
+        }
+    }
 
     record Fresh(long key, long value) {
         Fresh afterKey() {
@@ -48,7 +65,7 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
     }
 
     public static RegisterGenerator of(String prefix, int keys, int operationsPerKey, int valueBytes) {
-        List<Slot> slots = IntStream.range(0, keys).mapToObj(i -> new Slot(prefix + i, 0, null)).toList();
+        List<Slot> slots = IntStream.range(0, keys).mapToObj(i -> new Slot(prefix + i)).toList();
         return new RegisterGenerator(prefix, operationsPerKey, slots, new Fresh(keys, 0), valueBytes);
     }
 
@@ -62,7 +79,7 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
         } else if (percent < READ_PERCENT + WRITE_PERCENT) {
             return step(index, new Action.Write(slot.key(), value()), fresh.afterValue());
         } else if (percent < READ_PERCENT + WRITE_PERCENT + CAS_PERCENT) {
-            String expect = random.nextInt(100) < INFORMED_PERCENT ? slot.known() : null;
+            String expect = slot.expectation(random.nextInt(100));
             return step(index, new Action.Cas(slot.key(), expect, value()), fresh.afterValue());
         }
         return step(index, new Action.Delete(slot.key()), fresh);
@@ -79,7 +96,10 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
         } else if (told instanceof Action.Write write) {
             return knowing(write.key(), write.value());
         } else if (told instanceof Action.Cas cas) {
-            return knowing(cas.key(), Boolean.TRUE.equals(cas.succeeded()) ? cas.value() : value(cas.seen()));
+            if (Boolean.TRUE.equals(cas.succeeded())) {
+                return knowing(cas.key(), cas.value());
+            }
+            return cas.seen() == null ? this : knowing(cas.key(), value(cas.seen()));
         }
         return told instanceof Action.Delete delete ? knowing(delete.key(), null) : this;
     }
@@ -90,7 +110,7 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
 
     private RegisterGenerator knowing(String key, @Nullable String value) {
         List<Slot> next = new ArrayList<>(slots);
-        next.replaceAll(slot -> slot.key().equals(key) ? new Slot(key, slot.used(), value) : slot);
+        next.replaceAll(slot -> slot.key().equals(key) ? slot.holding(value) : slot);
         return new RegisterGenerator(prefix, operationsPerKey, next, fresh, valueBytes);
     }
 
@@ -103,7 +123,8 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
         List<Slot> next = new ArrayList<>(slots);
         Slot slot = slots.get(index);
         boolean retires = slot.used() + 1 >= operationsPerKey;
-        next.set(index, retires ? new Slot(prefix + after.key(), 0, null) : new Slot(slot.key(), slot.used() + 1, slot.known()));
+        next.set(index, retires ? new Slot(prefix + after.key())
+                : new Slot(slot.key(), slot.used() + 1, slot.known(), slot.former()));
         return new Step(operation, new RegisterGenerator(prefix, operationsPerKey, next, retires ? after.afterKey() : after, valueBytes));
     }
 }

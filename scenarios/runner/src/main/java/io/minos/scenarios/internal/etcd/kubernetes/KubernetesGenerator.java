@@ -31,6 +31,8 @@ public final class KubernetesGenerator implements Generator {
     private static final int PAGE_MAX = 5;
     private static final int REVISIONS_BACK_MAX = 100;
     private static final int FOLLOW_UPS_MAX = 16;
+    /** Without writes from a stale cache, only a race would show that a store does not compare revisions. */
+    private static final int STALE_ONE_IN = 10;
 
     /**
      * @param objects the number of names that pods have, and events
@@ -42,6 +44,8 @@ public final class KubernetesGenerator implements Generator {
     private final Settings settings;
     /** The mod revision of each object that is believed to exist. */
     private Map<String, Long> cache = Map.of();
+    /** What the cache had for each object before its last change. */
+    private Map<String, Long> staleCache = Map.of();
     /** The requests that responses have called for: next pages, retries after conflicts, and compactions. */
     private List<Operation> followUps = List.of();
     private List<Compactor> compactors = List.of(Compactor.NEW, Compactor.NEW);
@@ -58,6 +62,7 @@ public final class KubernetesGenerator implements Generator {
     private KubernetesGenerator copy() {
         KubernetesGenerator copy = new KubernetesGenerator(settings);
         copy.cache = cache;
+        copy.staleCache = staleCache;
         copy.followUps = followUps;
         copy.compactors = compactors;
         copy.drawn = drawn;
@@ -101,7 +106,7 @@ public final class KubernetesGenerator implements Generator {
         }
         leaseUsesLeft -= leased ? 1 : 0;
         long attached = leased ? lease : 0;
-        long modRevision = cache.getOrDefault(key, 0L);
+        long modRevision = (random.nextInt(STALE_ONE_IN) == 0 ? staleCache : cache).getOrDefault(key, 0L);
         int percent = random.nextInt(100);
         if (modRevision == 0 && percent < 20) {
             return KubernetesRequests.update(key, 0, value(), attached); // an update that may create
@@ -194,10 +199,15 @@ public final class KubernetesGenerator implements Generator {
 
     private void remember(String key, long modRevision) {
         if (cache.getOrDefault(key, 0L) != modRevision) {
-            Map<String, Long> changed = new TreeMap<>(cache);
-            changed.put(key, modRevision);
-            cache = changed;
+            staleCache = with(staleCache, key, cache.getOrDefault(key, 0L));
+            cache = with(cache, key, modRevision);
         }
+    }
+
+    private static Map<String, Long> with(Map<String, Long> revisions, String key, long modRevision) {
+        Map<String, Long> changed = new TreeMap<>(revisions);
+        changed.put(key, modRevision);
+        return changed;
     }
 
     private void follow(Operation operation) {
