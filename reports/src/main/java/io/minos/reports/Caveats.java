@@ -26,6 +26,8 @@ public final class Caveats {
 
     private static final int LOST_WRITES_NAMED_MAX = 3;
     static final String STACK_TRACES = "stack traces";
+    static final String PROMISES = "promises";
+    static final String SETTINGS = "settings";
 
     /** @param topic a word or two, for a column */
     public record Caveat(String topic, String sentence) {}
@@ -42,11 +44,11 @@ public final class Caveats {
         Optional.ofNullable(judgement.run().get(PLAN))
                 .ifPresent(differences -> caveats.add(new Caveat("plan", RunFacts.text(differences))));
         if (judgement.run().containsKey(Judge.RECORDED_WITH)) {
-            caveats.add(new Caveat("promises", "The command line replaced the guarantees that the run stated, "
+            caveats.add(new Caveat(PROMISES, "The command line replaced the guarantees that the run stated, "
                     + "so this is not the run's own result."));
         }
         Optional.ofNullable(judgement.run().get(Judge.WEAKER_PROMISES))
-                .ifPresent(weaker -> caveats.add(new Caveat("promises", weakerPromises(judgement).strip())));
+                .ifPresent(weaker -> caveats.add(new Caveat(PROMISES, weakerPromises(judgement).strip())));
         if (judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> excused) {
             excused.forEach(sentence -> caveats.add(new Caveat("excused", String.valueOf(sentence))));
         }
@@ -56,7 +58,7 @@ public final class Caveats {
         }
         judgement.checks().stream().map(check -> check.facts().get(NodeLogs.HANDLED_TRACES)).filter(Objects::nonNull)
                 .forEach(sentence -> caveats.add(new Caveat(STACK_TRACES, String.valueOf(sentence))));
-        Optional.ofNullable(judgement.run().get(IMPOSED_SETTINGS)).ifPresent(settings -> caveats.add(new Caveat("settings",
+        Optional.ofNullable(judgement.run().get(IMPOSED_SETTINGS)).ifPresent(settings -> caveats.add(new Caveat(SETTINGS,
                 "Minos ran the store with these settings in place of its defaults: " + RunFacts.text(settings) + ".")));
         Optional.ofNullable(judgement.run().get(HistoryReader.CUT_OFF_LINE)).ifPresent(line -> caveats.add(new Caveat("history",
                 "The history's last line, line " + line + ", is cut off and was not checked.")));

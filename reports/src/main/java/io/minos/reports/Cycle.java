@@ -3,6 +3,7 @@ package io.minos.reports;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Precedence;
+import io.minos.reports.internal.Abridgement;
 import io.minos.reports.plot.Markup;
 import java.util.List;
 
@@ -10,12 +11,21 @@ import java.util.List;
 record Cycle(Markup page, Anomaly anomaly) {
     void write() {
         List<Precedence> cycle = anomaly.cycle();
+        Abridgement abridgement = new Abridgement(anomaly);
         page.open("ol", "class", "cycle");
         for (int i = 0; i < cycle.size(); i++) {
             Precedence each = cycle.get(i);
-            page.open("li").open("p", "class", "txn").leaf("b", "T" + (i + 1)).text(" " + says(each.from())).close();
+            String whole = says(each.from());
+            String abridged = abridgement.operation(whole);
+            page.open("li");
+            if (abridged.equals(whole)) {
+                page.open("p", "class", "txn").leaf("b", "T" + (i + 1)).text(" " + whole).close();
+            } else {
+                page.open("details", "class", "txn").open("summary").leaf("b", "T" + (i + 1)).text(" " + abridged);
+                page.close().text(whole).close();
+            }
             String next = i + 1 == cycle.size() ? "T1 again, which is impossible" : "T" + (i + 2);
-            page.open("p", "class", "before").leaf("span", "before " + next).text(" because " + each.because()).close().close();
+            page.open("p", "class", "before").leaf("span", "before " + next).text(" because " + abridgement.sentence(each.because())).close().close();
         }
         page.close();
     }

@@ -65,13 +65,13 @@ final class HtmlReport {
         if (!report.lines().stackDumps().isEmpty()) {
             sections.add(new Section("Stack dumps", new StackDumpsSection(page, report.lines().stackDumps())::write));
         }
+        sections.add(new Section("Over time", new OverTimeSection(page, report, noTimeline)::write));
         sections.add(new Section("Run", new RunSection(page, report)::write));
         sections.add(new Section("Checks", new ChecksSection(page, judgement)::write));
         sections.add(new Section("Faults", new FaultsSection(page, judgement.faults(), report.facts().isForeign())::write));
         if (!judgement.coverage().isEmpty()) {
             sections.add(new Section("Coverage", new CoverageSection(page, judgement.coverage())::write));
         }
-        sections.add(new Section("Over time", new OverTimeSection(page, report, noTimeline)::write));
         sections.add(new Section("Availability", new AvailabilitySection(page, judgement)::write));
         sections.add(new Section("Operations", new OperationsSection(page, report)::write));
         sections.add(new Section("Glossary", new GlossarySection(page)::write));

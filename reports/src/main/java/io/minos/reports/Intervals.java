@@ -5,6 +5,8 @@ import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Impasse;
 import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Judgement.FaultRecord;
+import io.minos.reports.internal.Abridgement;
+import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.StretchedTime;
 import io.minos.reports.plot.Units;
@@ -21,6 +23,7 @@ import java.util.Set;
 final class Intervals {
     /** More are not taken in at a glance. */
     private static final int SHOWN_MAX = 8;
+    private static final int FAULTS_MAX = 3;
     /** A fault that began longer before is drawn as if it had always been there. */
     private static final long BEFORE_NANOS = 10_000_000_000L;
     private static final int ONE_LINE_MAX = 120;
@@ -30,6 +33,7 @@ final class Intervals {
     private final Markup page;
     private final Exhibit exhibit;
     private final Anomaly anomaly;
+    private final Abridgement abridgement;
     private final HistoryLines lines;
     private final List<Call> shown;
     private final List<FaultRecord> faults;
@@ -43,8 +47,10 @@ final class Intervals {
         this.anomaly = exhibit.anomaly();
         this.lines = report.lines();
         this.shown = shown(exhibit);
-        long first = shown.stream().mapToLong(Call::invokedNanos).min().orElse(0);
-        this.toNanos = Math.max(first, shown.stream().mapToLong(this::endNanos).max().orElse(0));
+        this.abridgement = new Abridgement(anomaly);
+        long seen = report.momentNanos(exhibit);
+        long first = shown.stream().mapToLong(Call::invokedNanos).min().orElse(Math.max(0, seen - BEFORE_NANOS));
+        this.toNanos = Math.max(first, shown.stream().mapToLong(this::endNanos).max().orElse(seen));
         this.faults = report.judgement().faults().stream()
                 .filter(fault -> !fault.neverInjected() && fault.effectNanos() <= toNanos && (fault.healedNanos() == null || fault.healedNanos() >= first)).toList();
         this.fromNanos = faults.stream().mapToLong(FaultRecord::effectNanos).filter(nanos -> nanos > first - BEFORE_NANOS).reduce(first, Math::min);
@@ -87,9 +93,14 @@ final class Intervals {
         page.open("div", "class", "bands", "aria-hidden", "true");
         faults.forEach(fault -> bar(fault.effectNanos(), healedNanos(fault), "force"));
         page.close();
-        faults.forEach(this::fault);
+        faults.stream().skip(Math.max(0, faults.size() - FAULTS_MAX)).forEach(this::fault);
         shown.forEach(this::operation);
-        page.leaf("figcaption", "In the order of time, and not to scale. Each operation opens to its lines of the history.");
+        if (shown.isEmpty()) {
+            sighting();
+        }
+        page.leaf("figcaption", "In the order of time, and not to scale."
+                + (faults.size() > FAULTS_MAX ? " The last " + FAULTS_MAX + " of " + faults.size() + " faults have a row." : "")
+                + (shown.isEmpty() ? "" : " Click an operation to see all of it."));
         if (anomaly.calls().size() > shown.size()) {
             page.leaf("p", "It takes " + Units.count(anomaly.calls().size() - shown.size(), "more operation") + " to know this; they are in the text below.", "class", "muted");
         }
@@ -112,11 +123,21 @@ final class Intervals {
         page.close().close();
     }
 
+    /** Marks when a violation without operations, such as a crash, was seen. */
+    private void sighting() {
+        page.open("div", "class", "row fault impossible").leaf("span", "✗", "class", "node");
+        page.open("span", "class", "what").leaf("b", ViolationHeadline.of(exhibit.check(), anomaly).name());
+        page.leaf("span", Units.moment(toNanos), "class", "when").close().open("span", "class", "track");
+        bar(toNanos, toNanos, "seen");
+        page.close().close();
+    }
+
     private void operation(Call call) {
         boolean culprit = exhibit.culprit().filter(call::equals).isPresent();
         page.open("details", "class", culprit ? "row impossible" : "row").open("summary");
         page.leaf("span", call.node().isEmpty() ? "–" : call.node(), "class", "node").open("span", "class", "what");
-        says(call.says());
+        String abridged = abridgement.operation(call.says());
+        says(abridged);
         page.leaf("span", outcome(call));
         String lasted = call.completedNanos() == null ? "" : " + " + Units.duration(call.completedNanos() - call.invokedNanos());
         page.leaf("span", Units.moment(call.invokedNanos()) + lasted, "class", "when").close();
@@ -131,6 +152,9 @@ final class Intervals {
             possible();
         }
         page.close();
+        if (!abridged.equals(call.says())) {
+            page.leaf("p", call.says());
+        }
         raw(call);
         page.close();
     }
@@ -157,7 +181,7 @@ final class Intervals {
         Impossible impossible = anomaly.impossible();
         page.open("span", "class", "possible").leaf("strong", "✗ impossible" + lines.seenNanos(anomaly).map(nanos -> " at " + Units.moment(nanos)).orElse(""));
         if (impossible != null && impossible.possible() != null) {
-            page.text(" — possible was: ").leaf("b", impossible.possible());
+            page.text(" — possible was: ").leaf("b", abridgement.sentence(impossible.possible()), "title", impossible.possible());
         }
         page.close();
     }

@@ -13,12 +13,13 @@ record RunSection(Markup page, RunReport report) {
         tiles();
         report.judgement().experiment().sentences().forEach(sentence -> page.leaf("p", sentence));
         RunFacts facts = report.facts();
+        page.open("details", "class", "settings").leaf("summary", "Settings, versions and digests");
         page.open("dl", "class", "facts");
         facts.readable().forEach((label, text) -> page.open("div").leaf("dt", label).leaf("dd", text).close());
         if (report.series().watchEvents() > 0) {
             page.open("div").leaf("dt", "Events to watchers").leaf("dd", Units.count(report.series().watchEvents())).close();
         }
-        page.close();
+        page.close().close();
         page.open("dl", "class", "commands");
         facts.again().filter(command -> !command.equals(facts.recheck())).ifPresent(command -> page.leaf("dt", "Run it again").open("dd").leaf("code", command).close());
         page.leaf("dt", "Check this history again").open("dd").leaf("code", facts.recheck()).close();
@@ -36,7 +37,7 @@ record RunSection(Markup page, RunReport report) {
         tile("Operations", Units.count(counts.operations()), Units.share(counts.ok(), counts.operations()) + " ok, "
                 + Units.share(counts.fail(), counts.operations()) + " fail, " + Units.share(counts.info(), counts.operations()) + " info");
         latencyTile(report.series().latency());
-        tile("Longest without success", longest == 0 ? "–" : Units.duration(longest), Units.count(judgement.availability().windows().size(), "window"));
+        tile("Longest outage", longest == 0 ? "–" : Units.duration(longest), Units.count(judgement.availability().windows().size(), "window"));
         tile("Duration", Units.duration(report.series().durationNanos()), "of the whole history");
         page.close();
     }

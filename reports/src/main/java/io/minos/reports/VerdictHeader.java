@@ -5,38 +5,63 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Hypothesis;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.Caveats.Caveat;
+import io.minos.reports.internal.Abridgement;
 import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.text.Demand;
 import io.minos.reports.text.Sighting;
+import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The head of the page: the verdict, and what happened, or why it is no other. */
 record VerdictHeader(Markup page, RunReport report) {
+    /** A longer account would push the picture off the first screen. */
+    private static final int SEEN_LENGTH_MAX = 330;
+
     void write() {
-        Verdict verdict = report.judgement().verdict();
-        page.open("header", "class", VerdictMark.css(verdict));
+        Judgement judgement = report.judgement();
+        Verdict verdict = judgement.verdict();
+        page.open("header", "class", VerdictMark.css(verdict) + " compact");
         page.open("p", "class", "eyebrow").text("Minos report").leaf("span", report.facts().subject()).close();
         page.open("h1").leaf("span", VerdictMark.glyph(verdict), "class", "glyph", "aria-hidden", "true").text(verdict).close();
-        TriageText.html(page, Triage.of(report.judgement()), run -> "");
-        hypothesis(report.judgement().experiment().hypothesis());
-        if (verdict == Verdict.INVALID && !report.exhibits().isEmpty()) {
-            Triage triage = Triage.of(report.judgement());
-            if (triage.fresh().isEmpty() && triage.foldsKnown()) {
-                page.leaf("p", TriageText.outcome(report.judgement()).orElse(""), "class", "lead");
-            } else {
-                happened(Exhibit.first(report.judgement()).orElseThrow());
-            }
-        } else {
+        hypothesis(judgement.experiment().hypothesis());
+        Triage triage = Triage.of(judgement);
+        if (verdict != Verdict.INVALID || report.exhibits().isEmpty()) {
             why();
+            findingsAndCaveats(triage);
+        } else if (triage.fresh().isEmpty() && triage.foldsKnown()) {
+            page.leaf("p", TriageText.outcome(judgement).orElse(""), "class", "lead");
+            findingsAndCaveats(triage);
+        } else {
+            happened(Exhibit.first(judgement).orElseThrow());
+            page.open("details").leaf("summary", "Findings: " + triage.sentence());
+            TriageText.html(page, triage, run -> "");
+            page.leaf("p", Headline.violated(judgement), "class", "meaning").close();
+            caveats(caveat -> !caveat.topic().equals(Caveats.PROMISES));
         }
-        // Harmless stack traces would push a violation's picture off the first screen. The table of checks has them too.
-        Caveats.of(report.judgement()).stream()
-                .filter(caveat -> report.judgement().verdict() != Verdict.INVALID || !caveat.topic().equals(Caveats.STACK_TRACES))
-                .forEach(caveat -> page.leaf("p", caveat.sentence(), "class", "meaning"));
         page.close();
+    }
+
+    /** Whoever is about to trust a pass must see its caveats. */
+    private void findingsAndCaveats(Triage triage) {
+        TriageText.html(page, triage, run -> "");
+        caveats(caveat -> caveat.topic().equals(Caveats.SETTINGS));
+    }
+
+    private void caveats(Predicate<Caveat> isFolded) {
+        List<Caveat> all = Caveats.of(report.judgement());
+        all.stream().filter(isFolded.negate()).forEach(caveat -> page.leaf("p", caveat.sentence(), "class", "meaning"));
+        List<Caveat> folded = all.stream().filter(isFolded).toList();
+        if (!folded.isEmpty()) {
+            page.open("details").leaf("summary",
+                    "Notes on this run: " + String.join(", ", folded.stream().map(Caveat::topic).distinct().toList()));
+            folded.forEach(caveat -> page.leaf("p", caveat.sentence(), "class", "meaning"));
+            page.close();
+        }
     }
 
     /** Whoever stated one asks for it first. */
@@ -50,7 +75,12 @@ record VerdictHeader(Markup page, RunReport report) {
     /** What went wrong, what was seen and when, and what the guarantee demands: the picture follows. */
     private void happened(Exhibit exhibit) {
         page.leaf("p", ViolationHeadline.of(exhibit.check(), exhibit.anomaly()).sentence(), "class", "lead");
-        page.open("p", "class", "seen").text(Headline.ended(Sighting.of(exhibit.anomaly())));
+        String whole = Headline.ended(Sighting.of(exhibit.anomaly()));
+        String seen = new Abridgement(exhibit.anomaly()).sentence(whole);
+        if (seen.length() > SEEN_LENGTH_MAX) {
+            seen = seen.substring(0, seen.lastIndexOf(' ', SEEN_LENGTH_MAX) + 1) + "…";
+        }
+        page.open("p", "class", "seen").text(seen);
         long nanos = report.momentNanos(exhibit);
         if (nanos >= 0 && !(report.judgement().faults().isEmpty() && report.facts().isForeign())) {
             long first = exhibit.anomaly().calls().stream().mapToLong(Call::invokedNanos).min().orElse(nanos);
@@ -58,8 +88,8 @@ record VerdictHeader(Markup page, RunReport report) {
         }
         page.close();
         page.leaf("p", "Expected: " + Demand.of(exhibit.check(), exhibit.anomaly()), "class", "meaning");
-        if (report.judgement().checks().stream().filter(check -> check.verdict() == Verdict.INVALID).count() > 1) {
-            page.leaf("p", Headline.violated(report.judgement()), "class", "meaning");
+        if (!seen.equals(whole)) {
+            page.open("details").leaf("summary", "The whole description").leaf("p", whole).close();
         }
         if (!report.judgement().harnessFailures().isEmpty()) {
             page.leaf("p", Headline.alsoFailed(report.judgement()).strip(), "class", "seen");

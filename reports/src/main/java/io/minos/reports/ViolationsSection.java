@@ -4,6 +4,7 @@ import io.minos.checker.internal.logs.InnerPromises;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Prelude;
+import io.minos.reports.internal.Abridgement;
 import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.finding.TriageText;
@@ -56,12 +57,12 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         Anomaly anomaly = exhibit.anomaly();
         page.open("article");
         if (!isFirst) {
-            page.leaf("h3", ViolationHeadline.of(exhibit.check(), anomaly).sentence()).leaf("p", Sighting.of(anomaly), "class", "summary");
+            page.leaf("h3", ViolationHeadline.of(exhibit.check(), anomaly).sentence()).leaf("p", new Abridgement(anomaly).sentence(Sighting.of(anomaly)), "class", "summary");
         }
         if (!anomaly.cycle().isEmpty()) {
             new Cycle(page, anomaly).write();
         }
-        if (!anomaly.calls().isEmpty()) {
+        if (!anomaly.calls().isEmpty() || report.momentNanos(exhibit) >= 0) {
             new Intervals(page, report, exhibit).write();
         }
         if (hasTimeline) {
