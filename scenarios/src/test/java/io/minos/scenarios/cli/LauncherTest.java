@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** The script {@code minos}: how it ends, whatever happens to the JVM that it started. */
 @Timeout(60)
@@ -48,7 +49,7 @@ class LauncherTest {
     @ValueSource(strings = {"INT", "TERM", "HUP"})
     void a_signal_is_handed_on_and_what_java_then_means_still_counts(String signal) throws Exception {
         assertThat(signalled(signal, "trap 'exit 102' " + signal + "; echo ready; read -r _")).isEqualTo(new Ended(2, "", ""));
-        assertThat(signalled(signal, "echo ready; exec sleep 20")).isEqualTo(new Ended(Main.HARNESS_FAILED, "", "minos: ended by SIG" + signal + ", without a verdict\n"));
+        assertThat(signalled(signal, "echo ready; exec sleep 20")).isEqualTo(new Ended(Main.HARNESS_FAILED, "", "minos: ended by SIG" + signal + "\n"));
     }
 
     private static Ended signalled(String signal, String javaDoes) throws Exception {
@@ -57,6 +58,18 @@ class LauncherTest {
         assertThat(said.readLine()).isEqualTo("ready");
         assertThat(new ProcessBuilder("kill", "-" + signal, Long.toString(launcher.pid())).start().waitFor(20, TimeUnit.SECONDS)).isTrue();
         return MadeUpCheckout.end(launcher);
+    }
+
+    @Test
+    void the_help_starts_with_five_commands_and_leads_to_all_others() throws Exception {
+        assertThat(checkout.run("", "--help").out().lines().filter(line -> line.matches("  [a-z].*"))).hasSize(5);
+        String all = checkout.run("", "help", "all").out();
+        new CommandLine(new Main()).getSubcommands().forEach((name, command) -> {
+            assertThat(all).contains(name.equals("help") ? name : "\n  " + name + " ");
+            command.getSubcommands().keySet().forEach(inner -> assertThat(all).contains("\n  " + name + " " + inner + " "));
+        });
+        assertThat(checkout.run("exit 100", "help", "sim", "mutants").code()).isZero();
+        assertThat(checkout.javaWords()).endsWith("sim", "mutants", "--help");
     }
 
     @Test

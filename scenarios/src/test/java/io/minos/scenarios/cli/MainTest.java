@@ -32,6 +32,13 @@ class MainTest {
     }
 
     @Test
+    void a_commands_help_lists_its_common_options_first() {
+        assertThat(execute("run", "--help")).isZero();
+        assertThat(out.toString()).startsWith("Usage: minos run [OPTIONS] [SCENARIO...]\n")
+                .containsSubsequence("Common options:", "--target=", "--out=", "Other options:", "--attach=", "--yes", "--help");
+    }
+
+    @Test
     void the_version_is_the_builds() {
         assertThat(execute("--version")).isZero();
         assertThat(out.toString()).matches("minos \\d+\\.\\d+\\.\\d+\\S*\\s+");
@@ -99,8 +106,12 @@ class MainTest {
 
     static Stream<Arguments> mistakes() {
         return Stream.of(
-                Arguments.of(new String[] {"zzz"}, "minos: Unmatched argument at index 0: 'zzz' (see minos --help)"),
-                Arguments.of(new String[] {"chek"}, "minos: Unmatched argument at index 0: 'chek' (did you mean check?) (see minos --help)"),
+                Arguments.of(new String[] {"zzz"}, "minos: Unknown command: 'zzz' (see minos --help)"),
+                Arguments.of(new String[] {"chek"}, "minos: Unknown command: 'chek' (did you mean check?) (see minos --help)"),
+                Arguments.of(new String[] {"biuld", "--help"}, "minos: Unknown command: 'biuld' (did you mean build?) (see minos --help)"),
+                Arguments.of(new String[] {"nod", "--name", "n1"}, "minos: Unknown command: 'nod' (did you mean node?) (see minos --help)"),
+                Arguments.of(new String[] {"bench", "drivr"}, "minos: there is no store \"drivr\"; there are node, etcd, etcd:PATH (did you mean driver?)"),
+                Arguments.of(new String[] {"run", "--traget=etcd"}, "minos: Unknown option: '--traget' (did you mean --target?) (see minos run --help)"),
                 Arguments.of(new String[] {"run", "--sead", "5"}, "minos: Unknown option: '--sead' (did you mean --seed?) (see minos run --help)"),
                 Arguments.of(new String[] {"run", "smok"}, "minos: there is no scenario smok; there are " + String.join(", ", Catalogue.names()) + ", or give a YAML file (did you mean smoke?)"),
                 Arguments.of(new String[] {"run", "--seeds", "1..2", "--seed", "3"}, "minos: --seed and --seeds are mutually exclusive"),

@@ -252,7 +252,7 @@ class ManualCommandsTest {
     }
 
     private static List<String> launcherUsage() throws Exception {
-        Process usage = new ProcessBuilder("bash", Manual.ROOT.resolve("minos").toString(), "help").redirectErrorStream(true).start();
+        Process usage = new ProcessBuilder("bash", Manual.ROOT.resolve("minos").toString(), "help", "all").redirectErrorStream(true).start();
         try (var said = usage.inputReader(StandardCharsets.UTF_8)) {
             List<String> lines = said.lines().toList();
             assertThat(usage.waitFor(20, TimeUnit.SECONDS)).isTrue();

@@ -58,8 +58,8 @@ class PackagedLauncherTest {
         assertThat(minos.run("exit 100", "--version").out()).isEqualTo("minos 7.8 (4567ef)\n");
 
         Path linked = Files.createSymbolicLink(Files.createDirectory(directory.resolve("bin")).resolve("minos"), minos.home().resolve("minos"));
-        ProcessBuilder onPath = minos.launcher("exit 100").command("env", "minos", "help");
+        ProcessBuilder onPath = minos.launcher("exit 100").command("env", "minos", "help", "all");
         onPath.environment().merge("PATH", linked.getParent() + ":", (path, ours) -> ours + path);
-        assertThat(MadeUpCheckout.end(onPath.start()).out()).startsWith("Usage: minos COMMAND").contains("\n  minos run\n").doesNotContain("./minos", "This checkout");
+        assertThat(MadeUpCheckout.end(onPath.start()).out()).startsWith("Usage: minos COMMAND").contains("`minos help COMMAND`").doesNotContain("./minos", "This checkout");
     }
 }

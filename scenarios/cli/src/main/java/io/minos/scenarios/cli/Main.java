@@ -31,6 +31,7 @@ import io.minos.scenarios.internal.console.PlainText;
 import io.minos.scenarios.internal.console.ProgressLine;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.Spelling;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,7 @@ import picocli.CommandLine.Spec;
 public final class Main implements Runnable {
     static final int USAGE = ExitCodes.USAGE;
     static final int HARNESS_FAILED = ExitCodes.HARNESS_FAILED;
+    private static final List<String> LAUNCHER_COMMANDS = List.of("node", "setup", "build", "test", "package", "install");
 
     @Spec
     private CommandSpec spec;
@@ -102,14 +104,15 @@ public final class Main implements Runnable {
 
     /** The exit code. Whatever goes wrong, a person sees one line and no stack trace. */
     static int execute(String[] args, PrintWriter out, PrintWriter err) {
-        CommandLine command = new CommandLine(new Main())
+        CommandLine command = commandLine(args)
+                .setHelpFactory(OptionHelp::new)
                 .setOut(out)
                 .setErr(PlainText.on(err))
                 .setParameterExceptionHandler((e, given) -> {
                     if (e.getCommandLine().getCommandSpec().userObject() instanceof GateCommand) {
                         GateCommand.withdraw(List.of(given));
                     }
-                    return usage(e.getCommandLine(), complaint(e) + meant(e));
+                    return usage(e.getCommandLine(), withSubcommand(complaint(e) + meant(e), e.getCommandLine()));
                 })
                 .setExecutionExceptionHandler((e, failing, result) -> failed(e, failing))
                 .setExecutionStrategy(Main::run)
@@ -124,12 +127,27 @@ public final class Main implements Runnable {
         }
     }
 
+    /** Builds only the command that is named, since reading the options of all takes longer than a small check. */
+    private static CommandLine commandLine(String[] args) {
+        for (Class<?> type : Main.class.getAnnotation(Command.class).subcommands()) {
+            if (args.length > 0 && type != CommandLine.HelpCommand.class
+                    && type.getAnnotation(Command.class).name().equals(args[0])) {
+                return new CommandLine(CommandSpec.create().name("minos")).addSubcommand(type);
+            }
+        }
+        return new CommandLine(new Main());
+    }
+
     private static List<CommandLine> subcommands(CommandLine command) {
         return command.getSubcommands().values().stream().flatMap(each -> Stream.concat(Stream.of(each), subcommands(each).stream())).toList();
     }
 
     /** Help is ours and may have colours; what a command says may hold anybody's text. */
     private static int run(CommandLine.ParseResult parsed) {
+        // picocli ignores unknown words beside --help, and would answer a misspelt command with the list of all.
+        if (!parsed.unmatched().isEmpty()) {
+            throw new CommandLine.UnmatchedArgumentException(parsed.commandSpec().commandLine(), parsed.unmatched());
+        }
         Integer helped = CommandLine.executeHelpRequest(parsed);
         if (helped != null) {
             return helped;
@@ -148,13 +166,22 @@ public final class Main implements Runnable {
         if (first.startsWith("-")) {
             return "Unknown option: '" + first.split("=", 2)[0] + "'";
         }
+        if (e.getCommandLine().getParent() == null) {
+            return "Unknown command: '" + first + "'";
+        }
         return unmatched.getUnmatched().size() == 1 ? e.getMessage() : "Unmatched arguments, from '" + first + "' on";
     }
 
     /** What there is that is spelt like it. */
     private static String meant(CommandLine.ParameterException e) {
-        List<String> suggestions = e instanceof CommandLine.UnmatchedArgumentException unmatched ? unmatched.getSuggestions() : List.of();
-        return suggestions.isEmpty() ? "" : " (did you mean " + suggestions.get(0) + "?)";
+        if (!(e instanceof CommandLine.UnmatchedArgumentException unmatched) || unmatched.getUnmatched().isEmpty()) {
+            return "";
+        }
+        String word = unmatched.getUnmatched().get(0).split("=", 2)[0];
+        CommandSpec command = e.getCommandLine().getCommandSpec();
+        Stream<String> known = word.startsWith("-") ? command.optionsMap().keySet().stream().filter(name -> name.startsWith("--"))
+                : Stream.concat(command.subcommands().keySet().stream(), command.parent() == null ? LAUNCHER_COMMANDS.stream() : Stream.empty());
+        return Spelling.hint(word, known.toList());
     }
 
     private static int usage(CommandLine command, String message) {
@@ -174,8 +201,16 @@ public final class Main implements Runnable {
         return options.size() == 1 ? options.get(0) + ": " + complaint : complaint;
     }
 
+    /** A misspelt subcommand is taken for the first parameter of its parent, which then refuses it. */
+    private static String withSubcommand(String complaint, CommandLine command) {
+        return complaint + command.getCommandSpec().positionalParameters().stream()
+                .flatMap(parameter -> parameter.originalStringValues().stream()).findFirst()
+                .filter(word -> !complaint.endsWith("?)"))
+                .map(word -> Spelling.hint(word, command.getSubcommands().keySet())).orElse("");
+    }
+
     private static int failed(Throwable e, CommandLine command) {
-        return e instanceof ScenarioException ? ended(command, withOption(e.getMessage(), command), USAGE)
+        return e instanceof ScenarioException ? ended(command, withSubcommand(withOption(e.getMessage(), command), command), USAGE)
                 : ended(command, FailureLog.complaint(e), HARNESS_FAILED);
     }
 
