@@ -1,5 +1,6 @@
 package io.minos.reports;
 
+import io.minos.checker.history.Event;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
@@ -9,6 +10,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -56,16 +58,22 @@ public final class Reports {
      * @param logs the nodes' logs, line by line, by node; a stream is closed after use
      */
     public static Files write(Path runDirectory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs) throws IOException {
-        return write(runDirectory, judgement, logs, null, TimelineData.Capacity.BROWSER);
+        return write(runDirectory, judgement, logs, List.of());
+    }
+
+    /** Does the same in less time, given the events that the caller has read from the directory's history. */
+    public static Files write(Path runDirectory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs,
+            List<Event> events) throws IOException {
+        return write(runDirectory, judgement, logs, events, null, TimelineData.Capacity.BROWSER);
     }
 
     /** The same for a history in another tool's terms. */
     public static Files write(Path runDirectory, Judgement judgement, ForeignHistory foreign) throws IOException {
-        return write(runDirectory, judgement, Map.of(), foreign, TimelineData.Capacity.BROWSER);
+        return write(runDirectory, judgement, Map.of(), List.of(), foreign, TimelineData.Capacity.BROWSER);
     }
 
-    static Files write(Path runDirectory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs, @Nullable ForeignHistory foreign,
-            TimelineData.Capacity capacity) throws IOException {
+    static Files write(Path runDirectory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs, List<Event> events,
+            @Nullable ForeignHistory foreign, TimelineData.Capacity capacity) throws IOException {
         Files files = new Files(runDirectory.resolve(RESULT), runDirectory.resolve(SUMMARY), runDirectory.resolve(JUNIT), runDirectory.resolve(HTML));
         replace(files.result(), JudgementFile.toJson(judgement));
         replace(files.summary(), Summary.markdown(judgement));
@@ -73,7 +81,7 @@ public final class Reports {
         RunReport report;
         Optional<String> noTimeline;
         try (TimelineFile timeline = new TimelineFile(runDirectory.resolve(TIMELINE), judgement, foreign, capacity)) {
-            report = RunReport.of(judgement, runDirectory.toString(), new HistoryFile(history(runDirectory)), logs, timeline::event);
+            report = RunReport.of(judgement, runDirectory.toString(), new HistoryFile(history(runDirectory), events), logs, timeline::event);
             noTimeline = timeline.write(report);
         }
         replace(files.html(), HtmlReport.of(report, noTimeline));
@@ -93,7 +101,7 @@ public final class Reports {
         replace(runDirectory.resolve(SUMMARY), Summary.markdown(judgement));
         replace(runDirectory.resolve(JUNIT), JunitXml.of(judgement));
         if (judgement.verdict() == Verdict.INVALID) {
-            RunReport report = RunReport.of(judgement, runDirectory.toString(), new HistoryFile(history(runDirectory)), logs, (event, line) -> {});
+            RunReport report = RunReport.of(judgement, runDirectory.toString(), new HistoryFile(history(runDirectory), List.of()), logs, (event, line) -> {});
             replace(runDirectory.resolve(HTML), HtmlReport.of(report, Optional.of(TIMELINE + " could not be written.")
                     .filter(why -> java.nio.file.Files.notExists(runDirectory.resolve(TIMELINE)))));
         }

@@ -2,6 +2,7 @@ package io.minos.reports;
 
 import io.minos.reports.SampleRuns.Sample;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class GoldenReportsTest {
         Histories.write(directory, sample.events());
         Golden.check(name + ".summary.md", Summary.markdown(sample.judgement()));
         Golden.check(name + ".junit.xml", JunitXml.of(sample.judgement()));
-        RunReport report = RunReport.of(sample.judgement(), "runs/" + name, new HistoryFile(directory.resolve(Reports.HISTORY)), Map.of(), (event, line) -> { });
+        RunReport report = RunReport.of(sample.judgement(), "runs/" + name, new HistoryFile(directory.resolve(Reports.HISTORY), List.of()), Map.of(), (event, line) -> { });
         Golden.check(name + ".report.html", HtmlReport.of(report, Optional.empty()));
     }
 }

@@ -69,7 +69,7 @@ class TimelineBrowserTest extends TimelineFixture {
         Path directory = Files.createDirectory(runs.resolve(name));
         Histories.write(directory, history);
         Judgement judgement = JUDGE.judge(History.of(history), List.of(new LinearizableRegister()));
-        Reports.write(directory, judgement, logs, null, capacity);
+        Reports.write(directory, judgement, logs, List.of(), null, capacity);
         return directory;
     }
 

@@ -21,6 +21,11 @@ final class ActionParser {
 
     /** As last read, by key. Most of what answers show was shown before: it is kept once, and its strings are hashed once. */
     private final Map<String, Kv> newest = new HashMap<>();
+    private final RecentValues recent;
+
+    ActionParser(RecentValues recent) {
+        this.recent = recent;
+    }
 
     /**
      * @param json at the value's beginning; at its end afterwards, if it could be read
@@ -79,7 +84,7 @@ final class ActionParser {
             return TREES.readTree(json);
         }
         if (type.isRecord()) return element(json, field, type, ok);
-        if (type == String.class) return FieldTypes.string(json, field);
+        if (type == String.class) return recent.string(json, field);
         if (type == long.class || type == Long.class) return FieldTypes.integer(json, field);
         return type == List.class ? list(json, field, part.element(), ok) : (Object) FieldTypes.bool(json, field);
     }
@@ -98,7 +103,7 @@ final class ActionParser {
         if (type == Kv.class) return kv(json, field);
         if (type == Action.Micro.class) return micro(json, ok);
         if (type == WatchStream.WatchEvent.class) return watchEvent(json);
-        if (type == String.class) return FieldTypes.string(json, field);
+        if (type == String.class) return recent.string(json, field);
         FieldTypes.requireObject(json, field);
         return record(json, Form.of(type), ok, true);
     }
@@ -115,8 +120,8 @@ final class ActionParser {
         for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
             json.nextToken();
             switch (field) {
-                case "key" -> key = FieldTypes.string(json, field);
-                case "value" -> value = FieldTypes.stringOrNull(json, field);
+                case "key" -> key = recent.string(json, field);
+                case "value" -> value = recent.stringOrNull(json, field);
                 case "create" -> create = FieldTypes.integerOrZero(json, field);
                 case "mod" -> mod = FieldTypes.integerOrZero(json, field);
                 case "version" -> version = FieldTypes.integerOrZero(json, field);
@@ -126,21 +131,22 @@ final class ActionParser {
         }
         // The kv of a delete event has no value.
         if (key == null || value == null && !name.equals(EVENT_KV)) throw new MalformedEvent("\"" + name + "\" has no \"" + (key == null ? "key" : "value") + "\"");
-        Kv kv = new Kv(key, value == null ? "" : value, create, mod, version, lease);
         Kv before = newest.get(key);
+        Kv kv = new Kv(before == null ? key : before.key(), value == null ? "" : value, create, mod, version, lease);
         if (kv.equals(before)) return before;
+        kv = recent.shared(kv);
         newest.put(key, kv);
         return kv;
     }
 
     /** {@code ["r",key,value,mod]}, the last of which may be left out, {@code ["w",key,value]}, {@code ["d",key,null]}. */
-    private static Action.Micro micro(JsonParser json, boolean ok) throws IOException {
+    private Action.Micro micro(JsonParser json, boolean ok) throws IOException {
         FieldTypes.requireList(json, OPS);
         String[] words = new String[3];
         long mod = 0;
         int length = 0;
         for (; json.nextToken() != JsonToken.END_ARRAY; length++) {
-            if (length < words.length) words[length] = FieldTypes.stringOrNull(json, OPS);
+            if (length < words.length) words[length] = recent.stringOrNull(json, OPS);
             else if (length == words.length) mod = FieldTypes.integerOrZero(json, "mod");
             else json.skipChildren();
         }
@@ -149,9 +155,25 @@ final class ActionParser {
         if (key != null && "d".equals(words[0])) return new Action.Micro.Delete(key);
         if (key != null && "w".equals(words[0]) && value != null) return new Action.Micro.Write(key, value);
         if (key != null && "r".equals(words[0]) && (!ok || length >= words.length)) {
-            return new Action.Micro.Read(key, !ok ? null : value == null ? Seen.MISSING : new Seen(new Kv(key, value, 0, mod, 0, 0)));
+            return new Action.Micro.Read(key, !ok ? null : value == null ? Seen.MISSING : new Seen(recent.shared(new Kv(key, value, 0, mod, 0, 0))));
         }
         throw new MalformedEvent("each of \"ops\" must be [\"r\",key,value or null], [\"w\",key,value] or [\"d\",key,null]");
+    }
+
+    /** Returns a watch's response, or null if only its tree can show whether a field is missing. */
+    WatchStream.@Nullable Message message(JsonParser json) throws IOException {
+        var message = (WatchStream.Message) record(json, Form.of(WatchStream.Message.class), true, true);
+        return message.revision() != 0 && (message.progress() || !message.events().isEmpty()) ? message : null;
+    }
+
+    /** Returns the action of a user's workload if that holds all of the tree, and else the tree. */
+    Value custom(JsonNode tree, String f, boolean ok) throws IOException {
+        boolean usual = tree.size() == (ok ? 4 : 3) && tree.path("key").isTextual() && tree.path("readOnly").isBoolean()
+                && tree.has("request") && tree.has("result") == ok && Form.named(f) == null;
+        return usual && CustomAction.fromJson(f, tree, ok) instanceof CustomAction action
+                ? new CustomAction(recent.shared(action.workload()), recent.shared(action.name()),
+                        recent.shared(action.key()), action.readOnly(), action.request(), action.result())
+                : new Value.Json(tree);
     }
 
     /** @throws MalformedEvent if a field is missing or of the wrong type */

@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -26,12 +29,19 @@ final class EventLines {
     /** Line number minus index, from each index on at which that difference changes. */
     private final NavigableMap<Long, Long> offsets = new TreeMap<>();
     private long offset = Long.MIN_VALUE;
+    private Iterator<Event> known = Collections.emptyIterator();
     private long events;
     private @Nullable String tornLine;
 
     EventLines(Path file, InputStream stream) {
         this.file = file;
         this.lines = new Lines(stream);
+    }
+
+    /** Takes the events that an earlier pass has read from the same file, so that their lines are not parsed again. */
+    EventLines beginningWith(List<Event> parsed) {
+        known = parsed.iterator();
+        return this;
     }
 
     Optional<Event> first() throws IOException {
@@ -81,7 +91,7 @@ final class EventLines {
 
     private @Nullable Event parsed() throws IOException {
         try {
-            Event event = parser.parse(lines.buffer(), lines.from(), lines.length());
+            Event event = known.hasNext() ? known.next() : parser.parse(lines.buffer(), lines.from(), lines.length());
             events++;
             if (lines.number() - event.index() != offset) {
                 offset = lines.number() - event.index();

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A whole history: its events, and what follows from them. Immutable, for any thread. Making one checks the harness's own assumptions:
@@ -26,7 +29,19 @@ public final class History {
     private final List<Operation> operations;
     private final Map<Class<?>, List<Operation>> byKind = new HashMap<>();
     private final List<WatchStream> watches;
-    private final Map<Class<?>, Object> derived = new HashMap<>();
+    private final Map<String, List<Event>> notesByF;
+    private final JsonNode run;
+    private final Map<Class<?>, Derived> derived = new ConcurrentHashMap<>();
+
+    /** Each index has its own lock, so a slow one does not use up the time of the checks that need only others. */
+    private static final class Derived {
+        private @Nullable Object value;
+
+        synchronized Object of(History history, Function<History, ?> derivation) {
+            if (value == null) value = derivation.apply(history);
+            return value;
+        }
+    }
 
     private History(boolean whole, List<Event> events, List<Event> notes, List<Operation> operations, List<WatchStream> watches) {
         this.whole = whole;
@@ -34,6 +49,8 @@ public final class History {
         this.notes = notes;
         this.operations = operations;
         this.watches = watches;
+        notesByF = notes.stream().collect(Collectors.groupingBy(Event::f, Collectors.toUnmodifiableList()));
+        run = notes(F.RUN).stream().map(Event::value).filter(Objects::nonNull).findFirst().orElse(MissingNode.getInstance());
         for (Operation operation : operations) byKind.computeIfAbsent(operation.action().getClass(), absent -> new ArrayList<>()).add(operation);
         byKind.replaceAll((kind, ofKind) -> Collections.unmodifiableList(ofKind));
     }
@@ -116,7 +133,7 @@ public final class History {
 
     /** The notes of one f. */
     public List<Event> notes(String f) {
-        return notes.stream().filter(note -> note.f().equals(f)).toList();
+        return notesByF.getOrDefault(f, List.of());
     }
 
     /**
@@ -125,18 +142,13 @@ public final class History {
      *
      * @param kind of the result; no other derivation gives this kind
      */
-    public synchronized <T> T derived(Class<T> kind, Function<History, T> derivation) {
-        Object known = derived.get(kind);
-        if (known == null) {
-            known = derivation.apply(this);
-            derived.put(kind, known);
-        }
-        return kind.cast(known);
+    public <T> T derived(Class<T> kind, Function<History, T> derivation) {
+        return kind.cast(derived.computeIfAbsent(kind, absent -> new Derived()).of(this, derivation));
     }
 
     /** What the first line says of the run; a missing node when there is no such line. */
     public JsonNode run() {
-        return notes(F.RUN).stream().map(Event::value).filter(Objects::nonNull).findFirst().orElse(MissingNode.getInstance());
+        return run;
     }
 
     /**

@@ -91,8 +91,13 @@ public final class HistoryReader {
      * @throws HarnessFailure as {@link #forEach}
      */
     public static Summary forEachWithLine(Path file, BiConsumer<Event, ByteBuffer> consumer) {
+        return forEachWithLine(file, List.of(), consumer);
+    }
+
+    /** @param parsed the file's first events, which the caller has read before; their lines are not parsed again */
+    public static Summary forEachWithLine(Path file, List<Event> parsed, BiConsumer<Event, ByteBuffer> consumer) {
         return opened(file, stream -> {
-            EventLines lines = new EventLines(file, stream);
+            EventLines lines = new EventLines(file, stream).beginningWith(parsed);
             return lines.forEach(event -> consumer.accept(event, lines.bytes()));
         });
     }

@@ -1,8 +1,5 @@
 package io.minos.checker.history;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.internal.CustomJson;
 import java.io.BufferedWriter;
@@ -23,14 +20,10 @@ public final class HistoryWriter implements Recorder, Closeable {
     static final int FLUSH_MILLIS = 50;
     private static final int ERROR_TEXT_MAX = 300;
 
-    /** It neither flushes nor closes after an event: a system call for each would take longer than the event. */
-    private static final ObjectWriter JSON = HistoryFormat.MAPPER.writerFor(Event.class).without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
-            .without(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM).without(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
 
     private final Path file;
     private final BufferedWriter out;
-    /** One for all events, since making one costs as much as writing an event. It has a buffer of its own. */
-    private final JsonGenerator json;
+    private final LineWriter lines;
     private final Thread flusher;
     private final long startNanos;
     private long nextIndex;
@@ -43,7 +36,7 @@ public final class HistoryWriter implements Recorder, Closeable {
         this.startNanos = System.nanoTime() - timeNanos;
         this.file = file;
         this.out = out;
-        this.json = JSON.createGenerator(out).setRootValueSeparator(null);
+        this.lines = new LineWriter(out);
         this.flusher = new Thread(this::flushUntilClosed, "history-flush");
         flusher.setDaemon(true);
     }
@@ -67,9 +60,9 @@ public final class HistoryWriter implements Recorder, Closeable {
      */
     public static void write(Path file, List<Event> events) throws IOException {
         try (BufferedWriter out = Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW)) {
+            var lines = new LineWriter(out);
             for (Event event : events) {
-                JSON.writeValue(out, event.f().equals(F.RUN) && event.value() instanceof ObjectNode run ? versioned(event, run) : event);
-                out.write('\n');
+                lines.write(event.f().equals(F.RUN) && event.value() instanceof ObjectNode run ? versioned(event, run) : event);
             }
         }
     }
@@ -125,12 +118,14 @@ public final class HistoryWriter implements Recorder, Closeable {
         if (failure != null) throw unwritable(failure);
         Event event = new Event(nextIndex++, System.nanoTime() - startNanos, process, node, type, f, value, error, facts, errorText);
         try {
-            JSON.writeValue(json, event);
-            json.writeRaw('\n');
+            lines.write(event);
             dirty = true;
         } catch (IOException e) {
             failure = e;
             throw unwritable(e);
+        } catch (RuntimeException e) {
+            failure = new IOException(e.getMessage(), e); // Half a line has been written, so no other may follow.
+            throw unwritable(failure);
         }
         listener.accept(event);
         return event;
@@ -150,7 +145,6 @@ public final class HistoryWriter implements Recorder, Closeable {
     public synchronized void flush() {
         if (!dirty || closed) return;
         try {
-            json.flush();
             out.flush();
             dirty = false;
         } catch (IOException e) {
@@ -179,9 +173,7 @@ public final class HistoryWriter implements Recorder, Closeable {
         synchronized (this) {
             if (closed) return;
             closed = true;
-            try (out) {
-                json.flush();
-            }
+            out.close();
         }
     }
 

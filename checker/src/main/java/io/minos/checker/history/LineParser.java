@@ -27,11 +27,12 @@ final class LineParser {
     private static final int TREE_TOKENS_MAX = 2_000_000;
     private static final JsonFactory TREES = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(TREE_TOKENS_MAX).build()).build();
-    /** Measured: an event with its strings, its action and its half of an operation; and one token of a tree. */
+    /** Measured and rounded up: an event with its action and its half of an operation; and one token of a tree. */
     private static final int EVENT_BYTES = 400;
     private static final int TREE_TOKEN_BYTES = 40;
 
-    private final ActionParser actions = new ActionParser();
+    private final RecentValues recent = new RecentValues();
+    private final ActionParser actions = new ActionParser(recent);
     private long heapBytes;
 
     /** @throws MalformedEvent if the line is no event */
@@ -78,30 +79,32 @@ final class LineParser {
             switch (field) {
                 case "index" -> index = FieldTypes.integer(json, field);
                 case "time" -> time = FieldTypes.integer(json, field);
-                case "process" -> process = FieldTypes.string(json, field);
-                case "node" -> node = FieldTypes.string(json, field);
+                case "process" -> process = recent.string(json, field);
+                case "node" -> node = recent.string(json, field);
                 case "type" -> type = type(json);
-                case "f" -> f = name(json);
+                case "f" -> f = recent.shared(name(json));
                 case "value" -> {
                     said = typed ? action(json, type, f) : new Value.Json(HistoryFormat.MAPPER.<JsonNode>readTree(json));
                     if (said == null) return null;
                 }
-                case "error" -> error = FieldTypes.string(json, field);
-                case "errorText" -> errorText = FieldTypes.string(json, field);
+                case "error" -> error = recent.string(json, field);
+                case "errorText" -> errorText = recent.string(json, field);
                 case "facts" -> facts = facts(json);
                 default -> json.skipChildren();
             }
         }
         if (json.nextToken() != null) throw new MalformedEvent("more follows the event on the same line");
+        if (said instanceof Value.Json tree && f != null) said = actions.custom(tree.node(), f, type == Event.Type.OK);
         Event event = new Event(required(index, "index"), required(time, "time"), required(process, "process"), node,
                 required(type, "type"), required(f, "f"), said, error, facts, errorText);
         if (process.equals(Event.NEMESIS) || process.equals(Event.RUNNER)) NoteFields.check(f, event.value());
         return event;
     }
 
-    private @Nullable Action action(JsonParser json, Event.@Nullable Type type, @Nullable String f) throws IOException {
+    private @Nullable Value action(JsonParser json, Event.@Nullable Type type, @Nullable String f) throws IOException {
         boolean possible = type != null && f != null && json.currentToken() == JsonToken.START_OBJECT;
-        return possible ? actions.parse(json, f, type == Event.Type.OK) : null;
+        if (!possible) return null;
+        return f.equals(F.WATCH_RESPONSE) ? actions.message(json) : actions.parse(json, f, type == Event.Type.OK);
     }
 
     private static <T> T required(@Nullable T value, String field) throws MalformedEvent {
@@ -126,7 +129,7 @@ final class LineParser {
         };
     }
 
-    private static Event.Facts facts(JsonParser json) throws IOException {
+    private Event.Facts facts(JsonParser json) throws IOException {
         FieldTypes.requireObject(json, "facts");
         long revision = 0;
         long raftTerm = 0;
@@ -138,11 +141,11 @@ final class LineParser {
                 case "revision" -> revision = FieldTypes.integerOrZero(json, field);
                 case "replica" -> replica = FieldTypes.bool(json, field);
                 case "raftTerm" -> raftTerm = FieldTypes.integerOrZero(json, field);
-                case "memberId" -> memberId = FieldTypes.stringOrNull(json, field);
+                case "memberId" -> memberId = recent.stringOrNull(json, field);
                 default -> json.skipChildren();
             }
         }
-        return new Event.Facts(revision, raftTerm, memberId, replica);
+        return recent.facts(revision, raftTerm, memberId, replica);
     }
 
     private static String why(JsonProcessingException e) {

@@ -44,7 +44,7 @@ public final class Lines {
     private int endOfLine() throws IOException {
         int looked = from;
         while (true) {
-            while (looked < filled && buffer[looked] != '\n' && buffer[looked] != '\r') looked++;
+            looked = lineBreak(buffer, looked, filled);
             if (looked < filled && buffer[looked] == '\n') return looked;
             if (looked + 1 < filled) return buffer[looked + 1] == '\n' ? looked + 1 : looked;
             if (ended) return looked < filled ? looked : -1;
@@ -52,6 +52,14 @@ public final class Lines {
             fill();
             looked -= before - from;
         }
+    }
+
+    private static int lineBreak(byte[] bytes, int from, int to) {
+        for (int i = from; i < to; i++) {
+            byte one = bytes[i];
+            if (one <= '\r' && (one == '\n' || one == '\r')) return i;
+        }
+        return to;
     }
 
     /** Reads on; what was before the line is gone then. */

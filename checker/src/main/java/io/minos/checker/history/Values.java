@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the events of one history say, typed: as {@link F} describes it where it is JSON. For one thread. */
 public final class Values {
-    private final ActionParser parser = new ActionParser();
+    private final ActionParser parser = new ActionParser(new RecentValues());
 
     /** @param completion the ok completion, whose value adds the answers to the arguments; null when there is none */
     public Action action(Event invocation, @Nullable Event completion) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class HistoryTest {
@@ -75,5 +77,16 @@ class HistoryTest {
 
     private static void broken(List<Event> events, String why) {
         assertThatThrownBy(() -> History.of(events)).isInstanceOf(HarnessFailure.class).hasMessageContaining(why).message().doesNotContain("\n");
+    }
+
+    @Test
+    void an_index_that_is_being_built_does_not_hold_up_another() {
+        History history = Notation.history("0 w x 1");
+
+        String slow = history.derived(String.class, whole -> "saw " + CompletableFuture
+                .supplyAsync(() -> whole.derived(Long.class, same -> 7L)).orTimeout(30, TimeUnit.SECONDS).join());
+
+        assertThat(slow).isEqualTo("saw 7");
+        assertThat(history.<Long>derived(Long.class, same -> 8L)).isEqualTo(7);
     }
 }

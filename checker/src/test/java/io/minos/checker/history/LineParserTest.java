@@ -3,8 +3,12 @@ package io.minos.checker.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +28,11 @@ class LineParserTest {
         History read = History.of(parsed(events.stream().map(LineParserTest::line).toList()));
         assertThat(read.operations()).isEqualTo(History.of(events).operations());
         assertThat(read.events()).filteredOn(event -> event.said() instanceof Action).hasSizeGreaterThan(1_000);
-        for (int i = 0; i < events.size(); i++) assertThat(HistoryFormat.MAPPER.readTree(line(read.events().get(i)))).isEqualTo(HistoryFormat.MAPPER.readTree(line(events.get(i))));
+        assertThat(read.watches()).isEqualTo(History.of(events).watches());
+        for (int i = 0; i < events.size(); i++) {
+            if (events.get(i).f().equals(F.WATCH_RESPONSE)) continue; // They spell out a null, which the writer omits.
+            assertThat(HistoryFormat.MAPPER.readTree(line(read.events().get(i)))).isEqualTo(HistoryFormat.MAPPER.readTree(line(events.get(i))));
+        }
     }
 
     /** One field of the value gone, null, or of another kind: read as the tree reads it, or refused as the tree is. */
@@ -112,5 +120,36 @@ class LineParserTest {
         List<String> names = new ArrayList<>();
         json.fieldNames().forEachRemaining(names::add);
         return names;
+    }
+
+    @Test
+    void lines_are_written_as_jackson_writes_events() throws IOException {
+        List<Event> events = new ArrayList<>(SimulatedEtcd.events(3, LOAD));
+        events.add(new Event(1, 2, "3", null, Event.Type.FAIL, "read", new Action.Read("é\n"), "refused",
+                new Event.Facts(0, 0, null, true), "a \"text\""));
+        var text = new StringWriter();
+        try (var out = new BufferedWriter(text)) {
+            var lines = new LineWriter(out);
+            for (Event event : events) lines.write(event);
+        }
+
+        assertThat(text.toString().lines()).containsExactlyElementsOf(events.stream().map(LineParserTest::line).toList());
+    }
+
+    @Test
+    void watch_responses_and_a_users_operations_are_kept_without_trees_and_share_their_texts() throws IOException {
+        var put = new WatchStream.WatchEvent(false, new Kv("k", "v", 2, 2, 1, 0), null);
+        var message = new WatchStream.Message("w", 2, false, false, 0, "", false, List.of(put));
+        var custom = new CustomAction("stock", "take", "k", false, TextNode.valueOf("a"), NullNode.getInstance());
+        List<Event> events = List.of(
+                new Event(1, 1, "0", "n1", Event.Type.INFO, F.WATCH_RESPONSE, message, null, new Event.Facts(2, 1, "a")),
+                new Event(2, 2, "1", "n1", Event.Type.OK, custom.f(), custom, null, new Event.Facts(2, 1, "a")),
+                new Event(3, 3, "2", "n1", Event.Type.OK, custom.f(), custom, null, new Event.Facts(2, 2, "a")));
+
+        List<Event> read = parsed(events.stream().map(LineParserTest::line).toList());
+
+        assertThat(read).isEqualTo(events);
+        assertThat(read.get(1).node()).isSameAs(read.get(0).node());
+        assertThat(read.get(1).facts()).isSameAs(read.get(0).facts());
     }
 }

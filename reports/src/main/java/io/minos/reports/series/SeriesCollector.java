@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.history.WatchStream;
 import io.minos.reports.series.Series.Bucket;
 import io.minos.reports.series.Series.Errors;
 import io.minos.reports.series.Series.Kind;
@@ -35,7 +36,8 @@ public final class SeriesCollector {
     /** Every event, whoever recorded it: phases and what watchers received are read from it. The others' values are JSON only when asked for, which costs. */
     public void event(Event event) {
         if (event.f().equals(F.WATCH_RESPONSE)) {
-            watchEvents += value(event).path("events").size();
+            watchEvents += event.said() instanceof WatchStream.Message message ? message.events().size()
+                    : value(event).path("events").size();
         } else if (event.f().equals(F.PHASE) && event.process().equals(Event.RUNNER)) {
             endPhase(event.timeNanos());
             phases.add(new Phase(value(event).path("name").asText(), event.timeNanos(), event.timeNanos()));

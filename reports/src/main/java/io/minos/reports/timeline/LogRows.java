@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** Puts the lines of the nodes' logs on the history's time axis. A line without a timestamp has that of the one before. */
@@ -24,7 +25,8 @@ record LogRows(BlockTable table, long linesMax, List<String> omissions) {
                 omissions.add(String.format(Locale.ROOT, "Only the first %,d lines of the log of %s are shown.", linesMax, node));
                 return;
             }
-            nanos = clock.nanos(line).stream().map(time -> Math.max(0, time)).findAny().orElse(nanos);
+            OptionalLong stamp = clock.nanos(line);
+            if (stamp.isPresent()) nanos = Math.max(0, stamp.getAsLong());
             if (nanos < 0) undated++;
             if (nanos >= 0) add(node, number, nanos, line);
         }

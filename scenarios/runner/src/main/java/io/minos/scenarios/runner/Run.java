@@ -3,6 +3,7 @@ package io.minos.scenarios.runner;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.Event;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
@@ -215,9 +216,10 @@ public final class Run {
             List<WorkloadDefinition> workloads) throws IOException {
         ExecutorService threads = Executors.newFixedThreadPool(Math.max(1, Runtime.getRuntime().availableProcessors()));
         try {
-            Judgement judgement = judge(directory, Reports.history(directory), logs,
+            History history = history(directory, Reports.history(directory));
+            Judgement judgement = judge(directory, history, logs,
                     new Judge(threads, timePerCheck).growing().withWorkloads(workloads));
-            report(directory, judgement, logs);
+            report(directory, judgement, logs, history.events());
             return judgement;
         } finally {
             threads.shutdownNow();
@@ -226,12 +228,18 @@ public final class Run {
 
     /** Writes the reports of the history in a run directory. A Maelstrom run's history is decoded for its timeline. */
     public static void report(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs) throws IOException {
+        report(directory, judgement, logs, List.of());
+    }
+
+    /** @param events the events of that history if the caller has read it, and else none */
+    public static void report(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs,
+            List<Event> events) throws IOException {
         Path file = Reports.history(directory);
         if (HistoryReader.run(file).filter(MaelstromHistory::isDescribedBy).isPresent()) {
-            Recording recording = MaelstromHistory.of(file.toString(), HistoryReader.read(file).events()).recording();
+            Recording recording = MaelstromHistory.of(file.toString(), events.isEmpty() ? HistoryReader.read(file).events() : events).recording();
             Reports.write(directory, judgement, new ForeignHistory(recording));
         } else {
-            Reports.write(directory, judgement, logs);
+            Reports.write(directory, judgement, logs, events);
         }
     }
 

@@ -52,6 +52,6 @@ public final class RunHistory {
         } else {
             Files.copy(file, out.resolve(Reports.HISTORY));
         }
-        Run.report(out, judgement, RunLogs.in(directory));
+        Run.report(out, judgement, RunLogs.in(directory), history.events());
     }
 }

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli.internal.run;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.custom.CustomChecks;
 import io.minos.checker.judge.Judge;
@@ -104,9 +105,10 @@ public final class RecheckCommand extends StoreCommand {
     private Judgement checkInPlace(List<WorkloadDefinition> workloads) throws IOException {
         ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
         try {
-            Judgement judgement = SweepCheck.restore(directory, Run.judge(directory, Reports.history(directory),
+            History history = Run.history(directory, Reports.history(directory));
+            Judgement judgement = SweepCheck.restore(directory, Run.judge(directory, history,
                     RunLogs.in(directory), new Judge(threads, checkTime.time()).growing().withWorkloads(workloads)));
-            Run.report(directory, judgement, RunLogs.in(directory));
+            Run.report(directory, judgement, RunLogs.in(directory), history.events());
             return judgement;
         } finally {
             threads.shutdownNow();
