@@ -45,6 +45,8 @@ public final class AvailabilityReckoning {
     private final List<Operation> asked;
     /** By completion. */
     private final List<Operation> successes;
+    /** What clients asked, from the last to end to the first. */
+    private final List<Operation> lastEndedFirst;
     private final Succession succession;
     private final long loadEndNanos;
     /** When a phase began that follows a pause of the clients between two rounds. */
@@ -60,6 +62,7 @@ public final class AvailabilityReckoning {
         this.asked = RunHeader.hasOnlyTestCommands(history) ? List.of() : history.operations().stream()
                 .filter(operation -> operation.ofLoad() && operation.index() >= begun && operation.index() < ended).toList();
         this.successes = asked.stream().filter(Operation::ok).sorted(Comparator.comparingLong(Operation::completedNanos)).toList();
+        this.lastEndedFirst = asked.stream().sorted(Comparator.comparingLong(operation -> -endNanos(operation))).toList();
         boolean idle = false;
         for (Event phase : history.notes(F.PHASE)) {
             if (idle) idleEndsNanos.add(phase.timeNanos());
@@ -135,7 +138,8 @@ public final class AvailabilityReckoning {
     /** The spans without success of such operations that began while a slow injection took hold. Each counts by itself: the time before it was not the store's. */
     private List<Absence> feltLate(FaultRecord fault, Predicate<Operation> such) {
         long end = Math.min(end(such).orElse(0), nextInjection(fault.effectNanos()));
-        long[] times = successes.stream().filter(such).mapToLong(Operation::completedNanos).filter(at -> at > hold(fault)).takeWhile(at -> at <= end).toArray();
+        long[] times = successesAfter(hold(fault)).stream().takeWhile(success -> success.completedNanos() <= end)
+                .filter(such).mapToLong(Operation::completedNanos).toArray();
         List<Absence> spans = new ArrayList<>();
         for (int i = 0; i < times.length && times[i] <= lateHold(fault); i++) {
             Absence span = i + 1 < times.length ? new Absence(times[i], times[i + 1], true) : new Absence(times[i], end, false);
@@ -237,6 +241,14 @@ public final class AvailabilityReckoning {
 
     /** When clients had the last answer to such an operation, or gave it up. One that the history leaves open says nothing after it was asked. */
     private OptionalLong end(Predicate<Operation> such) {
-        return asked.stream().filter(such).mapToLong(operation -> operation.indefinite() && operation.error() == null ? operation.invokedNanos() : operation.completedNanos()).max();
+        return lastEndedFirst.stream().filter(such).mapToLong(AvailabilityReckoning::endNanos).findFirst();
+    }
+
+    private static long endNanos(Operation operation) {
+        return operation.indefinite() && operation.error() == null ? operation.invokedNanos() : operation.completedNanos();
+    }
+
+    private List<Operation> successesAfter(long nanos) {
+        return successes.subList(Sorted.firstNotBelow(nanos + 1, successes, Operation::completedNanos), successes.size());
     }
 }

@@ -46,6 +46,10 @@ public final class LogClock {
     private Optional<LogFormat.Timestamp> declared = Optional.empty();
     private @Nullable Duration zone;
     private Duration last;
+    /** What stood before the last time of day, and its date. Most lines repeat them. */
+    private String lastBefore = "";
+    private Optional<LocalDate> lastDate = Optional.empty();
+    private final Matcher time = TIME.matcher("");
 
     /**
      * @param started when the history began; null if that is not known, and then no line has a time
@@ -91,26 +95,32 @@ public final class LogClock {
     }
 
     private Optional<Duration> since(Instant start, String head) {
-        Matcher time = TIME.matcher(head);
         for (int colon = head.indexOf(':', 2); colon >= 0; colon = head.indexOf(':', colon + 1)) {
-            if (colon + 3 < head.length() && head.charAt(colon + 3) == ':' && time.region(colon - 2, head.length()).lookingAt()) {
-                return since(start, head.substring(0, time.start()), time);
+            if (colon + 3 < head.length() && head.charAt(colon + 3) == ':' && time.reset(head).region(colon - 2, head.length()).lookingAt()) {
+                return sinceByTimeOfDay(start, head.substring(0, time.start()));
             }
         }
-        Matcher epoch = EPOCH.matcher(head);
-        if (!head.startsWith("{") || !epoch.find()) {
+        Matcher epoch = head.startsWith("{") ? EPOCH.matcher(head) : null;
+        if (epoch == null || !epoch.find()) {
             return Optional.empty();
         }
         long nanos = new BigDecimal(epoch.group(1)).movePointRight(9).longValueExact();
         return Optional.of(Duration.between(start, Instant.ofEpochSecond(0, nanos)));
     }
 
-    private Optional<Duration> since(Instant start, String before, Matcher time) {
-        Optional<LocalDate> date = date(before);
+    private Optional<Duration> sinceByTimeOfDay(Instant start, String before) {
+        if (!before.equals(lastBefore)) {
+            lastDate = date(before);
+            lastBefore = before;
+        }
+        Optional<LocalDate> date = lastDate;
         if (date.isEmpty() && !NO_YEAR.matcher(before).find()) {
             return Optional.empty();
         }
-        LocalTime ofDay = LocalTime.parse(time.group(1) + (time.group(2) == null ? "" : "." + time.group(2)));
+        String clock = time.group(1);
+        LocalTime ofDay = LocalTime.of(Integer.parseInt(clock, 0, 2, 10), Integer.parseInt(clock, 3, 5, 10),
+                Integer.parseInt(clock, 6, 8, 10),
+                time.group(2) == null ? 0 : Integer.parseInt(time.group(2) + "00000000", 0, 9, 10));
         ZoneOffset offset = time.group(3) == null ? ZoneOffset.UTC : ZoneOffset.of(time.group(3));
         Duration since = Duration.between(start,
                 date.orElseGet(() -> LocalDate.ofInstant(start, ZoneOffset.UTC)).atTime(ofDay).toInstant(offset));

@@ -8,12 +8,14 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.history.Sorted;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -23,7 +25,7 @@ import java.util.function.Predicate;
  */
 public final class MemberProgress {
     /** For each member, the linearizable calls that it answered, by their completions. */
-    private final Map<String, NavigableMap<Long, Operation>> answered = new HashMap<>();
+    private final Map<String, List<Operation>> answered = new HashMap<>();
     private final Map<String, TreeSet<Long>> restarts = new HashMap<>();
 
     public static MemberProgress of(History history) {
@@ -35,10 +37,10 @@ public final class MemberProgress {
         boolean linearizable = Guarantees.of(history).hasLinearizableReads();
         for (Operation call : history.operations()) {
             if (linearizable && call.ok() && !call.redirected() && isOrdered.test(call)) {
-                answered.computeIfAbsent(String.valueOf(call.node()), absent -> new TreeMap<>())
-                        .put(call.completed(), call);
+                answered.computeIfAbsent(String.valueOf(call.node()), absent -> new ArrayList<>()).add(call);
             }
         }
+        answered.values().forEach(calls -> calls.sort(Comparator.comparingLong(Operation::completed)));
         for (Event note : history.notes(F.NODE_STATE)) {
             if (note.value() != null) {
                 restarts.computeIfAbsent(note.value().path("node").asText(), absent -> new TreeSet<>())
@@ -55,8 +57,9 @@ public final class MemberProgress {
 
     /** Returns the last linearizable call that the operation's member answered before it, and since its start. */
     public Optional<Operation> lastBefore(Operation operation) {
-        return Optional.ofNullable(answered.get(String.valueOf(operation.node())))
-                .map(calls -> calls.lowerEntry(operation.index())).map(Map.Entry::getValue)
+        List<Operation> calls = answered.getOrDefault(String.valueOf(operation.node()), List.of());
+        int before = Sorted.firstNotBelow(operation.index(), calls, Operation::completed);
+        return Optional.ofNullable(before == 0 ? null : calls.get(before - 1))
                 .filter(last -> !operation.redirected() && !mayRestart(last.index(), operation));
     }
 

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Records which operation made which revision, where that is certain: an acknowledged write made the revision in its header,
@@ -23,6 +25,10 @@ public final class RevisionOwners {
     /** @param proof the index of the operation whose response proves it */
     public record Owner(Operation operation, long revision, long proof) {}
 
+    /** The acknowledged owners, in the order of their invocations and of their revisions. Each is its own proof. */
+    private final List<Operation> acknowledged;
+    private final List<Operation> acknowledgedByRevision;
+    /** The owners that the response to another operation proves. */
     private final Map<Long, Owner> byRevision = new HashMap<>();
     private final Map<Long, Owner> byOperation = new HashMap<>();
     private final long[] owned;
@@ -43,16 +49,15 @@ public final class RevisionOwners {
         for (int i = responses.size() - 1; i >= 0; i--) {
             earliestCompletion[i] = Math.min(earliestCompletion[i + 1], responses.get(i).completed());
         }
-        for (Operation operation : Changes.operations(history)) {
-            if (operation.ok() && operation.revision() > 0 && (Changes.madeRevision(operation) || deletesWhatItRead(operation))) {
-                add(new Owner(operation, operation.revision(), operation.index()));
-            }
-        }
+        acknowledged = Changes.operations(history).stream().filter(operation -> operation.ok() && operation.revision() > 0
+                && (Changes.madeRevision(operation) || deletesWhatItRead(operation))).toList();
+        acknowledgedByRevision = acknowledged.stream().sorted(Comparator.comparingLong(Operation::revision)).toList();
         Timeline timeline = Timeline.of(history);
         for (Changes.Change change : Changes.of(history)) {
             if (!change.operation().ok() || change.operation().revision() == 0) prove(change, timeline);
         }
-        owned = byRevision.keySet().stream().mapToLong(Long::longValue).sorted().toArray();
+        owned = Stream.concat(byRevision.keySet().stream(), acknowledgedByRevision.stream().map(Operation::revision))
+                .sorted().distinct().mapToLong(Long::longValue).toArray();
     }
 
     private static boolean deletesWhatItRead(Operation operation) {
@@ -70,7 +75,7 @@ public final class RevisionOwners {
         String value = change.value();
         if (value == null || byOperation.containsKey(operation.index()) || timeline.attempts(change.key(), value).size() != 1) return;
         for (Timeline.Place place : timeline.of(change.key())) {
-            if (value.equals(place.known().value()) && !byRevision.containsKey(place.revision()) && inTime(operation, place.revision())) {
+            if (value.equals(place.known().value()) && of(place.revision()).isEmpty() && inTime(operation, place.revision())) {
                 add(new Owner(operation, place.revision(), place.known().proof()));
                 return;
             }
@@ -83,11 +88,19 @@ public final class RevisionOwners {
     }
 
     public Optional<Owner> of(long revision) {
-        return Optional.ofNullable(byRevision.get(revision));
+        return find(revision, acknowledgedByRevision, Operation::revision, byRevision);
     }
 
     public Optional<Owner> of(Operation operation) {
-        return Optional.ofNullable(byOperation.get(operation.index()));
+        return find(operation.index(), acknowledged, Operation::index, byOperation);
+    }
+
+    private static Optional<Owner> find(long number, List<Operation> sorted, ToLongFunction<Operation> numberOf,
+            Map<Long, Owner> proved) {
+        int place = Sorted.firstNotBelow(number, sorted, numberOf);
+        Operation found = place < sorted.size() ? sorted.get(place) : null;
+        return found == null || numberOf.applyAsLong(found) != number ? Optional.ofNullable(proved.get(number))
+                : Optional.of(new Owner(found, found.revision(), found.index()));
     }
 
     /** A new store is at revision 1, which no request made. */

@@ -73,8 +73,8 @@ public final class Timeline {
 
     /** The events of one key, by revision. */
     private static final class OfKey {
-        final List<Known> known = new ArrayList<>();
-        final List<Place> places = new ArrayList<>();
+        final List<Known> known = new ArrayList<>(1);
+        final List<Place> places = new ArrayList<>(1);
         /** What an answer or a watch showed last, and is in {@link #known}. */
         @Nullable Kv shownLast;
 

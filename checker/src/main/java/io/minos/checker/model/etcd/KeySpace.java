@@ -2,7 +2,9 @@ package io.minos.checker.model.etcd;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -71,7 +73,7 @@ public final class KeySpace {
         if (answer instanceof Answer.Txn txn) {
             answer = new Answer.Txn(transaction.revision(), txn.succeeded(), parts(txn, observed, transaction.revision()));
         }
-        return new Step(answer, transaction.revision() == revision ? this : of(transaction.in(KeyRange.all())));
+        return new Step(answer, transaction.revision() == revision ? this : after(transaction));
     }
 
     /** etcd does not document the headers inside a transaction, so one may be absent or name the transaction's revision. */
@@ -121,10 +123,31 @@ public final class KeySpace {
 
     /** Returns the keys that differ between this key space and another. */
     public SortedSet<String> changedIn(KeySpace other) {
-        SortedSet<String> changed = new TreeSet<>(keys.keySet());
-        changed.addAll(other.keys.keySet());
-        changed.removeIf(key -> Objects.equals(keys.get(key), other.keys.get(key)));
+        SortedSet<String> changed = new TreeSet<>();
+        Iterator<Map.Entry<String, Past>> ours = keys.entrySet().iterator();
+        Iterator<Map.Entry<String, Past>> theirs = other.keys.entrySet().iterator();
+        Map.Entry<String, Past> our = next(ours);
+        Map.Entry<String, Past> their = next(theirs);
+        while (our != null || their != null) {
+            boolean same = our != null && our.equals(their);
+            int order = same ? 0 : our == null ? 1 : their == null ? -1 : our.getKey().compareTo(their.getKey());
+            if (!same) changed.add(Objects.requireNonNull(order <= 0 ? our : their).getKey());
+            if (order <= 0) our = next(ours);
+            if (order >= 0) their = next(theirs);
+        }
         return changed;
+    }
+
+    private static <T> @Nullable T next(Iterator<T> elements) {
+        return elements.hasNext() ? elements.next() : null;
+    }
+
+    /** Returns the keys that a transaction has left. Those that it has not changed are shared, and compare at once. */
+    private static KeySpace after(Transaction transaction) {
+        SortedMap<String, Past> live = new TreeMap<>(transaction.keys());
+        live.values().removeIf(past -> past.newest().isEmpty());
+        live.replaceAll((key, past) -> past.withoutEarlier());
+        return new KeySpace(live);
     }
 
     @Override

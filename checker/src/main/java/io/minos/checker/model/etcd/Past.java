@@ -21,6 +21,10 @@ final class Past {
         return new Past(new KeyValue(newest.key(), "", 0, revision, 0, 0), this);
     }
 
+    Past withoutEarlier() {
+        return before == null ? this : new Past(newest, null);
+    }
+
     Optional<KeyValue> newest() {
         return there(newest);
     }
@@ -51,6 +55,7 @@ final class Past {
 
     @Override
     public boolean equals(@Nullable Object other) {
+        if (this == other) return true;
         Past mine = this;
         Past others = other instanceof Past past ? past : null;
         while (mine != null && others != null && mine.hash == others.hash && mine.newest.equals(others.newest)) {

@@ -28,7 +28,7 @@ final class Transaction {
         return changed == null ? store.revision() : store.revision() + 1;
     }
 
-    private SortedMap<String, Past> keys() {
+    SortedMap<String, Past> keys() {
         return changed == null ? store.keys() : changed;
     }
 

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class LogLines implements Iterator<String> {
     static final int BYTES_MAX = 64 * 1024;
     static final String PACKED = ".gz";
+    private static final int REPLACEMENT_CHARACTER = 0xFFFD;
     private static final int BUFFER_BYTES = 256 * 1024;
 
     private final Path file;
@@ -123,6 +124,10 @@ final class LogLines implements Iterator<String> {
 
     private String text(int length, boolean cut) {
         int shown = !cut && length > 0 && line[length - 1] == '\r' ? length - 1 : length;
+        String lenient = new String(line, 0, shown, StandardCharsets.UTF_8);
+        if (lenient.indexOf(REPLACEMENT_CHARACTER) < 0) {
+            return lenient;
+        }
         CharBuffer text = CharBuffer.allocate(shown);
         // more input to come: half a character at the end is then no mistake, and left out
         boolean isUtf8 = !StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(line, 0, shown), text, !cut).isError();
