@@ -14,18 +14,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps HotSpot's optimising compiler (C2) away from the driver's code on a small machine. There it would take as much
- * processor time as the driver itself, for the whole of a usual run, and take it from the store.
- * The checks still get it, which {@code -XX:TieredStopAtLevel=1} would prevent. The launcher cannot pass the same
+ * Keeps HotSpot's optimising compiler (C2) for the searches and for users' models on a small machine. On the driver it
+ * would spend as much processor time as the driver itself, and take that time from the store. Code that passes over a
+ * history once has finished before C2 has. {@code -XX:TieredStopAtLevel=1} would slow the searches too.
+ * The launcher cannot pass the same
  * directive as a flag, because the JVM would print a line about it.
  */
 public final class DriverCompilation {
     private static final int PROCESSORS_MAX = 4;
     private static final String DIRECTIVE = """
-            [{match: ["io/grpc/*.*", "com/google/*.*", "org/eclipse/jetty/*.*", "sun/nio/ch/*.*",
-                      "java/util/concurrent/*.*", "io/minos/client/*.*", "io/minos/etcd/*.*", "io/minos/nemesis/*.*",
-                      "io/minos/scenarios/runner/*.*", "io/minos/scenarios/load/*.*",
-                      "io/minos/scenarios/generator/*.*"],
+            [{match: ["io/minos/checker/linear/*.*", "io/minos/checker/model/*.*", "io/minos/checker/txn/*.*",
+                      "io/minos/checker/internal/isolation/*.*", "io/minos/checker/internal/weak/*.*",
+                      "io/minos/checker/internal/custom/*.*", "io/minos/checker/internal/etcd/api/*.*",
+                      "java/lang/String.*", "java/util/Arrays.*", "java/util/BitSet.*", "java/util/HashMap.*"],
+              c2: {Exclude: false}},
+             {match: ["io/minos/*.*", "java/*.*", "jdk/*.*", "sun/nio/*.*", "com/fasterxml/*.*", "com/google/*.*",
+                      "io/grpc/*.*", "org/eclipse/jetty/*.*"],
               c2: {Exclude: true}}]
             """;
     private static final Logger log = LoggerFactory.getLogger(DriverCompilation.class);
