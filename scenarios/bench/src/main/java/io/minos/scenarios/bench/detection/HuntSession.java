@@ -2,6 +2,7 @@ package io.minos.scenarios.bench.detection;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.reports.Reports;
+import io.minos.scenarios.bench.internal.BenchProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -78,7 +80,7 @@ final class HuntSession {
         command.addAll(ledger.method().arguments(ledger, out, LIMIT_SLACK.plusMillis(Math.max(before, timeLimit.toMillis()))));
         long startNanos = System.nanoTime();
         long savedMillis = before;
-        try (HuntProcess process = new HuntProcess(command, out.resolveSibling(LOG), timeouts.grace())) {
+        try (var process = new BenchProcess(command, Map.of(), out.resolveSibling(LOG), timeouts.grace())) {
             while (true) {
                 boolean hasEnded = process.awaitEnd(timeouts.poll());
                 ledger = ledger.huntedFor(before + (System.nanoTime() - startNanos) / 1_000_000);
@@ -100,7 +102,7 @@ final class HuntSession {
     }
 
     /** A run writes its result first. Its report is what somebody will want to read about the finding. */
-    private Optional<String> awaitReport(HuntProcess process, long startMillis) throws IOException, InterruptedException {
+    private Optional<String> awaitReport(BenchProcess process, long startMillis) throws IOException, InterruptedException {
         if (ledger.judgedMillis() <= startMillis) {
             return Optional.empty();
         }

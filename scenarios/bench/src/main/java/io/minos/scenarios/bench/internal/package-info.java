@@ -1,4 +1,4 @@
-/** Measures how fast the isolation levels are decided, on the histories of simulated stores. */
+/** What several benchmarks share. */
 @NullMarked
 package io.minos.scenarios.bench.internal;
 

@@ -1,4 +1,4 @@
-package io.minos.scenarios.bench.detection;
+package io.minos.scenarios.bench.internal;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -7,11 +7,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** A launcher that the benchmark has started. Closing it leaves none of its processes behind. */
-final class HuntProcess implements AutoCloseable {
+/** A command that a benchmark has started. Closing it leaves none of its processes behind. */
+public final class BenchProcess implements AutoCloseable {
     private static final int TAIL_BYTES = 2_000;
 
     private final Process process;
@@ -24,10 +25,12 @@ final class HuntProcess implements AutoCloseable {
      * @param log where its output is appended
      * @param grace how long it has after SIGTERM, until SIGKILL
      */
-    HuntProcess(List<String> command, Path log, Duration grace) throws IOException {
+    public BenchProcess(List<String> command, Map<String, String> environment, Path log, Duration grace)
+            throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().remove("MINOS_MUTANT"); // A control must not inherit a bug.
+        builder.environment().putAll(environment);
         process = builder.start();
         process.getOutputStream().close();
         this.log = log;
@@ -35,9 +38,13 @@ final class HuntProcess implements AutoCloseable {
     }
 
     /** Waits so long at most, and returns whether it has ended. */
-    boolean awaitEnd(Duration timeout) throws InterruptedException {
+    public boolean awaitEnd(Duration timeout) throws InterruptedException {
         noteDescendants();
         return process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    public Process process() {
+        return process;
     }
 
     private void noteDescendants() {
@@ -46,7 +53,7 @@ final class HuntProcess implements AutoCloseable {
     }
 
     /** Returns its exit code and the last line of its output, once it has ended. */
-    String describeEnd() throws IOException {
+    public String describeEnd() throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
             byte[] tail = new byte[(int) Math.min(file.length(), TAIL_BYTES)];
             file.seek(file.length() - tail.length);
