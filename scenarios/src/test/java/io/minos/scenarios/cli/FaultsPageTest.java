@@ -3,7 +3,6 @@ package io.minos.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.nemesis.fault.Parameter;
 import io.minos.scenarios.cli.internal.setup.FaultMatrix;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.store.Stores;
@@ -12,52 +11,12 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The tables of docs/faults.md, and {@code minos faults}, say what the code does. */
+/** {@code minos faults} and the matrix of faults say what the code does. */
 class FaultsPageTest {
-    private static final Pattern CODE = Pattern.compile("`([^`]+)`");
-    private static final int KIND_CELLS = 3;
-
-    /** The cells of each row of a table. */
-    private static Stream<List<String>> rows() {
-        return Manual.text(Manual.ROOT.resolve("docs").resolve("faults.md")).lines().filter(line -> line.startsWith("| "))
-                .map(line -> Stream.of(line.substring(1, line.lastIndexOf('|')).split("(?<!\\\\)\\|", -1)).map(String::strip).toList());
-    }
-
-    private static List<String> code(String cell) {
-        return CODE.matcher(cell).results().map((MatchResult found) -> found.group(1)).toList();
-    }
-
-    private static List<List<String>> rows(FaultKind kind, boolean evidence) {
-        return rows().filter(row -> evidence == row.size() > KIND_CELLS && code(row.get(0)).contains(kind.text())).toList();
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void a_kind_has_one_row_with_its_parameters_and_their_defaults(FaultKind kind) {
-        assertThat(rows(kind, false)).as("rows of %s", kind.text()).hasSize(1);
-        List<String> row = rows(kind, false).get(0);
-        List<String> said = code(row.get(2));
-
-        assertThat(said).as("parameters of %s", kind.text()).containsAll(kind.parameters().stream().map(FaultsPageTest::text).toList());
-        assertThat(said.stream().filter(text -> text.contains(": ")).map(text -> text.substring(0, text.indexOf(':')))).isSubsetOf(kind.parameters().stream().map(Parameter::name).toList());
-    }
-
-    private static String text(Parameter<?> parameter) {
-        return parameter.name() + (parameter.otherwise().isEmpty() ? "" : ": " + parameter.otherwise());
-    }
-
-    @Test
-    void what_real_runs_have_says_how_it_proves_itself() {
-        assertThat(Stream.of(FaultKind.values())).allSatisfy(kind -> assertThat(rows(kind, true)).as("evidence of %s", kind.text()).isNotEmpty());
-    }
 
     @ParameterizedTest
     @EnumSource
@@ -66,17 +25,16 @@ class FaultsPageTest {
         int code = Main.execute(new String[] {"faults", kind.text()}, new PrintWriter(out), new PrintWriter(out));
 
         assertThat(code).as(out.toString()).isZero();
+        assertThat(out.toString()).as("faults.txt").containsOnlyOnce("\nEvidence: ");
         String example = out.toString().substring(out.toString().indexOf("\nfaults:"));
         assertThat(ScenarioFile.parse("pasted", "name: pasted\nworkloads: [{kind: register}]" + example).faults()).containsExactly(kind.example());
     }
 
-    /** With {@code -Drewrite=true} it writes the table into the page. */
+    /** A change of what a store or a place offers shows in this golden file. */
     @Test
-    void the_page_has_the_matrix_that_the_declarations_give() throws IOException {
-        Path page = Manual.ROOT.resolve("docs").resolve("faults.md");
-        String matrix = FaultMatrix.of(Stores.all().stream().filter(kind -> !kind.name().equals("toy")).toList());
-        String text = Files.readString(page);
-        String expected = text.substring(0, text.lastIndexOf("```text\n")) + "```text\n" + matrix + "```\n";
+    void the_matrix_is_the_one_that_the_declarations_give() throws IOException {
+        Path page = Manual.ROOT.resolve("scenarios/src/test/testdata/fault-matrix.txt");
+        String expected = FaultMatrix.of(Stores.all().stream().filter(kind -> !kind.name().equals("toy")).toList());
         if (Boolean.getBoolean("rewrite")) {
             Files.writeString(page, expected);
         }

@@ -7,9 +7,7 @@ import io.minos.node.sim.EventLog;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.policy.PolicyFile;
 import io.minos.scenarios.scenario.Abort;
-import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.sim.search.MutantSearch;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,22 +77,6 @@ class ReadmeTest {
     @Test
     void the_legend_of_simulations_is_the_one_their_logs_begin_with() {
         assertThat(Manual.text(Path.of("scenarios/sim/README.md"))).contains(String.join("\n", EventLog.legend()));
-    }
-
-    @Test
-    void the_example_of_workloads_has_every_kind_with_its_defaults() {
-        Scenario example = ScenarioFile.parse("workloads.md", "name: example\n" + yaml("workloads.md"));
-
-        assertThat(example.workloads()).isEqualTo(ScenarioFile.workloads("", example.workloads().stream().map(Workload::kind).toList()));
-        assertThat(example.workloads()).hasSameSizeAs(ScenarioFile.workloads());
-    }
-
-    @Test
-    void the_page_about_stores_has_what_each_workload_asks_of_them() {
-        Scenario example = ScenarioFile.parse("workloads.md", "name: example\n" + yaml("workloads.md"));
-
-        assertThat(example.workloads()).allSatisfy(workload ->
-                assertThat(Manual.text(DOCS.resolve("stores.md"))).contains("\n| `" + workload.kind() + "` | `" + String.join("`, `", workload.asks()) + "` |\n"));
     }
 
     @Test
