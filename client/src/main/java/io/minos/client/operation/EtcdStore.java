@@ -17,11 +17,13 @@ import io.minos.etcd.api.CompactionRequest;
 import io.minos.etcd.api.Compare;
 import io.minos.etcd.api.DeleteRangeRequest;
 import io.minos.etcd.api.PutRequest;
+import io.minos.etcd.api.PutResponse;
 import io.minos.etcd.api.RangeRequest;
 import io.minos.etcd.api.RangeResponse;
 import io.minos.etcd.api.RequestOp;
 import io.minos.etcd.api.ResponseHeader;
 import io.minos.etcd.api.TxnRequest;
+import io.minos.etcd.api.TxnResponse;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +36,7 @@ public final class EtcdStore implements Store {
     private final Wording wording;
 
     public EtcdStore(Endpoint endpoint) {
-        this(endpoint, new Wording());
+        this(endpoint, Wording.uncached());
     }
 
     /** @param wording may be shared with other stores of the same cluster, most of whose answers show the same */
@@ -137,8 +139,15 @@ public final class EtcdStore implements Store {
                 outcome.map(answer -> new Answer(told.apply(answer), Wording.facts(header(answer)))));
     }
 
-    /** Every response of etcd has this field. */
+    /** Every response of etcd has this field. Reflection is too slow for the frequent ones. */
     private static ResponseHeader header(Message response) {
+        if (response instanceof RangeResponse range) {
+            return range.getHeader();
+        } else if (response instanceof PutResponse put) {
+            return put.getHeader();
+        } else if (response instanceof TxnResponse txn) {
+            return txn.getHeader();
+        }
         return (ResponseHeader) response.getField(response.getDescriptorForType().findFieldByName("header"));
     }
 

@@ -36,20 +36,34 @@ public final class Wording {
     }
 
     /** Most of what an answer shows has been shown before, and needs no words of its own. */
-    private final Map<ByteString, OfKey> said = new ConcurrentHashMap<>();
+    private final @Nullable Map<ByteString, OfKey> said;
+
+    /** Creates one that remembers every key, so that a history in memory shares equal values. */
+    public Wording() {
+        this(new ConcurrentHashMap<>());
+    }
+
+    private Wording(@Nullable Map<ByteString, OfKey> said) {
+        this.said = said;
+    }
+
+    /** Returns one for a history that goes to a file. Its memory does not grow with the run. */
+    static Wording uncached() {
+        return new Wording(null);
+    }
 
     static Facts facts(ResponseHeader header) {
         return new Facts(header.getRevision(), header.getRaftTerm(), Long.toHexString(header.getMemberId()));
     }
 
     private Kv kv(KeyValue kv) {
-        OfKey known = said.get(kv.getKey());
+        OfKey known = said == null ? null : said.get(kv.getKey());
         Kv before = known == null ? null : known.words(kv);
         if (before != null) {
             return before;
         }
         Kv words = new Kv(kv.getKey().toStringUtf8(), kv.getValue().toStringUtf8(), kv.getCreateRevision(), kv.getModRevision(), kv.getVersion(), kv.getLease());
-        if (known == null || kv.getModRevision() > known.newest().kv().getModRevision()) {
+        if (said != null && (known == null || kv.getModRevision() > known.newest().kv().getModRevision())) {
             said.put(kv.getKey(), new OfKey(new Said(kv, words), known == null ? null : known.newest()));
         }
         return words;

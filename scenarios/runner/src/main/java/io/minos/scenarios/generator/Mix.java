@@ -50,7 +50,11 @@ public record Mix(List<Part> parts) implements Generator {
     /** If the part that is drawn has no step for this client, the following parts are asked. */
     @Override
     public Optional<Step> next(RandomGenerator random, long nowNanos, int client) {
-        int ticket = random.nextInt(parts.stream().mapToInt(Part::share).sum());
+        int shares = 0;
+        for (Part part : parts) {
+            shares += part.share();
+        }
+        int ticket = random.nextInt(shares);
         int index = 0;
         while (ticket >= parts.get(index).share()) {
             ticket -= parts.get(index).share();

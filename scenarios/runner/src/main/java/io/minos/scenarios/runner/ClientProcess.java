@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,17 +71,27 @@ final class ClientProcess implements AutoCloseable {
 
     /** Only while it has nothing to do. */
     void perform(Operation operation) {
-        if (stores.stream().anyMatch(RecordedStore::mayBlock)) {
+        if (anyStore(RecordedStore::mayBlock)) {
             thread.execute(() -> send(operation));
         } else {
             send(operation);
         }
     }
 
+    /** This runs twice for each operation, where a stream would cost more than the test. */
+    private boolean anyStore(Predicate<RecordedStore> test) {
+        for (RecordedStore store : stores) {
+            if (test.test(store)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private void send(Operation operation) {
         long startNanos = System.nanoTime();
         try {
-            if (disconnected || indeterminate || stores.stream().anyMatch(RecordedStore::lostSession)) {
+            if (disconnected || indeterminate || anyStore(RecordedStore::lostSession)) {
                 hangUp();
                 process = ids.next();
                 stores = connected();

@@ -126,7 +126,8 @@ final class Load implements AutoCloseable {
             finalOperations.forEach(finals ->
                     finals.observe(outcome.success().map(Answer::told).orElseGet(completion.operation()::asked)));
         }
-        wrote |= resumed.contains(completion.by()) && outcome.success().map(Answer::told).filter(response -> response.effects().isWrite()).isPresent();
+        wrote = wrote || resumed.contains(completion.by())
+                && outcome.success().map(Answer::told).filter(response -> response.effects().isWrite()).isPresent();
         if (working.contains(completion.by())) {
             gauge.ended(completion.nanos(), outcome);
         }
