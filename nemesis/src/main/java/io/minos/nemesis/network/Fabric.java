@@ -338,7 +338,10 @@ public final class Fabric implements Network, AutoCloseable {
 
     /** Sets whether connections between nodes are closed at once. This is for a cluster's start and end, and no fault. */
     public void refusePeers(boolean refused) {
-        loop.run(() -> peerOutlets.forEach(outlet -> outlet.refuse(refused)));
+        loop.run(() -> {
+            gates.values().forEach(ofNode -> ofNode.forEach(gate -> gate.refuse(refused)));
+            peerOutlets.forEach(outlet -> outlet.refuse(refused));
+        });
     }
 
     private String known(String node) {

@@ -41,6 +41,7 @@ final class Gate {
     private final Consumer<Wire> dialed;
     private final Listener listener;
     private final AtomicLong dropped = new AtomicLong();
+    private boolean refusing;
     private volatile boolean strangerTold;
     private volatile long lookAgainNanos = System.nanoTime();
 
@@ -79,7 +80,16 @@ final class Gate {
         return dropped.get();
     }
 
+    /** On the loop's thread: sets whether new connections are closed at once, without the search for their owner. */
+    void refuse(boolean refused) {
+        refusing = refused;
+    }
+
     private void accept(Wire wire) {
+        if (refusing) {
+            wire.close();
+            return;
+        }
         try {
             finder.execute(() -> find(wire));
         } catch (RejectedExecutionException e) {

@@ -28,12 +28,13 @@ public final class ProcessTable {
     public static final String MARK = "MINOS_PROCESS";
 
     private static final long EXEC_WITHIN_NANOS = 500_000_000;
-    /** Fields 9 and 51 of {@code /proc/PID/stat}, and Linux's flag {@code PF_KTHREAD}. */
+    /** Fields 9, 22 and 51 of {@code /proc/PID/stat}, and Linux's flag {@code PF_KTHREAD}. */
     private static final int FLAGS = 6;
+    private static final int START = 19;
     private static final int ENV_END = 48;
     private static final long KERNEL_THREAD = 0x200000;
 
-    private record Row(long pid, long parent, long session) {}
+    private record Row(long pid, long parent, long session, long startTicks) {}
 
     private final List<Row> rows;
     private final Map<Long, Optional<String>> marks = new HashMap<>();
@@ -48,7 +49,9 @@ public final class ProcessTable {
         try (DirectoryStream<Path> processes = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
             for (Path process : processes) {
                 long pid = Long.parseLong(process.getFileName().toString());
-                ProcFs.stat(pid).filter(ProcFs::runs).ifPresent(stat -> rows.add(new Row(pid, Long.parseLong(stat[1]), Long.parseLong(stat[3]))));
+                ProcFs.stat(pid).filter(ProcFs::runs).filter(stat -> (Long.parseLong(stat[FLAGS]) & KERNEL_THREAD) == 0)
+                        .ifPresent(stat -> rows.add(new Row(pid, Long.parseLong(stat[1]), Long.parseLong(stat[3]),
+                                Long.parseLong(stat[START]))));
             }
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
@@ -63,13 +66,16 @@ public final class ProcessTable {
     /** The process and all that came of it and still runs: its children and theirs, its session, and who has its mark. Itself comes first. */
     public List<Long> tree(long root) {
         Set<Long> tree = new LinkedHashSet<>();
-        if (rows.stream().anyMatch(row -> row.pid() == root)) {
+        Optional<Row> first = rows.stream().filter(row -> row.pid() == root).findFirst();
+        if (first.isPresent()) {
+            // An older process cannot descend from it, so its environment need not be read.
+            List<Row> younger = rows.stream().filter(row -> row.startTicks() >= first.get().startTicks()).toList();
             tree.add(root);
             Optional<String> mark = mark(root);
             boolean grown = true;
             while (grown) { // a child may stand before its parent
                 grown = false;
-                for (Row row : rows) {
+                for (Row row : younger) {
                     grown |= !tree.contains(row.pid()) && belongs(row, root, mark, tree) && tree.add(row.pid());
                 }
             }
@@ -100,7 +106,7 @@ public final class ProcessTable {
         while (true) {
             String environment = Files.readString(Path.of("/proc/" + pid + "/environ"), StandardCharsets.ISO_8859_1);
             String[] stat = ProcFs.stat(pid).filter(ProcFs::runs).orElse(new String[0]);
-            if (stat.length <= ENV_END || (Long.parseLong(stat[FLAGS]) & KERNEL_THREAD) != 0 || environment.contains(MARK + "=")) {
+            if (stat.length <= ENV_END || environment.contains(MARK + "=")) {
                 return environment;
             }
             long end = Long.parseUnsignedLong(stat[ENV_END]);

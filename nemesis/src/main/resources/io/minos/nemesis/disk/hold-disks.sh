@@ -8,5 +8,9 @@ disk "$TRIAL_BYTES" "$all/$TRIAL" || exit 1
 for point in "$@"; do disk "$size" "$point" && mkdir -m 755 "$point/data" && sync "$point" || exit 1; done
 echo ready
 while read -r _; do :; done
-for point in "$all/$TRIAL" "$@"; do while umount -l "$point"; do :; done; rmdir "$point"; done 2>/dev/null
-rmdir "$all" 2>/dev/null
+# A disk may be a device on top of its tmpfs. Each round unmounts one layer of all disks, until all are removed.
+for _ in 1 2 3 4; do
+  umount -l "$all/$TRIAL" "$@"
+  rmdir "$all/$TRIAL" "$@" "$all"
+  [ -d "$all" ] || break
+done 2>/dev/null

@@ -115,4 +115,36 @@ class DeadClusterTest {
         assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(judgement.experiment().abort().reason()).isEqualTo("a majority of the nodes has crashed (n1, n2)");
     }
+
+    @Test
+    void the_final_reads_use_one_connection_to_each_node_and_replace_one_that_failed() throws Exception {
+        List<String> opened = new ArrayList<>();
+        List<String> closed = new ArrayList<>();
+        var cluster = new MemoryCluster() {
+            @Override
+            public Store connectDirectly(String node, Duration timeout) {
+                boolean broken = opened.isEmpty();
+                opened.add(node);
+                Store store = connect(node, timeout);
+                return new Store() {
+                    @Override
+                    public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
+                        return broken ? CompletableFuture.completedFuture(Outcome.of(new CallError("reset", true, "")))
+                                : store.perform(operation);
+                    }
+
+                    @Override
+                    public void disconnect() {
+                        closed.add(node);
+                    }
+                };
+            }
+        };
+        try (var history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
+            new FinalPhase(Duration.ofSeconds(1), cluster, history, new ProcessIds(), List.of("r/", "s/"))
+                    .readFinalState(true);
+        }
+
+        assertThat(opened).containsExactly("n1", "n1", "n2", "n3").containsExactlyInAnyOrderElementsOf(closed);
+    }
 }

@@ -1,5 +1,6 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.internal.ProgramProfile;
 import java.nio.file.Files;
@@ -83,7 +84,9 @@ final class Roster {
 
     /** Tells these to stop, and waits for it. */
     static void stop(Stream<Member> members) {
-        List<CompletableFuture<Void>> stopping = members.map(member -> CompletableFuture.runAsync(member::stop)).toList();
+        List<CompletableFuture<Void>> stopping = members
+                .map(member -> CompletableFuture.runAsync(member::stop, task -> Daemons.start("stop-node", task)))
+                .toList();
         stopping.forEach(CompletableFuture::join);
     }
 

@@ -1,6 +1,7 @@
 package io.minos.scenarios.files;
 
 import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.store.internal.FileCache;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,10 +20,16 @@ import java.util.stream.Collectors;
 
 /** Identifies a build of a program, or a scenario, by its content. All digests are in hex. */
 public final class Sha256 {
+    private static final FileCache<String> OF_FILES = new FileCache<>();
+
     private Sha256() {}
 
     /** Returns what {@code sha256sum} prints; empty if the file cannot be read. */
     public static Optional<String> of(Path file) {
+        return OF_FILES.get(file, () -> read(file));
+    }
+
+    private static Optional<String> read(Path file) {
         try (InputStream in = Files.newInputStream(file); var digest = new DigestInputStream(in, algorithm())) {
             digest.transferTo(OutputStream.nullOutputStream());
             return Optional.of(HexFormat.of().formatHex(digest.getMessageDigest().digest()));

@@ -15,6 +15,7 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.Store;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.generator.Audit;
@@ -27,13 +28,15 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -65,7 +68,9 @@ final class FinalPhase implements LoadDriver {
     private final Recorder recorder;
     private final ProcessIds ids;
     private final List<String> prefixes;
-    private final Map<String, Long> lastRevisions = new HashMap<>();
+    private final Map<String, Long> lastRevisions = new ConcurrentHashMap<>();
+    /** By node, the direct connection on which the last request succeeded. Connecting costs more than most requests. */
+    private final Map<String, RecordedStore> connections = new ConcurrentHashMap<>();
     private final RecoveryProbe recovery = new RecoveryProbe(this::serves);
     private final RecoveryProbe reads = new RecoveryProbe(this::answersRead);
     /** The nodes that have not served since the heal. Nothing waits for them a second time. */
@@ -269,25 +274,57 @@ final class FinalPhase implements LoadDriver {
     /** Reads everything from every node, and then again where the nodes' own states differ, until they agree or it is too late. */
     @Override
     public void readFinalState(boolean recovered) throws InterruptedException {
-        long deadline = System.nanoTime() + READ_WITHIN.toNanos();
-        Set<String> silent = new HashSet<>();
-        Map<String, Map<String, Answer>> states = new LinkedHashMap<>();
-        for (FinalReads.FinalRead read : FinalReads.of(system.nodes(), prefixes)) {
-            if (read.operation().serializable() && !system.answers(read.operation())) {
-                continue;
-            }
-            String kind = read.node() + (read.operation().serializable() ? " serializable" : "");
-            Optional<Answer> answer = silent.contains(kind) ? Optional.empty() : readUntil(deadline, read.node(), read.operation());
-            if (answer.isEmpty() && down.contains(read.node())) {
-                silent.add(kind);
-            } else if (answer.isPresent() && read.operation().serializable()) {
-                states.computeIfAbsent(read.operation().prefix(), absent -> new LinkedHashMap<>()).put(read.node(), answer.get());
+        try {
+            long deadline = System.nanoTime() + READ_WITHIN.toNanos();
+            readEverywhere(false, deadline);
+            awaitAgreement(readEverywhere(true, deadline));
+        } finally {
+            hangUp();
+        }
+    }
+
+    /**
+     * Returns the responses by prefix and node. The nodes that have recovered are read in turn, since the order is
+     * evidence. Those that are down are read meanwhile, so that their timeouts do not add up.
+     */
+    private Map<String, Map<String, Answer>> readEverywhere(boolean serializable, long deadline)
+            throws InterruptedException {
+        List<FinalReads.FinalRead> due = FinalReads.of(system.nodes(), prefixes).stream()
+                .filter(read -> read.operation().serializable() == serializable)
+                .filter(read -> !serializable || system.answers(read.operation())).toList();
+        Map<String, Map<String, Answer>> states = new ConcurrentSkipListMap<>();
+        BiConsumer<FinalReads.FinalRead, Answer> keep = (read, answer) -> states
+                .computeIfAbsent(read.operation().prefix(), absent -> new ConcurrentSkipListMap<>())
+                .put(read.node(), answer);
+        List<CompletableFuture<Void>> ofDownNodes = down.stream().map(node -> CompletableFuture.runAsync(
+                () -> readUntilSilent(due.stream().filter(read -> read.node().equals(node)).toList(), keep),
+                task -> Daemons.start("final-reads", task))).toList();
+        for (FinalReads.FinalRead read : due) {
+            if (!down.contains(read.node())) {
+                readUntil(deadline, read.node(), read.operation()).ifPresent(answer -> keep.accept(read, answer));
             }
         }
+        ofDownNodes.forEach(CompletableFuture::join);
+        return states;
+    }
+
+    private void readUntilSilent(List<FinalReads.FinalRead> ofNode, BiConsumer<FinalReads.FinalRead, Answer> keep) {
+        for (FinalReads.FinalRead read : ofNode) {
+            Optional<Answer> answer = readOnce(read.node(), read.operation());
+            if (answer.isEmpty()) {
+                return;
+            }
+            keep.accept(read, answer.get());
+        }
+    }
+
+    private void awaitAgreement(Map<String, Map<String, Answer>> states) throws InterruptedException {
+        long restMillis = REST_MILLIS;
         long alikeDeadline = System.nanoTime() + ALIKE_WITHIN.toNanos();
         states.values().removeIf(this::agree);
         for (boolean last = false; !states.isEmpty() && !last; states.values().removeIf(this::agree)) {
-            Thread.sleep(REREAD_MILLIS);
+            Thread.sleep(restMillis);
+            restMillis = Math.min(REREAD_MILLIS, 2 * restMillis);
             last = System.nanoTime() > alikeDeadline;
             states.forEach((prefix, byNode) -> byNode.replaceAll((node, before) -> readOnce(node, new Operation.FinalRead(prefix, true)).orElse(before)));
         }
@@ -316,7 +353,7 @@ final class FinalPhase implements LoadDriver {
         long deadline = System.nanoTime() + READ_WITHIN.toNanos();
         for (String node : system.nodes()) {
             for (String space : spaces) {
-                while (attempt(node, system::connectDirectly, READ_TIMEOUT, FinalReads.ofKeySpace(space)).isEmpty()
+                while (askDirectly(node, FinalReads.ofKeySpace(space)).isEmpty()
                         && !down.contains(node) && System.nanoTime() < deadline) {
                     Thread.sleep(REST_MILLIS);
                 }
@@ -331,7 +368,7 @@ final class FinalPhase implements LoadDriver {
 
     private Optional<Answer> readUntil(long deadline, String node, Operation.FinalRead read) throws InterruptedException {
         Optional<Answer> answer = readOnce(node, read);
-        while (answer.isEmpty() && !down.contains(node) && System.nanoTime() < deadline) {
+        while (answer.isEmpty() && System.nanoTime() < deadline) {
             Thread.sleep(REST_MILLIS);
             answer = readOnce(node, read);
         }
@@ -339,13 +376,36 @@ final class FinalPhase implements LoadDriver {
     }
 
     private Optional<Answer> readOnce(String node, Operation.FinalRead read) {
-        Optional<Answer> answer = attempt(node, system::connectDirectly, READ_TIMEOUT, read);
+        Optional<Answer> answer = askDirectly(node, read);
         answer.ifPresent(given -> kvs(given.told()).forEach(kv -> lastRevisions.merge(read.prefix(), kv.mod(), Math::max)));
         return answer;
     }
 
     private static List<Kv> kvs(Action response) {
         return response instanceof Action.Range range && range.kvs() != null ? range.kvs() : List.of();
+    }
+
+    private Optional<Answer> askDirectly(String node, Operation operation) {
+        return sendDirectly(node, operation).success();
+    }
+
+    private Outcome<Answer> sendDirectly(String node, Operation operation) {
+        if (hasLostQuorum()) {
+            return send(node, system::connectDirectly, READ_TIMEOUT, operation).join();
+        }
+        Outcome<Answer> outcome = connections
+                .computeIfAbsent(node, to -> new RecordedStore(recorder, system.connectDirectly(to, READ_TIMEOUT), to))
+                .perform(ids.next(), operation).join();
+        if (outcome.success().isEmpty()) {
+            Optional.ofNullable(connections.remove(node)).ifPresent(RecordedStore::disconnect);
+        }
+        return outcome;
+    }
+
+    /** Closes the direct connections. A later request connects again. */
+    void hangUp() {
+        connections.values().forEach(RecordedStore::disconnect);
+        connections.clear();
     }
 
     private Optional<Answer> attempt(String node, BiFunction<String, Duration, Store> connection, Duration timeout, Operation operation) {
@@ -376,7 +436,7 @@ final class FinalPhase implements LoadDriver {
     private Set<Optional<Set<?>>> listed(Operation list) {
         Set<Optional<Set<?>>> answers = new HashSet<>();
         for (String node : system.nodes()) {
-            answers.add(attempt(node, system::connectDirectly, READ_TIMEOUT, list).flatMap(answer -> ((Action.Administration) answer.told()).listed()));
+            answers.add(askDirectly(node, list).flatMap(answer -> ((Action.Administration) answer.told()).listed()));
         }
         return answers;
     }
@@ -401,7 +461,7 @@ final class FinalPhase implements LoadDriver {
             listed(Operation.request(new Action.Administration.MemberList()));
             String remover = nodes.get((turn + 1) % nodes.size());
             added.map(answer -> ((Action.Administration.MemberAdd) answer.told()).id())
-                    .ifPresent(id -> attempt(remover, system::connectDirectly, READ_TIMEOUT, Operation.request(new Action.Administration.MemberRemove(id))));
+                    .ifPresent(id -> askDirectly(remover, Operation.request(new Action.Administration.MemberRemove(id))));
         }
     }
 
@@ -409,7 +469,7 @@ final class FinalPhase implements LoadDriver {
     void endMaintenance() {
         for (String node : system.nodes()) {
             Function<Action, Optional<Action>> ask = request ->
-                    attempt(node, system::connectDirectly, READ_TIMEOUT, Operation.request(request)).map(Answer::told);
+                    askDirectly(node, Operation.request(request)).map(Answer::told);
             ask.apply(new MaintenanceAction.Status());
             ask.apply(new MaintenanceAction.HashKv(0));
             ask.apply(new Action.Administration.MemberList()).map(list -> ((Action.Administration.MemberList) list).attributes())
@@ -437,7 +497,7 @@ final class FinalPhase implements LoadDriver {
     }
 
     private Outcome<Answer> addLearner(String node, String url) {
-        return send(node, system::connectDirectly, READ_TIMEOUT, new Operation.Administration.MemberAdd(url, true)).join();
+        return sendDirectly(node, new Operation.Administration.MemberAdd(url, true));
     }
 
     /** The greatest revision at which a key that is still there was written. */

@@ -59,6 +59,7 @@ final class GeneratedLoad implements TimedLoad {
     private static final Duration HELD_BACK_WITHIN = Duration.ofSeconds(15);
 
     private final Scenario scenario;
+    private final Scenario withoutCorruption;
     private final SystemUnderTest system;
     private final boolean isLast;
     private final Recorder recorder;
@@ -78,6 +79,9 @@ final class GeneratedLoad implements TimedLoad {
         this.recorder = recorder;
         this.ids = ids;
         this.progress = progress;
+        Map<String, ?> facts = system.facts();
+        withoutCorruption = KnownBugTriggers.of(system.profile(), String.valueOf(facts.get("target")),
+                String.valueOf(facts.get("targetVersion"))).withoutCorruption(scenario);
         finals = new FinalPhase(scenario.timeout(), system, recorder, ids, scenario.writtenPrefixes());
         informers = new RunningInformers(scenario.informers(), system, recorder, ids, random.split());
         watchers = new Watchers(scenario.workloads(Workload.Watch.class).findFirst(), scenario.writtenPrefixes(),
@@ -87,13 +91,7 @@ final class GeneratedLoad implements TimedLoad {
     @Override
     public void connect(RandomGenerator random) {
         this.random = random;
-        clients = new Load(withoutCorruption(), system, recorder, ids, random, progress);
-    }
-
-    private Scenario withoutCorruption() {
-        Map<String, ?> facts = system.facts();
-        return KnownBugTriggers.of(system.profile(), String.valueOf(facts.get("target")),
-                String.valueOf(facts.get("targetVersion"))).withoutCorruption(scenario);
+        clients = new Load(withoutCorruption, system, recorder, ids, random, progress);
     }
 
     private Load clients() {
@@ -188,7 +186,7 @@ final class GeneratedLoad implements TimedLoad {
         if (!finals.hasLostQuorum()) {
             watchers.awaitRevision(finals::lastRevision);
         }
-        if (recovered && isLast && !withoutCorruption().equals(scenario)) {
+        if (recovered && isLast && !withoutCorruption.equals(scenario)) {
             sendHeldBackRequests();
         }
     }
@@ -217,6 +215,7 @@ final class GeneratedLoad implements TimedLoad {
     @Override
     public void close() {
         try (watchers; informers) {
+            finals.hangUp();
             disconnect();
         }
     }

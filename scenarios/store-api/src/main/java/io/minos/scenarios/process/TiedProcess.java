@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TiedProcess {
     private static final long SECONDS_MAX = 5;
+    private static final long POLL_MILLIS = 5;
     private static final String REAPER = ShellScripts.read(TiedProcess.class, "reap.sh");
 
     private final Process root;
@@ -89,7 +90,7 @@ public final class TiedProcess {
     private static void terminate(List<Long> pids, long deadline) throws IOException {
         pids.forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroy));
         while (pids.stream().anyMatch(ProcFs::alive) && System.nanoTime() < deadline) {
-            Pause.brief();
+            Pause.millis(POLL_MILLIS);
         }
     }
 

@@ -5,6 +5,7 @@ import io.minos.nemesis.network.Namespaces;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.ApiSupport;
 import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.internal.FileCache;
 import io.minos.scenarios.store.probe.ScratchNode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,12 +20,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An etcd, or a script around one. */
 public record EtcdBinary(Path executable) implements EtcdProgram {
     /** A run asks for many flags, and what a program says of itself takes its time. */
-    private static final Map<Path, String> HELP = new ConcurrentHashMap<>();
+    private static final Map<Path, Set<String>> FLAGS = new ConcurrentHashMap<>();
+    private static final FileCache<String> VERSIONS = new FileCache<>();
+    /** The help begins a line with each flag, and mentions some elsewhere. */
+    private static final Pattern FLAG = Pattern.compile("(?m)^\\s*--([\\w-]+)");
     private static final Map<Path, ApiSupport> PROBED = new ConcurrentHashMap<>();
     private static final Map<Path, Boolean> FAILPOINTS = new ConcurrentHashMap<>();
     private static final Duration SCRATCH_NODE_WITHIN = Duration.ofSeconds(10);
@@ -98,7 +103,9 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
     /** From {@code etcd --version}; empty when it does not say within 5 s. */
     @Override
     public String version() {
-        return Question.answer(command(), "--version").lines().filter(line -> line.startsWith("etcd Version:")).findFirst().map(line -> line.substring(13).strip()).orElse("");
+        return VERSIONS.get(executable, () -> Question.answer(command(), "--version").lines()
+                .filter(line -> line.startsWith("etcd Version:")).findFirst().map(line -> line.substring(13).strip()))
+                .orElse("");
     }
 
     /**
@@ -120,9 +127,9 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
         return RenamedFlags.named(flags, this::has);
     }
 
-    /** By exactly this name: its help begins a line with each flag, and mentions some elsewhere. */
+    /** Returns whether it has a flag of exactly this name. */
     private boolean has(String flag) {
-        String help = HELP.computeIfAbsent(executable, path -> Question.answer(command(), "--help"));
-        return Pattern.compile("(?m)^\\s*--" + Pattern.quote(flag) + "(?![\\w-])").matcher(help).find();
+        return FLAGS.computeIfAbsent(executable, path -> FLAG.matcher(Question.answer(command(), "--help")).results()
+                .map(found -> found.group(1)).collect(Collectors.toSet())).contains(flag);
     }
 }

@@ -11,6 +11,7 @@ import io.minos.scenarios.cli.internal.maelstrom.MaelstromCommand;
 import io.minos.scenarios.internal.console.RunLine;
 import io.minos.scenarios.internal.console.TimeLine;
 import io.minos.scenarios.internal.run.AttachedRun;
+import io.minos.scenarios.internal.run.Preloading;
 import io.minos.scenarios.internal.run.ReportedExperiment;
 import io.minos.scenarios.internal.run.RunPlanner;
 import io.minos.scenarios.internal.run.RunRequest;
@@ -189,6 +190,7 @@ public final class RunCommand extends StoreCommand {
             }
             return 0;
         }
+        Preloading.network();
         List<RunSeries.Part> runs = planned(request);
         Map<Scenario, AttachedRun> attached = new LinkedHashMap<>();
         runs.stream().filter(AttachedRun.class::isInstance).map(AttachedRun.class::cast)
