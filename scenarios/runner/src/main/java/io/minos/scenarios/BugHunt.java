@@ -45,6 +45,7 @@ public final class BugHunt {
     private @Nullable Integer runs;
     private @Nullable Long seed;
     private Duration shrink = Duration.ofMinutes(5);
+    private int jobs = 1;
     private boolean keepHistories;
     private Baseline baseline = Baseline.NONE;
     private PrintWriter output = new PrintWriter(Writer.nullWriter());
@@ -73,6 +74,12 @@ public final class BugHunt {
     /** Stops after this many runs. */
     public BugHunt runs(int limit) {
         runs = limit;
+        return this;
+    }
+
+    /** Runs this many clusters at once, as {@code --jobs} does. */
+    public BugHunt jobs(int count) {
+        jobs = count;
         return this;
     }
 
@@ -134,6 +141,7 @@ public final class BugHunt {
         HuntLimits limits = DrawnRuns.limits(environment, seed, time, runs, shrink, false)
                 .withKeepHistories(keepHistories);
         return DrawnRuns.of(environment, file, targets, Overrides.none().on(hosts).setting(parameters), false, false)
+                .jobs(jobs)
                 .verdict(directory, seed == null ? OptionalLong.empty() : OptionalLong.of(seed), limits, output)
                 .withoutAccepted();
     }

@@ -23,6 +23,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Performs runs that take 20 s of a fake clock. Only the first fault of each takes effect. */
@@ -45,7 +47,9 @@ final class FakeHuntRunner implements HuntRunner {
 
     final AtomicLong nanos = new AtomicLong();
     final Map<Long, Behaviour> behaviours = new HashMap<>();
-    final List<Long> performed = new ArrayList<>();
+    final List<Long> performed = new CopyOnWriteArrayList<>();
+    /** By seed, what a run calls when it has stopped its nodes. */
+    final Map<Long, Runnable> nodeStops = new ConcurrentHashMap<>();
     final List<Duration> shrinkBudgets = new ArrayList<>();
     boolean shrinkingFails;
 
@@ -102,6 +106,12 @@ final class FakeHuntRunner implements HuntRunner {
     @Override
     public DrawnScenario draw(long seed) {
         return DRAWN;
+    }
+
+    @Override
+    public void run(Path scenarioFile, long seed, Runnable nodesStopped) throws IOException {
+        nodeStops.put(seed, nodesStopped);
+        run(scenarioFile, seed);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.minos.scenarios.hunt;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.reports.plot.Units;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -44,9 +45,17 @@ final class DeadlineThread<T> {
         }
     }
 
-    void stop(Duration grace) throws InterruptedException {
-        thread.interrupt();
-        thread.join(grace.toMillis());
+    private void stop(Duration grace) throws InterruptedException {
+        stopAll(List.of(this), grace);
+    }
+
+    /** Interrupts all of these steps, and gives them one grace period together. */
+    static void stopAll(List<DeadlineThread<?>> steps, Duration grace) throws InterruptedException {
+        steps.forEach(step -> step.thread.interrupt());
+        long endNanos = System.nanoTime() + grace.toNanos();
+        for (DeadlineThread<?> step : steps) {
+            TimeUnit.NANOSECONDS.timedJoin(step.thread, endNanos - System.nanoTime());
+        }
     }
 
     boolean isDone() {

@@ -1,5 +1,6 @@
 package io.minos.scenarios.hunt;
 
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.draw.DrawnScenario;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +26,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -33,8 +37,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs drawn runs one after the other, and shrinks what they find. One thread calls {@link #perform}; any other
- * may call {@link #status} and {@link #stop}.
+ * Performs drawn runs, and shrinks what they find. A run is judged while the next one starts, and shrinking has the
+ * machine to itself. One thread calls {@link #perform}; any other may call {@link #status} and {@link #stop}.
  */
 public final class Hunt implements AutoCloseable {
     /** The seed of a run that prepares the hunt. */
@@ -54,7 +58,24 @@ public final class Hunt implements AutoCloseable {
                 expected -> expected.multipliedBy(2).plusMinutes(10), Duration.ofSeconds(20));
     }
 
+    /** A run that has begun and is not recorded yet. */
+    private static final class OpenRun {
+        private final long seed;
+        private final long startNanos;
+        private Optional<DrawnScenario> scenario = Optional.empty();
+        private volatile boolean hasNodes = true;
+        private volatile @Nullable Throwable failure;
+        private volatile boolean ended;
+
+        OpenRun(long seed, long startNanos) {
+            this.seed = seed;
+            this.startNanos = startNanos;
+        }
+    }
+
     private final HuntDirectory directory;
+    /** Gets a permit whenever an open run changes, or the hunt is stopped. */
+    private final Semaphore news = new Semaphore(0);
     private final HuntRunner runner;
     private final Consumer<String> console;
     private final Timing timing;
@@ -63,8 +84,11 @@ public final class Hunt implements AutoCloseable {
     private HuntLimits limits;
     private volatile boolean stopped;
     private volatile String status = "";
-    private @Nullable DeadlineThread<?> step;
-    private @Nullable Long seedUnderWay;
+    private volatile boolean stuck;
+    private final List<DeadlineThread<?>> steps = new ArrayList<>();
+    private final List<OpenRun> open = new ArrayList<>();
+    private int failuresInARow;
+    private boolean foundNew;
     private @Nullable HuntFinding findingUnderWay;
     private long markNanos;
 
@@ -136,7 +160,7 @@ public final class Hunt implements AutoCloseable {
             Files.copy(scenario, Files.createDirectories(run).resolve(HuntDirectory.SCENARIO));
             DrawnScenario prepared = stored(PREPARATION_SEED, Optional.empty());
             HuntedRun adopted = directory.end(PREPARATION_SEED, Optional.of(prepared), took, limits.keepHistories());
-            HuntText.ofRun(adopted, directory.state(), directory.path()).forEach(console);
+            HuntText.ofRun(adopted, took, directory.state(), directory.path()).forEach(console);
         } finally {
             lock.unlock();
         }
@@ -149,6 +173,14 @@ public final class Hunt implements AutoCloseable {
 
     /** Hunts until a limit is reached. Returns the closing lines and the exit code, or nothing if it was stopped. */
     public Optional<HuntResult> perform() throws IOException, InterruptedException {
+        return perform(1);
+    }
+
+    /** Does the same with up to this many clusters at once. */
+    public Optional<HuntResult> perform(int jobs) throws IOException, InterruptedException {
+        if (jobs < 1) {
+            throw new IllegalArgumentException("jobs must be positive: " + jobs);
+        }
         lock.lock();
         try {
             for (long seed : directory.unrecorded()) {
@@ -159,55 +191,73 @@ public final class Hunt implements AutoCloseable {
             console.accept(HuntText.opening(directory.state(), directory.path()));
             status = HuntText.status(directory.state(), limits);
             markNanos = timing.nanos().getAsLong();
-            String why = hunt();
+            String why = hunt(jobs);
             return stopped ? Optional.empty() : Optional.of(HuntResult.of(directory.state(), directory.path(), why));
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            try {
+                stop(); // No cluster may outlive the hunt.
+            } catch (IOException alsoFailed) {
+                e.addSuppressed(alsoFailed);
+            }
+            throw e;
         } finally {
             lock.unlock();
         }
     }
 
     /** Returns why the hunt ended. */
-    private String hunt() throws IOException, InterruptedException {
+    private String hunt(int jobs) throws IOException, InterruptedException {
         Set<Long> tried = new HashSet<>();
-        int failuresInARow = 0;
-        boolean foundNew = false;
-        while (true) {
-            shrinkFindings();
-            Optional<String> over = whyOver(failuresInARow, foundNew);
+        while (!stopped) {
+            recordEndedRuns();
+            if (open.isEmpty()) {
+                shrinkFindings();
+            }
+            Optional<String> over = whyOver();
             OptionalLong seed = nextSeed(tried);
-            if (over.isPresent() || seed.isEmpty()) {
+            if (over.isEmpty() && seed.isPresent() && hasRoom(jobs) && shrinkBudget().isEmpty()) {
+                tried.add(seed.getAsLong());
+                begin(seed.getAsLong());
+            } else if (open.isEmpty()) {
                 return over.orElse("The hunt has done its runs.");
+            } else {
+                awaitNews();
             }
-            tried.add(seed.getAsLong());
-            Optional<HuntedRun> run = run(seed.getAsLong());
-            if (run.isPresent()) {
-                HuntState after = directory.state();
-                HuntText.ofRun(run.get(), after, directory.path()).forEach(console);
-                status = HuntText.status(after, limits);
-                if (after.runs().size() % HuntText.RUNS_PER_STATUS == 0) {
-                    console.accept(status);
-                }
-                failuresInARow = run.get().ending() == Ending.FAILED ? failuresInARow + 1 : 0;
-                foundNew = !HuntText.newFindings(run.get(), after).isEmpty();
-            }
+        }
+        return whyOver().orElseThrow();
+    }
+
+    /**
+     * Each job has one cluster and at most one more run that is being judged, which bounds the memory. With
+     * {@code --fail-fast} a job waits for the verdict, or the hunt would end a whole run later.
+     */
+    private boolean hasRoom(int jobs) {
+        return open.stream().filter(run -> run.hasNodes).count() < jobs
+                && open.size() < (limits.failFast() ? jobs : 2 * jobs);
+    }
+
+    /** Every open run has a deadline, so news will come. */
+    private void awaitNews() throws InterruptedException {
+        lock.unlock();
+        try {
+            news.acquire();
+        } finally {
+            lock.lock();
         }
     }
 
-    private Optional<String> whyOver(int failuresInARow, boolean foundNew) {
+    private Optional<String> whyOver() {
         if (stopped) {
             return Optional.of("The hunt was interrupted.");
-        } else if (isStuck()) {
+        } else if (stuck) {
             return Optional.of("The hunt ended early, since a run that hung could not be stopped.");
         } else if (failuresInARow >= FAILURES_IN_A_ROW_MAX) {
             return Optional.of("The hunt ended early, since Minos failed in " + failuresInARow + " runs in a row.");
         } else if (foundNew && limits.failFast()) {
             return Optional.of("--fail-fast ended the hunt at a new finding.");
         }
-        return limits.isTimeUp(directory.state()) ? Optional.of("The time is up.") : Optional.empty();
-    }
-
-    private boolean isStuck() {
-        return step != null && !step.isDone();
+        Duration unrecorded = open.isEmpty() ? Duration.ZERO : since(markNanos);
+        return limits.isTimeUp(directory.state(), unrecorded) ? Optional.of("The time is up.") : Optional.empty();
     }
 
     /** As in a campaign, a run that an earlier process left without a judgement is done again first. */
@@ -223,33 +273,57 @@ public final class Hunt implements AutoCloseable {
         return seeds(hunt.firstSeed(), hunt.campaign().shard()).filter(seed -> !used.contains(seed)).findFirst();
     }
 
-    /** Returns nothing if the hunt was stopped meanwhile. */
-    private Optional<HuntedRun> run(long seed) throws IOException, InterruptedException {
-        Path place = directory.begin(seed);
-        seedUnderWay = seed;
-        Optional<DrawnScenario> scenario = Optional.empty();
-        Throwable failure = null;
+    private void begin(long seed) throws IOException {
+        Path file = directory.begin(seed).resolve(HuntDirectory.SCENARIO);
+        var run = new OpenRun(seed, timing.nanos().getAsLong());
+        open.add(run);
         try {
             DrawnScenario drawn = runner.draw(seed);
-            scenario = Optional.of(drawn);
+            run.scenario = Optional.of(drawn);
             directory.writeScenario(seed, drawn);
-            await(new DeadlineThread<>("hunt-run", () -> {
-                runner.run(place.resolve(HuntDirectory.SCENARIO), seed);
-                return place;
-            }), drawn.scenario().expectedRunTime());
-        } catch (ExecutionException e) {
-            failure = e.getCause();
+            Duration expected = drawn.scenario().expectedRunTime();
+            DeadlineThread<Path> step = start("hunt-run", () -> {
+                runner.run(file, seed, () -> {
+                    run.hasNodes = false;
+                    news.release();
+                });
+                return file;
+            });
+            Daemons.start("hunt-deadline", () -> supervise(run, step, expected));
         } catch (RuntimeException e) {
-            failure = e;
+            run.failure = e;
+            run.ended = true;
         }
-        if (stopped) {
-            return Optional.empty();
+    }
+
+    private void supervise(OpenRun run, DeadlineThread<?> step, Duration expected) {
+        try {
+            await(step, expected);
+        } catch (ExecutionException | InterruptedException e) {
+            run.failure = Objects.requireNonNullElse(e.getCause(), e);
+        } finally {
+            run.ended = true;
+            news.release();
         }
-        seedUnderWay = null;
-        if (failure != null) {
-            writeFailure(failure, place);
+    }
+
+    private void recordEndedRuns() throws IOException {
+        for (OpenRun run : open.stream().filter(each -> each.ended).toList()) {
+            open.remove(run);
+            Throwable failure = run.failure;
+            if (failure != null) {
+                writeFailure(failure, directory.place(run.seed));
+            }
+            HuntedRun recorded = directory.end(run.seed, run.scenario, sinceMark(), limits.keepHistories());
+            HuntState after = directory.state();
+            HuntText.ofRun(recorded, since(run.startNanos), after, directory.path()).forEach(console);
+            status = HuntText.status(after, limits);
+            if (after.runsEnded() % HuntText.RUNS_PER_STATUS == 0) {
+                console.accept(status);
+            }
+            failuresInARow = recorded.ending() == Ending.FAILED ? failuresInARow + 1 : 0;
+            foundNew |= !HuntText.newFindings(recorded, after).isEmpty();
         }
-        return Optional.of(directory.end(seed, scenario, sinceMark(), limits.keepHistories()));
     }
 
     /** What a run wrote about its own failure stays, unless it only reacted to the deadline. */
@@ -261,15 +335,15 @@ public final class Hunt implements AutoCloseable {
     }
 
     private void shrinkFindings() throws IOException, InterruptedException {
-        while (!stopped && !isStuck()) {
-            HuntState hunt = directory.state();
-            Optional<Duration> budget = limits.shrinkBudget(hunt);
-            List<HuntFinding> waiting = hunt.unshrunk();
-            if (budget.isEmpty() || waiting.isEmpty()) {
-                return;
-            }
-            shrink(waiting.get(0), budget.get());
+        for (var budget = shrinkBudget(); !stopped && !stuck && budget.isPresent(); budget = shrinkBudget()) {
+            shrink(directory.state().unshrunk().get(0), budget.get());
         }
+    }
+
+    /** Returns the time for the next finding; empty if none is to be shrunk now. */
+    private Optional<Duration> shrinkBudget() {
+        HuntState hunt = directory.state();
+        return limits.shrinkBudget(hunt).filter(budget -> !hunt.unshrunk().isEmpty());
     }
 
     private void shrink(HuntFinding finding, Duration budget) throws IOException, InterruptedException {
@@ -279,7 +353,7 @@ public final class Hunt implements AutoCloseable {
         findingUnderWay = finding;
         ShrinkOutput output;
         try {
-            output = await(new DeadlineThread<>("hunt-shrink",
+            output = awaitUnlocked(start("hunt-shrink",
                     () -> runner.shrink(run, finding.symptom(), out, budget)), budget);
         } catch (ExecutionException e) {
             Throwable failure = Objects.requireNonNullElse(e.getCause(), e);
@@ -302,14 +376,35 @@ public final class Hunt implements AutoCloseable {
         status = HuntText.status(directory.state(), limits);
     }
 
-    private <T> T await(DeadlineThread<T> begun, Duration expected) throws ExecutionException, InterruptedException {
-        step = begun;
+    private <T> DeadlineThread<T> start(String name, Callable<T> work) {
+        var step = new DeadlineThread<>(name, work);
+        steps.removeIf(DeadlineThread::isDone);
+        steps.add(step);
+        return step;
+    }
+
+    private <T> T await(DeadlineThread<T> step, Duration expected) throws ExecutionException, InterruptedException {
+        try {
+            return step.await(timing.deadline().apply(expected), timing.grace());
+        } finally {
+            if (!step.isDone()) {
+                stuck = true;
+            }
+        }
+    }
+
+    private <T> T awaitUnlocked(DeadlineThread<T> step, Duration expected)
+            throws ExecutionException, InterruptedException {
         lock.unlock();
         try {
-            return begun.await(timing.deadline().apply(expected), timing.grace());
+            return await(step, expected);
         } finally {
             lock.lock();
         }
+    }
+
+    private Duration since(long nanos) {
+        return Duration.ofNanos(timing.nanos().getAsLong() - nanos);
     }
 
     /** Returns the time since the last step ended, so that all of the hunt's time is some step's. */
@@ -320,19 +415,18 @@ public final class Hunt implements AutoCloseable {
     }
 
     /**
-     * Ends the hunt from another thread, and removes the files of the step that was under way. A run that has its
+     * Ends the hunt from another thread, and removes the files of the steps that were under way. A run that has its
      * judgement already stays, and is recorded when the hunt goes on.
      */
     public void stop() throws IOException, InterruptedException {
         stopped = true;
+        news.release();
         lock.lock();
         try {
-            boolean judged = seedUnderWay != null && directory.isJudged(seedUnderWay);
-            if (step != null) {
-                step.stop(timing.grace());
-            }
-            if (seedUnderWay != null && !judged) {
-                directory.discard(seedUnderWay);
+            List<OpenRun> unjudged = open.stream().filter(run -> !directory.isJudged(run.seed)).toList();
+            DeadlineThread.stopAll(steps, timing.grace());
+            for (OpenRun run : unjudged) {
+                directory.discard(run.seed);
             }
             if (findingUnderWay != null) {
                 FileTrees.delete(directory.place(findingUnderWay));

@@ -31,8 +31,9 @@ public record HuntLimits(Optional<Duration> time, int runs, Duration shrink, boo
         return new HuntLimits(time.map(more::plus), runs, shrink, failFast, keepHistories);
     }
 
-    boolean isTimeUp(HuntState hunt) {
-        return time.filter(limit -> hunt.spent().compareTo(limit) >= 0).isPresent();
+    /** @param unrecorded the time since the last step ended */
+    boolean isTimeUp(HuntState hunt, Duration unrecorded) {
+        return time.filter(limit -> hunt.spent().plus(unrecorded).compareTo(limit) >= 0).isPresent();
     }
 
     /** Returns how long the next finding may be shrunk; empty if too little is left. */

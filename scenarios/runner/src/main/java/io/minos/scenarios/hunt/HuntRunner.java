@@ -27,6 +27,15 @@ public interface HuntRunner {
     void run(Path scenarioFile, long seed) throws IOException;
 
     /**
+     * Does the same, and may let the next run start before this one is judged.
+     *
+     * @param nodesStopped to be called when the run no longer needs its nodes
+     */
+    default void run(Path scenarioFile, long seed, Runnable nodesStopped) throws IOException {
+        run(scenarioFile, seed);
+    }
+
+    /**
      * Repeats and shrinks the violation with this symptom.
      *
      * @param out an empty directory

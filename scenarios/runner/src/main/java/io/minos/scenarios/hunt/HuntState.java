@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /**
  * All that a hunt has done so far. It is derived from the directories of its runs and findings.
  *
- * @param runs in the order in which they began
+ * @param runs in the order in which they ended
  * @param shrunk by the names of their directories
  */
 record HuntState(HuntSubject subject, long firstSeed, CampaignState campaign, List<HuntedRun> runs, Triage triage,
@@ -42,9 +42,13 @@ record HuntState(HuntSubject subject, long firstSeed, CampaignState campaign, Li
                 .takeWhile(run -> run.seed() != seed).mapToLong(run -> run.features().millis()).sum());
     }
 
+    int runsEnded() {
+        return runs.size() - runs(Ending.MISSING).size();
+    }
+
     long runsPerHour() {
         long millis = spentRunning().toMillis();
-        return millis == 0 ? 0 : Math.round(runs.size() * (double) Duration.ofHours(1).toMillis() / millis);
+        return millis == 0 ? 0 : Math.round(runsEnded() * (double) Duration.ofHours(1).toMillis() / millis);
     }
 
     List<HuntedRun> runs(Ending ending) {

@@ -35,7 +35,7 @@ final class HuntText {
         return "Hunting on " + hunt.subject().title() + " from seed " + hunt.firstSeed()
                 + (shard.equals(Shard.WHOLE) ? "" : ", shard " + shard) + ", in " + directory
                 + (hunt.runs().stream().allMatch(run -> run.seed() == Hunt.PREPARATION_SEED) ? ""
-                        : "; resuming after " + Units.count(hunt.runs().size() - hunt.runs(Ending.MISSING).size(), "run")
+                        : "; resuming after " + Units.count(hunt.runsEnded(), "run")
                                 + " and " + time(hunt.spent()));
     }
 
@@ -43,7 +43,7 @@ final class HuntText {
     static String status(HuntState hunt, HuntLimits limits) {
         FeatureCoverage coverage = hunt.coverage();
         return time(hunt.spent()) + limits.time().map(limit -> " of " + time(limit)).orElse("") + ": "
-                + Units.count(hunt.runs().size(), "run") + ", " + hunt.runsPerHour() + " an hour, "
+                + Units.count(hunt.runsEnded(), "run") + ", " + hunt.runsPerHour() + " an hour, "
                 + coverage.reached().size() + "/" + coverage.possible().size() + " features, "
                 + hunt.triage().counts();
     }
@@ -62,12 +62,12 @@ final class HuntText {
     }
 
     /** Returns the run's own line, followed by what is new in it. */
-    static List<String> ofRun(HuntedRun run, HuntState after, Path directory) {
+    static List<String> ofRun(HuntedRun run, Duration took, HuntState after, Path directory) {
         // Of a run with a verdict, only the faults that took effect are listed.
         List<Feature> features = run.features().met().isEmpty() ? run.features().drawn() : run.features().met();
         List<String> lines = new ArrayList<>();
         lines.add(String.format(Locale.ROOT, "seed %d  %-7s %3d s  %-10s  %-7s  %s  %s%s", run.seed(), run.ending(),
-                Math.round(run.features().millis() / 1e3),
+                Math.round(took.toMillis() / 1e3),
                 String.join("", RunFeatures.values(features, Feature.PROFILE)), nodes(run),
                 column(RunFeatures.values(features, Feature.WORKLOAD), ""),
                 column(RunFeatures.values(features, Feature.FAULT), withoutFaults(run)), remark(run, after)).strip());

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * What a hunt adds to the directory of a run, as {@value #FILE}.
  *
- * @param millis how much of the hunt's time the run took
+ * @param millis its share of the hunt's time: from the end of the step before it to its own end
  * @param drawn the features of its scenario, and the assertions that its programs declared or evaluated
  * @param met those of them that the run tested: none without a verdict, and a fault only if it took effect
  */

@@ -461,7 +461,8 @@ final class FinalPhase implements LoadDriver {
             listed(Operation.request(new Action.Administration.MemberList()));
             String remover = nodes.get((turn + 1) % nodes.size());
             added.map(answer -> ((Action.Administration.MemberAdd) answer.told()).id())
-                    .ifPresent(id -> askDirectly(remover, Operation.request(new Action.Administration.MemberRemove(id))));
+                    .ifPresent(id -> askDirectly(remover,
+                            Operation.request(new Action.Administration.MemberRemove(id))));
         }
     }
 

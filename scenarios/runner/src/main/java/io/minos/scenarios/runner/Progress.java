@@ -26,6 +26,7 @@ public final class Progress {
     private volatile String faults = "";
     private volatile String remark = "";
     private final Consumer<String> notices;
+    private volatile Runnable afterStop = () -> { };
     private long rateAtNanos = startNanos;
     private long rateAtOk;
     private long rate;
@@ -38,6 +39,15 @@ public final class Progress {
     /** @param notices takes, from any thread, what a person must read at once, such as that a heal has failed */
     public Progress(Consumer<String> notices) {
         this.notices = notices;
+    }
+
+    /** Sets what is called when the run has stopped its nodes, and only its judgement is left. */
+    public void whenNodesStop(Runnable listener) {
+        afterStop = listener;
+    }
+
+    void nodesStopped() {
+        afterStop.run();
     }
 
     void notice(String text) {

@@ -175,6 +175,7 @@ final class Runner implements Closeable {
     Judgement judge(Duration timePerCheck, boolean keepData) throws IOException {
         endRequests();
         stopAndReadLogs();
+        progress.nodesStopped();
         return judgeRecorded(timePerCheck, keepData);
     }
 

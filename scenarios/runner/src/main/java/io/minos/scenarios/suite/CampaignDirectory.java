@@ -261,6 +261,10 @@ public final class CampaignDirectory implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        if (index >= 0 && campaign.isHunt()) {
+            // A hunt lists its runs as they end, so that the first run of a finding stays the first.
+            campaign = campaign.withRuns(Stream.concat(without(run), Stream.of(runs.get(index))).toList());
+        }
         campaign = campaign.with(each -> each.name().equals(run) ? asRecorded(each) : each);
         write();
     }

@@ -1,31 +1,65 @@
 package io.minos.scenarios.cli.internal;
 
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.util.ContextInitializer;
-import ch.qos.logback.core.joran.spi.JoranException;
+import ch.qos.logback.classic.PatternLayout;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.minos.scenarios.internal.run.Destination;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log that a run writes into its own directory. */
-public final class RunLog {
-    private static final String PROPERTY = "minos.log";
+/** The log that a run writes into its own directory. Runs may overlap, so each thread knows the log of its run. */
+public final class RunLog extends AppenderBase<ILoggingEvent> {
+    private static final String NAME = "run";
+    private static final ThreadLocal<Path> FILE = new InheritableThreadLocal<>();
 
-    private RunLog() {}
+    private final PatternLayout layout = new PatternLayout();
+    /** Takes the lines of threads that belong to no run. */
+    private volatile Path latest;
 
-    /** From now on; what was logged before stays where it is. */
-    public static void in(Path directory) {
-        boolean first = System.getProperty(PROPERTY) == null;
-        System.setProperty(PROPERTY, directory.resolve(Destination.LOG).toString());
-        if (first) {
-            return; // read when the first line is logged
+    private RunLog(LoggerContext logback, Path file) {
+        latest = file;
+        setName(NAME);
+        setContext(logback);
+        layout.setContext(logback);
+        layout.setPattern("%d{HH:mm:ss.SSS} %-5level %thread %logger{20} %msg%n");
+    }
+
+    /** Makes this thread, and those that it starts from now on, log into the directory. */
+    public static synchronized void in(Path directory) {
+        Path file = directory.resolve(Destination.LOG);
+        FILE.set(file);
+        write(file, "", StandardOpenOption.CREATE);
+        var logback = (LoggerContext) LoggerFactory.getILoggerFactory();
+        var root = logback.getLogger(Logger.ROOT_LOGGER_NAME);
+        if (root.getAppender(NAME) instanceof RunLog attached) {
+            attached.latest = file;
+        } else {
+            var appender = new RunLog(logback, file);
+            appender.start();
+            root.addAppender(appender);
         }
-        LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-        context.reset();
+    }
+
+    @Override
+    protected void append(ILoggingEvent event) {
+        if (!layout.isStarted()) {
+            layout.start();
+        }
+        write(Objects.requireNonNullElse(FILE.get(), latest), layout.doLayout(event), StandardOpenOption.WRITE);
+    }
+
+    private static void write(Path file, String text, StandardOpenOption option) {
         try {
-            new ContextInitializer(context).autoConfig();
-        } catch (JoranException e) {
-            throw new IllegalStateException("the log cannot be written into " + directory, e);
+            Files.write(file, text.getBytes(StandardCharsets.UTF_8), option, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            // The run's directory was deleted, or the disk is full, which the run reports itself.
         }
     }
 }

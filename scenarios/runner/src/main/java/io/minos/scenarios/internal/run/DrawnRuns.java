@@ -78,6 +78,7 @@ public final class DrawnRuns implements HuntRunner {
     /** Without a file, the cluster is that of this built-in scenario. */
     private static final String PLAIN = "smoke";
     private static final Duration DEFAULT_TIME = Duration.ofMinutes(30);
+    private static final int JOBS_MAX = 32;
     /** Leaves room for all seeds that follow the first. */
     private static final long SEED_MAX = 1_000_000_000_000_000_000L;
 
@@ -91,6 +92,7 @@ public final class DrawnRuns implements HuntRunner {
     private final MachineSpeed speed = new MachineSpeed(MachineSpeed::freeProcessors);
     private volatile ScenarioDraw draw;
     private Optional<Path> previous = Optional.empty();
+    private int jobs = 1;
 
     private DrawnRuns(RunEnvironment environment, Scenario subject, List<Integer> nodeCounts,
             List<String> otherVersions, Map<String, String> set, boolean failFast) {
@@ -269,15 +271,42 @@ public final class DrawnRuns implements HuntRunner {
 
     @Override
     public void run(Path scenarioFile, long seed) throws IOException {
+        run(scenarioFile, seed, () -> { });
+    }
+
+    @Override
+    public void run(Path scenarioFile, long seed, Runnable nodesStopped) throws IOException {
         Path directory = scenarioFile.resolveSibling("");
         environment.logInto(directory);
         RunSeries.Part run = new RunRequest(environment).failFast(failFast)
                 .unsegmented(scenarioFile.toString(), seed);
         try (var transcript = PlainText.on(Console.on(Files.newOutputStream(directory.resolve(TRANSCRIPT)), UTF_8))) {
-            run.perform(directory, transcript);
+            run.perform(directory, transcript, usesOtherHosts() ? () -> { } : nodesStopped);
         }
         Optional.of(directory.resolve(Reports.RESULT)).filter(Files::exists)
                 .ifPresent(result -> speed.observe(JudgementFile.read(result).performance()));
+    }
+
+    /** The ports, files and packet filters of other hosts belong to one run until its very end. */
+    private boolean usesOtherHosts() {
+        return subject.cluster().hosts().filter(hosts -> !hosts.areNamespaces()).isPresent();
+    }
+
+    /**
+     * Lets the hunt run so many clusters at once.
+     *
+     * @throws ScenarioException if the number is out of range, or the clusters would share other hosts
+     */
+    public DrawnRuns jobs(int count) {
+        String option = environment.parameter("--jobs");
+        if (count < 1 || count > JOBS_MAX) {
+            throw new ScenarioException(option + " must be from 1 to " + JOBS_MAX + ", not " + count);
+        } else if (count > 1 && usesOtherHosts()) {
+            throw new ScenarioException(option + " needs nodes on this machine, since a fault on a host would hit "
+                    + "every cluster there; leave it out, and give each shard its own hosts");
+        }
+        jobs = count;
+        return this;
     }
 
     @Override
@@ -328,7 +357,7 @@ public final class DrawnRuns implements HuntRunner {
                 hunt.extend();
             }
             learnIoPoints(hunt, store, directory, line -> print(line, terminal));
-            result = hunt.perform();
+            result = hunt.perform(jobs);
         }
         result.ifPresent(ended -> concluded(ended, terminal));
         return result.orElse(new HuntResult(ExitCodes.HARNESS_FAILED, List.of()));

@@ -2,12 +2,11 @@ package io.minos.scenarios.internal.run;
 
 import io.minos.checker.verdict.Performance;
 import io.minos.nemesis.internal.threads.Daemons;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
@@ -52,20 +51,19 @@ final class MachineSpeed {
         return (int) Math.round(Math.max(1, Math.min(SLOWDOWN_MAX, worst)));
     }
 
-    /** Returns how many processors two busy threads get. */
+    /** Returns how many processors this process gets with two busy threads. What judging takes will soon be free. */
     static double freeProcessors() {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        if (!threads.isCurrentThreadCpuTimeSupported() || !threads.isThreadCpuTimeEnabled()) {
+        Optional<Duration> before = ProcessHandle.current().info().totalCpuDuration();
+        if (before.isEmpty()) {
             return PROCESSORS;
         }
-        long endNanos = System.nanoTime() + PROBE_NANOS;
-        List<CompletableFuture<Long>> probes = Stream.generate(() -> CompletableFuture.supplyAsync(() -> {
-            long before = threads.getCurrentThreadCpuTime();
-            while (System.nanoTime() - endNanos < 0) {
+        long startNanos = System.nanoTime();
+        Stream.generate(() -> CompletableFuture.runAsync(() -> {
+            while (System.nanoTime() - startNanos < PROBE_NANOS) {
                 Thread.onSpinWait();
             }
-            return threads.getCurrentThreadCpuTime() - before;
-        }, probe -> Daemons.start("speed-probe", probe))).limit(PROCESSORS).toList();
-        return (double) probes.stream().mapToLong(CompletableFuture::join).sum() / PROBE_NANOS;
+        }, probe -> Daemons.start("speed-probe", probe))).limit(PROCESSORS).toList().forEach(CompletableFuture::join);
+        Duration used = ProcessHandle.current().info().totalCpuDuration().orElseThrow().minus(before.get());
+        return Math.min(PROCESSORS, (double) used.toNanos() / (System.nanoTime() - startNanos));
     }
 }

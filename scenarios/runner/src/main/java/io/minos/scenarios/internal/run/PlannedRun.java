@@ -39,8 +39,8 @@ import java.util.SplittableRandom;
  * @param written the scenario as its file has it
  */
 record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed, String again, StoreProgram program,
-        Optional<URI> toxiproxy, boolean keep, boolean failFast, Duration checkTime, Scenario written)
-        implements RunSeries.Part {
+        Optional<URI> toxiproxy, boolean keep, boolean failFast, Duration checkTime, Scenario written,
+        Runnable nodesStopped) implements RunSeries.Part {
     /** As directories are called. */
     @Override
     public String name() {
@@ -68,6 +68,12 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
                 return judgement;
             }
         });
+    }
+
+    @Override
+    public Judgement perform(Path directory, PrintWriter terminal, Runnable listener) {
+        return new PlannedRun(environment, plan, segments, seed, again, program, toxiproxy, keep, failFast, checkTime,
+                written, listener).perform(directory, terminal);
     }
 
     /** A full disk must not turn a violation into a failure of Minos. */
@@ -124,6 +130,7 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
 
     private Judgement perform(ManagedCluster cluster, Options options, PrintWriter terminal) throws Exception {
         var progress = ProgressLine.withNotices(terminal);
+        progress.whenNodesStop(nodesStopped);
         try (var printer = ProgressLine.printer(progress::line, terminal)) {
             if (segments > 1) {
                 return new LongRun(plan, options, segments, cluster, progress, line -> {

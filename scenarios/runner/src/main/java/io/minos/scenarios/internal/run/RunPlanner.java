@@ -76,9 +76,10 @@ public final class RunPlanner {
     Planned planSegments(String source, Scenario chosen, int segments) {
         Scenario written = Catalogue.written(source, set);
         StoreProgram program = environment.program(chosen.cluster().target());
+        Preloading.digest(program);
         Plan plan = located(source, () -> Plan.of(chosen, program, askHosts));
         return new Planned(plan, segments, (seed, again) -> new PlannedRun(environment, plan, segments, seed, again,
-                program, toxiproxy, keep, failFast, checkTime, written));
+                program, toxiproxy, keep, failFast, checkTime, written, () -> { }));
     }
 
     private Planned ofMaelstrom(String source, Scenario chosen) {

@@ -45,6 +45,11 @@ public final class RunSeries {
 
         /** @param directory new, and this run's own */
         Judgement perform(Path directory, PrintWriter terminal);
+
+        /** @param nodesStopped may be called before the judgement, as soon as another cluster can start */
+        default Judgement perform(Path directory, PrintWriter terminal, Runnable nodesStopped) {
+            return perform(directory, terminal);
+        }
     }
 
     /** A run under another name, after which something is done however it ends. */

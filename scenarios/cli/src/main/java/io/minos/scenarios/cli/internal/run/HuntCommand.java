@@ -63,6 +63,11 @@ public final class HuntCommand extends StoreCommand {
     @Option(names = "--runs", paramLabel = "N", description = "Stop after this many runs, summed over all invocations.")
     private @Nullable Integer runs;
 
+    @Option(names = "--jobs", paramLabel = "N", defaultValue = "1",
+            description = "Run this many clusters at once, up to 32. Allow about two processors for each "
+                    + "(default: ${DEFAULT-VALUE}).")
+    private int jobs;
+
     @Option(names = "--out", paramLabel = "DIR",
             description = "Hunt directory: new, empty, or that of the hunt to resume (default: runs/<time>-hunt). "
                     + "Each shard writes to its own subdirectory.")
@@ -124,7 +129,7 @@ public final class HuntCommand extends StoreCommand {
         var drawn = DrawnRuns.of(new CommandLineEnvironment(baseline.read()), Optional.ofNullable(file), targets,
                 Overrides.none().setting(set.values())
                         .on(Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text))),
-                avoidKnownBugs, failFast);
+                avoidKnownBugs, failFast).jobs(jobs);
         if (dryRun) {
             Optional.ofNullable(out).ifPresent(given -> drawn.useIoPoints(CampaignRuns.directory(given, part)));
             long first = Hunt.seeds(seed != null ? seed : RunRequest.freshSeed(), part).findFirst().orElseThrow();
