@@ -168,6 +168,20 @@ class HuntTest extends HuntFixture {
     }
 
     @Test
+    void a_finding_of_the_run_that_prepared_it_ends_a_hunt_that_fails_fast() throws Exception {
+        Path prepared = Files.createDirectories(root.resolve("prepared"));
+        Files.writeString(prepared.resolve("scenario.yaml"), FakeHuntRunner.DRAWN.text());
+        violating("gap").perform(prepared, Hunt.PREPARATION_SEED);
+
+        try (Hunt hunt = open(new HuntLimits(Optional.empty(), 9, Duration.ZERO, true))) {
+            hunt.adopt(prepared, Duration.ofSeconds(15));
+            assertThat(hunt.perform().orElseThrow().exitCode()).isEqualTo(1);
+        }
+
+        assertThat(runner.performed).isEmpty();
+    }
+
+    @Test
     void a_known_bug_is_invalid_but_only_a_new_finding_ends_a_hunt_that_fails_fast() throws Exception {
         runner.behaviours.put(1L, violating(KNOWN));
         runner.behaviours.put(3L, violating("gap"));

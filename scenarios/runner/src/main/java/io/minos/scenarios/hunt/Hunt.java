@@ -161,6 +161,7 @@ public final class Hunt implements AutoCloseable {
             DrawnScenario prepared = stored(PREPARATION_SEED, Optional.empty());
             HuntedRun adopted = directory.end(PREPARATION_SEED, Optional.of(prepared), took, limits.keepHistories());
             HuntText.ofRun(adopted, took, directory.state(), directory.path()).forEach(console);
+            foundNew |= !HuntText.newFindings(adopted, directory.state()).isEmpty();
         } finally {
             lock.unlock();
         }
