@@ -1,7 +1,9 @@
 package io.minos.nemesis.process;
 
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -9,6 +11,9 @@ import java.util.stream.Stream;
 
 /** The state of processes, from {@code /proc} (proc(5)). */
 public final class ProcFs {
+    /** The line has a short name and 51 numbers of at most 20 digits. */
+    private static final int STAT_BYTES_MAX = 2048;
+
     private ProcFs() {}
 
     /**
@@ -26,8 +31,10 @@ public final class ProcFs {
 
     /** The fields of {@code /proc/PID/stat} from the state on: state, parent, process group, session … */
     static Optional<String[]> stat(long pid) {
-        try {
-            String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
+        // This runs for every process of the machine, and Files.readString makes twice as many system calls.
+        try (var file = new FileInputStream("/proc/" + pid + "/stat")) {
+            byte[] line = new byte[STAT_BYTES_MAX];
+            String stat = new String(line, 0, file.read(line), StandardCharsets.ISO_8859_1);
             // The command's name is in parentheses and may hold anything, so the state is what follows the last of them.
             return Optional.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "));
         } catch (IOException | IndexOutOfBoundsException e) {

@@ -85,8 +85,10 @@ public final class NodeResources {
     /** Sums a gauge over its labels. The text is in Prometheus's format, is JSON, or has a name and a value a line. */
     static OptionalLong gauge(String metrics, String name) {
         String quoted = Pattern.quote(name);
+        // The pattern is tried at every character, and a page of metrics has hundreds of kilobytes.
+        String lines = metrics.lines().filter(line -> line.contains(name)).collect(Collectors.joining("\n"));
         return Pattern.compile("(?m)(?:^" + quoted + "(?:\\{.*})?|\"" + quoted + "\")[ \\t:=]++"
-                        + "(-?\\d++(?:\\.\\d++)?(?:[eE][-+]?\\d++)?)").matcher(metrics).results()
+                        + "(-?\\d++(?:\\.\\d++)?(?:[eE][-+]?\\d++)?)").matcher(lines).results()
                 .mapToLong(found -> Math.round(Double.parseDouble(found.group(1)))).reduce(Long::sum);
     }
 }
