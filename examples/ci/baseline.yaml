@@ -1,2 +1,2 @@
-# The findings that do not fail a job. "minos accept" adds entries; see docs/baseline.md.
+# The findings that do not fail a job. "minos accept" adds entries; see docs/ci.md.
 accepted: []

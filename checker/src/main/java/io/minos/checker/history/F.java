@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * The names in {@link Event#f()}. What clients and operators ask and are told is in the records of {@link Action}, each under
- * its {@link Action.Name}; docs/histories.md has the same as a table. Keys and values are strings. A {@code kv} is
+ * its {@link Action.Name}; docs/history-format.md has the same as a table. Keys and values are strings. A {@code kv} is
  * {@code {"key","value","create","mod","version","lease"?}}, a missing key is {@code null}.
  *
  * <p>A linearizable read is the default; {@code "serializable":true} in an invocation asks for the member's own state. Values are
@@ -98,7 +98,7 @@ public final class F {
     public static final String FAULT_MISSED = "fault-missed";
     /** {@code {"id","node","restored","revision","count","keys":[[key,state]…]}}: some keys of a node that was backed up, or of its restored copy. */
     public static final String BACKUP_CONTENTS = "backup-contents";
-    /** The last note of a segment of a long run; docs/long-runs.md has its fields. */
+    /** The last note of a segment of a long run; docs/history-format.md has its fields. */
     public static final String SEGMENT_END = "segment-end";
     public static final String RUN = "run";
     public static final String PHASE = "phase";
@@ -116,9 +116,9 @@ public final class F {
     public static final String RATE = "rate";
     /** How many messages the nodes of a Maelstrom run sent to each other. */
     public static final String MESSAGES = "messages";
-    /** {@code {"rows"}}: which parts of etcd's API the clients sent; see docs/coverage.md. */
+    /** {@code {"rows"}}: which parts of etcd's API the clients sent; see client/README.md. */
     public static final String COVERAGE = "coverage";
-    /** What a program reported through Antithesis's SDK, and that some of it is missing; see docs/assertions.md. */
+    /** What a program reported through Antithesis's SDK, and that some of it is missing; see docs/adapters.md. */
     public static final String ASSERTION = "assertion";
     public static final String ASSERTIONS_UNREAD = "assertions-unread";
     /** The workload whose operations are whole programs, and not requests to a node. */

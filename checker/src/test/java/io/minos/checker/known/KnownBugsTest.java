@@ -231,8 +231,9 @@ class KnownBugsTest {
                 .flatMap(store -> StoreProfile.bundled(store).orElseThrow().knownBugs(store).stream())
                 .map(BugDescription::bug).toList()) {
             if (bug.link().isEmpty()) continue; // OwnFindingsTest finds its page.
-            List<String> lines = Files.readAllLines(Path.of("..", "docs",
-                    bug.link().contains("/etcd/") ? "etcd.md" : bug.link().contains("/redis/") ? "redis.md" : "zookeeper.md"));
+            String store = Stream.of("etcd", "redis").filter(bug.link()::contains).findFirst().orElse("zookeeper");
+            List<String> lines = Files.readAllLines(
+                    Path.of("../scenarios/stores/src/main/resources/io/minos/scenarios/store", store, "README.md"));
             assertThat(lines).as(bug.name()).anyMatch(line -> line.startsWith("| [") && line.contains("(" + bug.link() + ") | " + bug.what() + " | " + String.join(", ", bug.mendedIn())));
         }
     }

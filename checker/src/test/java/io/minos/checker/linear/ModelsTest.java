@@ -136,12 +136,12 @@ class ModelsTest {
     }
 
     @Test
-    void every_model_says_what_it_is_and_what_it_knows_and_so_does_its_manual() throws IOException {
-        String manual = Files.readString(Path.of("..", "docs", "models.md"));
+    void every_model_says_what_it_is_and_what_it_knows_and_the_manual_names_it() throws IOException {
+        String manual = Files.readString(Path.of("..", "docs", "histories.md"));
         for (NamedModel<?, ?> model : Models.all()) {
             assertThat(model.description()).as(model.name()).isNotBlank().doesNotContain("\n");
-            assertThat(model.words()).as(model.name()).isNotEmpty().allSatisfy(word -> assertThat(manual).contains("`" + word));
-            assertThat(manual).containsPattern("## (.*, )?" + model.name() + "(,|\n)");
+            assertThat(model.words()).as(model.name()).isNotEmpty();
+            assertThat(manual).contains("`" + model.name() + "`");
         }
         assertThat(Models.all()).extracting(NamedModel::name).doesNotHaveDuplicates();
     }

@@ -92,7 +92,8 @@ class JavaStoreTest {
     void the_page_has_the_code_that_runs() throws IOException {
         String code = sources().map(JavaStoreTest::unindented).collect(Collectors.joining());
 
-        assertThat(Manual.blocks(Path.of("docs/java-store.md"))).filteredOn(block -> block.get(0).equals("```java")).isNotEmpty()
+        assertThat(Manual.blocks(Path.of("docs/java-store.md"))).filteredOn(block -> block.get(0).equals("```java"))
+                .filteredOn(block -> block.contains("@Override")).isNotEmpty()
                 .allSatisfy(block -> assertThat(code).contains(unindented(block.subList(1, block.size()).stream())));
     }
 

@@ -35,18 +35,24 @@ final class Manual {
 
     /** By their paths within the project. */
     static List<Path> pages() {
-        List<Path> pages = new ArrayList<>();
-        collect(ROOT, pages);
-        return pages.stream().map(ROOT::relativize).sorted().toList();
+        return files().stream().filter(file -> file.toString().endsWith(".md") && !file.toString().endsWith(SUMMARY))
+                .toList();
     }
 
-    private static void collect(Path directory, List<Path> pages) {
+    /** Returns the project's files, without what builds and runs have written. */
+    static List<Path> files() {
+        List<Path> files = new ArrayList<>();
+        collect(ROOT, files);
+        return files.stream().map(ROOT::relativize).sorted().toList();
+    }
+
+    private static void collect(Path directory, List<Path> files) {
         for (Path entry : entries(directory)) {
             String name = entry.getFileName().toString();
             if (Files.isDirectory(entry) && !OTHERS_DIRECTORIES.contains(name)) {
-                collect(entry, pages);
-            } else if (name.endsWith(".md") && !name.endsWith(SUMMARY)) {
-                pages.add(entry);
+                collect(entry, files);
+            } else if (Files.isRegularFile(entry)) {
+                files.add(entry);
             }
         }
     }

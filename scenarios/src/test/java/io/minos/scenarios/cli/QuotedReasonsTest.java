@@ -10,13 +10,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Users search the page on UNKNOWN for the reason that they were given, so it must quote the reasons as the code has them. */
+/** Users search the section on UNKNOWN for the reason that they were given, so it must quote the reasons as the code has them. */
 class QuotedReasonsTest {
     private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
 
     @Test
     void every_reason_in_the_table_occurs_in_the_sources() throws IOException {
-        List<String> reasons = Files.readAllLines(Manual.ROOT.resolve("docs/unknown.md")).stream()
+        List<String> reasons = Files.readAllLines(Manual.ROOT.resolve("docs/verdicts.md")).stream()
+                .dropWhile(line -> !line.equals("## UNKNOWN")).skip(1).takeWhile(line -> !line.startsWith("## "))
                 .filter(line -> line.startsWith("| `"))
                 .flatMap(row -> QUOTED.matcher(row.split("\\|")[1]).results())
                 .flatMap(quoted -> Stream.of(quoted.group(1).split("…"))).map(String::strip).toList();

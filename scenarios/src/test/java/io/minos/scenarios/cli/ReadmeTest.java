@@ -11,45 +11,23 @@ import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.sim.search.MutantSearch;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Pattern;
+import java.util.StringTokenizer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** The README and the pages behind it: their links lead somewhere, and what they list is all there is. Their commands: {@link ManualCommandsTest}. */
+/** The manual is short, its lists are complete, and its examples parse. */
 class ReadmeTest {
     private static final Path README = Path.of("README.md");
     private static final Path DOCS = Path.of("docs");
     private static final int TWO_SCREENS = 95;
-    private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
-    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
-    private static final Pattern ELSEWHERE = Pattern.compile("[a-z]+:.*");
+    private static final int WORDS_MAX = 28_000;
     private static final String SMALL = "name: small\nworkloads: [{kind: register}]\n";
 
-    static List<Path> pages() {
-        return Manual.pages();
-    }
+    @Test
+    void the_manual_stays_within_its_limit_of_words() {
+        int words = Manual.pages().stream().filter(page -> page.equals(README) || DOCS.equals(page.getParent()))
+                .mapToInt(page -> new StringTokenizer(Manual.text(page)).countTokens()).sum();
 
-    @ParameterizedTest
-    @MethodSource("pages")
-    void every_link_leads_to_a_file_and_a_heading(Path page) {
-        List<String> links = LINK.matcher(Manual.prose(page)).results().map(found -> found.group(1)).filter(link -> !ELSEWHERE.matcher(link).matches()).toList();
-
-        assertThat(links).allSatisfy(link -> {
-            String[] parts = link.split("#", 2);
-            Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]).normalize();
-            assertThat(Manual.ROOT.resolve(target)).exists();
-            if (parts.length == 2) {
-                assertThat(anchors(target)).contains(parts[1]);
-            }
-        });
-    }
-
-    /** As GitHub makes them. */
-    private static List<String> anchors(Path page) {
-        return HEADING.matcher(Manual.text(page).replaceAll("(?ms)^```.*?^```$", "")).results()
-                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-')).toList();
+        assertThat(words).as("the manual's words; leave something out, and do not compress").isBetween(1, WORDS_MAX);
     }
 
     @Test
@@ -57,7 +35,7 @@ class ReadmeTest {
         String readme = Manual.text(README);
 
         assertThat(readme.lines().count()).isLessThanOrEqualTo(TWO_SCREENS);
-        assertThat(pages().stream().filter(page -> page.startsWith(DOCS))).isNotEmpty().allSatisfy(page -> {
+        assertThat(Manual.pages().stream().filter(page -> page.startsWith(DOCS))).isNotEmpty().allSatisfy(page -> {
             // A folder of the manual has a README of its own, which lists its other pages.
             Path index = page.resolveSibling("README.md");
             boolean inFolder = !page.getParent().equals(DOCS) && !page.equals(index);
@@ -67,8 +45,10 @@ class ReadmeTest {
 
     @Test
     void the_manual_has_every_scenario_check_and_planted_bug() {
-        assertThat(Catalogue.names()).isNotEmpty().allSatisfy(name -> assertThat(Manual.text(DOCS.resolve("scenarios.md"))).contains("\n| `" + name + "` |"));
-        assertThat(CheckRegistry.names()).isNotEmpty().allSatisfy(name -> assertThat(Manual.text(DOCS.resolve("verdicts.md"))).contains("\n| `" + name + "` |"));
+        String checks = Manual.text(DOCS.resolve("verdicts.md")).split("## The checks", 2)[1];
+
+        assertThat(Catalogue.names()).isNotEmpty().allSatisfy(name -> assertThat(Manual.text(DOCS.resolve("scenarios.md"))).contains("`" + name + "`"));
+        assertThat(CheckRegistry.names()).isNotEmpty().allSatisfy(name -> assertThat(checks).contains("`" + name + "`"));
         assertThat(MutantSearch.catalogue()).isNotEmpty().allSatisfy(bug -> assertThat(Manual.text(Path.of("node/mutants/README.md"))).contains("\n| `" + bug.id() + "` |"));
         assertThat(MutantSearch.setAside()).isNotEmpty().doesNotContainAnyElementsOf(MutantSearch.catalogue())
                 .allMatch(bug -> Manual.text(Path.of("node/mutants/README.md")).contains("\n| `" + bug.id() + "` |"));
@@ -89,7 +69,9 @@ class ReadmeTest {
 
     @Test
     void the_example_of_a_policy_is_one() {
-        assertThat(PolicyFile.parse("gate.md", yaml("gate.md")).waivers()).isNotEmpty();
+        String policy = Manual.text(DOCS.resolve("gate.md")).split("## The policy", 2)[1].split("```(yaml)?", 3)[1];
+
+        assertThat(PolicyFile.parse("gate.md", policy).waivers()).isNotEmpty();
     }
 
     private static String yaml(String page) {

@@ -30,7 +30,7 @@ class TutorialTest {
             Files.createSymbolicLink(checkout.resolve(name), Manual.ROOT.resolve(name));
         }
         List<String> lines = Manual.blocks(PAGE).stream().filter(block -> block.get(0).equals("```sh"))
-                .flatMap(block -> block.stream().skip(1)).toList();
+                .flatMap(block -> block.stream().skip(1)).filter(line -> !line.startsWith("git clone ")).toList();
 
         String output = "";
         for (String line : lines) {

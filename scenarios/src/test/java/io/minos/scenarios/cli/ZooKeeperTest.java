@@ -36,7 +36,7 @@ class ZooKeeperTest {
     void a_leader_that_is_cut_off_is_replaced_and_nothing_is_lost() throws Exception {
         Path scenario = Files.writeString(directory.resolve("cut.yaml"), """
                 name: cut
-                # By default, the versions that Debian has lose writes now and then (docs/zookeeper.md).
+                # By default, the versions that Debian has lose writes now and then (docs/stores.md).
                 cluster: {target: zookeeper, nodes: 3, flags: {forceSnapshotSync: true}}
                 workloads: [{kind: register}, {kind: readers}, {kind: set}, {kind: txn}]
                 concurrency: 6

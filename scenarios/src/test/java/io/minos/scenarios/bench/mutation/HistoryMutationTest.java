@@ -292,7 +292,7 @@ class HistoryMutationTest {
 
     @Test
     void the_manual_has_the_table_of_fields_that_no_store_guarantees() throws IOException {
-        String manual = Files.readString(Path.of("..", "docs", "verdicts.md"));
+        String manual = Files.readString(Path.of("..", "checker", "docs", "checks.md"));
 
         UnguaranteedField.ALL.forEach(field -> assertThat(manual).contains("| " + field.what() + " | " + field.source() + " |"));
     }

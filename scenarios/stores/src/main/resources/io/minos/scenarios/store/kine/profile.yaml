@@ -4,7 +4,7 @@ guarantees:
   # SQLite documents that with kine's default, synchronous=NORMAL, a power cut may undo transactions.
   except: [power-cut]
   strongestWith: {sqlite.synchronous: [full, extra]}
-  # kine takes revisions for two keys of its own, and for the rows with which it fills gaps (its docs/flow.md).
+  # kine takes revisions for two keys of its own, and for the rows with which it fills gaps (flow.md in its docs).
   sparseRevisions: true
 
 # Go never ends an idle thread.
