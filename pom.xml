@@ -182,7 +182,8 @@
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.3</version></plugin>
         <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.3</version></plugin>
         <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.13.0</version>
-          <configuration><parameters>true</parameters><compilerArgs><arg>-Xlint:all,-processing,-serial,-try,-classfile</arg></compilerArgs></configuration></plugin>
+          <!-- Linking string concatenation by invokedynamic would take a tenth of a short command. -->
+          <configuration><parameters>true</parameters><compilerArgs><arg>-XDstringConcat=inline</arg><arg>-Xlint:all,-processing,-serial,-try,-classfile</arg></compilerArgs></configuration></plugin>
         <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.2.5</version>
           <configuration>
             <!-- No test JVM lives long enough for the optimizing compiler to pay: it would take nearly half of their processor time.

@@ -69,8 +69,9 @@ contents() { inputs -print0 | LC_ALL=C sort -z | (cd "$home" && xargs -0 "$(sha1
 
 is_built() {
   [ -s "$state/built" ] && [ ! -e "$state/unfinished" ] && [ -f "$home/node/server/target/node-$version.jar" ] && [ -f "$home/scenarios/target/scenarios-$version.jar" ] || return 1
-  local now; now=$(listing)
-  [ "$now" != "$(cat "$state/listing" 2>/dev/null)" ] || return 0
+  local now known=''; now=$(listing)
+  read -r known 2>/dev/null <"$state/listing" || true
+  [ "$now" != "$known" ] || return 0
   contents 2>/dev/null | cmp -s - "$state/built" || return 1
   keep listing "$now" 2>/dev/null || true   # where nothing can be written, the contents are compared every time
 }
@@ -96,13 +97,18 @@ forget() {
 # archive node|scenarios: the class-data archive of a checkout
 archive() {
   is_linux || return 0   # it takes a run
-  local making=$state/warm-up
+  local making=$state/warm-up step
   rm -rf "$making" "$state/$1.jsa"
   mkdir "$making"
-  recording "$1" "$making"
-  # whatever the exit code: on a busy machine a short run may well be UNKNOWN
-  attend timeout 120 "${jvm[@]}" >"$state/$1.archive.log" 2>&1 </dev/null
-  [ -z "$signal" ] || fail "ended by SIG$signal"
+  : >"$state/$1.archive.log"
+  for step in ${1/scenarios/list scenarios}; do
+    recording "$step" "$making"
+    # whatever the exit code: on a busy machine a short run may well be UNKNOWN
+    attend timeout 120 "${jvm[@]}" >>"$state/$1.archive.log" 2>&1 </dev/null
+    [ -z "$signal" ] || fail "ended by SIG$signal"
+  done
+  [ "$ended" != 124 ] || rm -f "$making/$1.jsa"   # it may be cut off
+  keep "$1.archived" "$home"
   mv "$making/$1.jsa" "$state" 2>/dev/null || say "no class-data archive for $1 (see target/$1.archive.log): it will start more slowly"
   rm -rf "$making"
 }

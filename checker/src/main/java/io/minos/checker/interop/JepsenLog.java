@@ -43,7 +43,6 @@ public final class JepsenLog {
     private static final Pattern MENTION = Pattern.compile("\\b(?:jepsen|knossos|elle)\\.(?!util|print)\\w|^\\{.*:type :(?:invoke|ok|fail|info)\\b");
     /** The first lines of a log, which may go on for long before its first event. */
     private static final Pattern PREAMBLE = Pattern.compile("(?![{#;]).{0,100}\\bINFO\\b.{0,100} jepsen\\.(?:core|cli):? (?:- )?(?:Command line|Running test|Test options|Test version).*");
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private JepsenLog() {}
 
@@ -111,9 +110,10 @@ public final class JepsenLog {
     }
 
     private static Optional<Matcher> inJson(String line) {
+        if (line.indexOf('"') < 0) return Optional.empty();
         if (!line.contains(":invoke") && !line.contains(":ok") && !line.contains(":fail") && !line.contains(":info")) return Optional.empty();
         try {
-            for (JsonNode field : JSON.readTree(line)) {
+            for (JsonNode field : Json.MAPPER.readTree(line)) {
                 Optional<Matcher> event = field.isTextual() && !field.textValue().startsWith("{") ? event(PastedText.cleaned(field.textValue())) : Optional.empty();
                 if (event.isPresent()) return event;
             }
@@ -138,5 +138,10 @@ public final class JepsenLog {
             if (!cutOff || !e.unfinished()) throw pairs.wrong(number, "the value is not EDN: " + e.getMessage());
             pairs.cutOff("an event has no end");
         }
+    }
+
+    /** Is set up at its first use, which takes longer than a small check. */
+    private static final class Json {
+        static final ObjectMapper MAPPER = new ObjectMapper();
     }
 }

@@ -1,7 +1,5 @@
 package io.minos.checker.judge;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.availability.AvailabilityReckoning;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.ExcusingCheck;
@@ -71,7 +69,6 @@ public final class Judge {
     /** The fact of a run with a sentence about what {@code --fail-fast} did to it. */
     public static final String FAIL_FAST = "failFast";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int ERROR_TEXTS_MAX = 3;
     private static final int OPERATIONS_PER_BUDGET = 100_000;
     /** For the cache of one search: half a GiB, or a quarter of a small heap, since two searches may run at a time. */
@@ -244,6 +241,8 @@ public final class Judge {
     }
 
     private static KnownBugs known(History history) {
+        // Reading the profiles takes longer than checking a small history, and none describes a store without a name.
+        if (!history.run().has("target") && !history.run().has(StoreProfile.FIELD)) return KnownBugs.among(List.of(), List.of());
         List<String> versions = new ArrayList<>(List.of(history.run().path("targetVersion").asText()));
         history.run().path("upgradedTo").forEach(version -> versions.add(version.asText()));
         return KnownBugs.among(StoreProfile.of(history).currentBugs(history.run().path("target").asText()), versions);
@@ -267,7 +266,7 @@ public final class Judge {
 
     private static Map<String, Object> run(History history, List<String> excused) {
         if (!history.run().isObject()) return Map.of();
-        Map<String, Object> run = JSON.convertValue(history.run(), new TypeReference<Map<String, Object>>() {});
+        Map<String, Object> run = PlainJson.map(history.run());
         run.remove(StoreProfile.FIELD);
         history.notes(F.RATE).stream().findFirst().map(Event::value).ifPresent(rate -> run.put(RATE_REACHED, rate.path("reached").asDouble()));
         List<String> weaknesses = Guarantees.of(history).weaknesses();
@@ -275,7 +274,7 @@ public final class Judge {
         FailFastNote.in(history).ifPresent(note -> run.put(FAIL_FAST, note.sentence()));
         if (!excused.isEmpty()) run.put(EXCUSED_VIOLATIONS, excused);
         history.notes(F.MESSAGES).stream().map(Event::value).filter(counts -> counts != null && counts.isObject())
-                .forEach(counts -> run.putAll(JSON.convertValue(counts, new TypeReference<Map<String, Object>>() {})));
+                .forEach(counts -> run.putAll(PlainJson.map(counts)));
         return run;
     }
 

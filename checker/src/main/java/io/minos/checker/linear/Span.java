@@ -1,5 +1,7 @@
 package io.minos.checker.linear;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * An action with the time in which it took effect, as far as is known: after {@code invoked} and before {@code returned}, both
  * positions in the history. An optional span may also never take effect.
@@ -50,6 +52,17 @@ public record Span<A>(long id, long invoked, long returned, A action, Rank rank)
 
         public static Rank of(long place) {
             return new Rank(place, place);
+        }
+
+        // Linking a record's own methods takes longer than checking a small history.
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Rank rank && low == rank.low && high == rank.high;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * Long.hashCode(low) + Long.hashCode(high);
         }
     }
 }

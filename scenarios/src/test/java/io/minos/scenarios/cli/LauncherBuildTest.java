@@ -56,6 +56,26 @@ class LauncherBuildTest {
     }
 
     @Test
+    void a_check_omits_the_clients_of_stores_unless_it_runs_a_users_classes() throws Exception {
+        Path client = Files.createFile(checkout.home().resolve("scenarios/target/lib/jedis-1.jar"));
+        checkout.run("exit 100", "check", "history.edn");
+        String light = classPath(checkout);
+
+        checkout.run("exit 100", "check", "history.edn", "--classpath", "mine.jar");
+        assertThat(classPath(checkout)).isEqualTo(light + ":" + client);
+    }
+
+    @Test
+    void an_archive_is_used_only_until_a_jar_changes() throws Exception {
+        String archive = "-XX:SharedArchiveFile=" + checkout.home().resolve("target/scenarios.jsa");
+        assertThat(checkout.javaWords()).contains(archive);
+
+        setTimes(checkout.home().resolve("scenarios/target/lib"), FileTime.from(Instant.now().plusSeconds(5)));
+        checkout.run("exit 100", "run");
+        assertThat(checkout.javaWords()).doesNotContain(archive);
+    }
+
+    @Test
     void other_times_alone_build_nothing() throws Exception {
         setTimes(checkout.home(), FileTime.from(Instant.now().plusSeconds(5)));
         assertThat(checkout.run("exit 100", "run")).isEqualTo(new Ended(0, "", ""));

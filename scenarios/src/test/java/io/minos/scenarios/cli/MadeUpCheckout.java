@@ -31,6 +31,8 @@ record MadeUpCheckout(Path home) {
             for word in "$@"; do
               case $word in
                 -XX:ArchiveClassesAtExit=*) eval "${JAVA_RECORDS:-}"; echo archive >"${word#*=}"; exit ;;
+                -XX:DumpLoadedClassList=*) echo some/Class >"${word#*=}"; exit ;;
+                -Xshare:dump) eval "${JAVA_RECORDS:-}"; last=${!#}; echo archive >"${last#*=}"; exit ;;
                 -XshowSettings:properties) echo "  java.specification.version = 17"; exit ;;
               esac
             done

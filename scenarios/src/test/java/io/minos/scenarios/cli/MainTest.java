@@ -39,6 +39,11 @@ class MainTest {
     }
 
     @Test
+    void the_warm_up_reaches_a_verdict_in_every_format() throws Exception {
+        assertThat(WarmUp.checks(directory, new PrintWriter(out))).as("%s", out).containsExactly(0, 1, 0, 1, 0, 1);
+    }
+
+    @Test
     void the_version_is_the_builds() {
         assertThat(execute("--version")).isZero();
         assertThat(out.toString()).matches("minos \\d+\\.\\d+\\.\\d+\\S*\\s+");

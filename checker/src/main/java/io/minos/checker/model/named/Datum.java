@@ -2,6 +2,7 @@ package io.minos.checker.model.named;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -13,6 +14,16 @@ public sealed interface Datum {
 
     record Nil() implements Datum {
         @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Nil;
+        }
+
+        @Override
+        public int hashCode() {
+            return 0;
+        }
+
+        @Override
         public String toString() {
             return "nil";
         }
@@ -20,6 +31,17 @@ public sealed interface Datum {
 
     /** A text, a number, a boolean or a keyword, as text: 1 and "1" are the same, and so are :read and "read". */
     record Scalar(String text) implements Datum {
+        // Linking a record's own methods takes longer than reading a small history.
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Scalar scalar && Objects.equals(text, scalar.text);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hashCode(text);
+        }
+
         @Override
         public String toString() {
             return text;

@@ -25,7 +25,6 @@ public record Baseline(String file, String today, List<Accepted> entries) {
     /** The fact of a result that has the baseline with which its reports were written. */
     public static final String FACT = "baseline";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
      * An entry of a baseline.
@@ -60,7 +59,7 @@ public record Baseline(String file, String today, List<Accepted> entries) {
     /** Returns the baseline that a run was given. If that cannot be read, nothing is accepted. */
     public static Baseline recordedIn(Judgement judgement) {
         try {
-            return judgement.run().get(FACT) instanceof Map<?, ?> fact ? JSON.convertValue(fact, Baseline.class) : NONE;
+            return judgement.run().get(FACT) instanceof Map<?, ?> fact ? Json.MAPPER.convertValue(fact, Baseline.class) : NONE;
         } catch (IllegalArgumentException e) {
             return NONE;
         }
@@ -69,7 +68,7 @@ public record Baseline(String file, String today, List<Accepted> entries) {
     /** Returns the judgement with this baseline among its facts. The verdict stays. */
     public Judgement recordIn(Judgement run) {
         Map<String, Object> facts = new LinkedHashMap<>(run.run());
-        facts.compute(FACT, (name, earlier) -> given() ? JSON.convertValue(this, Map.class) : null);
+        facts.compute(FACT, (name, earlier) -> given() ? Json.MAPPER.convertValue(this, Map.class) : null);
         return new Judgement(run.formatVersion(), run.verdict(), run.reason(), facts, run.checks(), run.faults(),
                 run.availability(), run.counts(), run.performance(), run.experiment(), run.skipped(), run.coverage());
     }
@@ -128,5 +127,10 @@ public record Baseline(String file, String today, List<Accepted> entries) {
                 .toList(), reason, !until.isEmpty() ? until
                         : inForce(key.get(0), key.get(1)).stream().findFirst().map(Accepted::until).orElse(""))));
         return missing;
+    }
+
+    /** Every command names {@link #NONE}, and most never need Jackson for it. */
+    private static final class Json {
+        static final ObjectMapper MAPPER = new ObjectMapper();
     }
 }

@@ -81,9 +81,8 @@ public final class Main implements Runnable {
     }
 
     public static void main(String[] args) {
-        System.setProperty("logback.configurationFile", "minos-logback.xml");
-        Locale.setDefault(Locale.US); // some libraries on --classpath need a locale with a name
-        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT); // figures and names are the same everywhere, those of the libraries too
+        new Preload(args).start();
+        prepare();
         LauncherProcess.follow();
         ProgressLine.useConsole();
         PrintWriter out = Console.on(System.out);
@@ -95,6 +94,14 @@ public final class Main implements Runnable {
             code = code == 0 ? HARNESS_FAILED : code;
         }
         System.exit(LauncherProcess.exitCode(code));
+    }
+
+    static void prepare() {
+        System.setProperty("logback.configurationFile", "minos-logback.xml");
+        Locale.setDefault(Locale.US); // some libraries on --classpath need a locale with a name
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT); // figures and names are the same everywhere, those of the libraries too
+        System.setProperty("picocli.converters.excludes", "java\\.sql\\..*");
+        System.setProperty("picocli.disable.closures", "true"); // It would search all jars for Groovy.
     }
 
     /** Who reads a pipe may have had enough; who reads a file later takes it for whole. */

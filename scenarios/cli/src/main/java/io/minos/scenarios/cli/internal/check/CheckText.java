@@ -29,8 +29,6 @@ import java.util.stream.Stream;
  */
 record CheckText(List<CheckedFile> files, String model, String engine) {
     private static final int OTHERS_MAX = 5;
-    private static final ObjectMapper JSON = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT)
-            .enable(JsonWriteFeature.ESCAPE_NON_ASCII).build(); // a console without a character must not change what a program reads
     /** A failure of ours first, and a verdict before a file that has none. */
     private static final List<Integer> WORST_FIRST = List.of(ExitCodes.HARNESS_FAILED, Verdict.INVALID.exitCode(), ExitCodes.USAGE, Verdict.UNKNOWN.exitCode(), Verdict.VALID.exitCode());
 
@@ -104,7 +102,7 @@ record CheckText(List<CheckedFile> files, String model, String engine) {
 
     static String json(Object all) {
         try {
-            return JSON.writeValueAsString(all) + System.lineSeparator();
+            return Json.MAPPER.writeValueAsString(all) + System.lineSeparator();
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }
@@ -112,5 +110,11 @@ record CheckText(List<CheckedFile> files, String model, String engine) {
 
     int exitCode() {
         return WORST_FIRST.stream().filter(code -> files.stream().anyMatch(file -> file.exitCode() == code)).findFirst().orElseThrow();
+    }
+
+    /** Is set up at its first use, which takes longer than a small check. */
+    private static final class Json {
+        static final ObjectMapper MAPPER = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT)
+                .enable(JsonWriteFeature.ESCAPE_NON_ASCII).build(); // a console without a character must not change what a program reads
     }
 }
