@@ -68,6 +68,7 @@ class HuntCommandTest {
             --target etdc                            | --target cannot be "etdc"
             --target reference,etcd:/no/such/etcd    | /no/such/etcd
             --runs 0                                 | --runs must be from 1 to 10000
+            --jobs 0                                 | --jobs must be from 1 to 32
             --seed -1                                | --seed must be from 0
             --shrink soon                            | "soon" is not a duration
             --extend 1h --time-limit 2h              | takes the place of --time-limit
