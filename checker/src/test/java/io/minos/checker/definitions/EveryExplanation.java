@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides a guarantee by its definition in checker/docs/guarantees.md: it tries every order of commits and undos, and every
- * point for every read. It shares no code with the checks. Sets of transactions or events are bit masks.
+ * Decides a guarantee by its definition in checker/docs/guarantees.md: it tries every order of commits and undos, and
+ * every point for every read. It shares no code with the checks. Sets of transactions or events are bit masks.
  */
 final class EveryExplanation {
     static final int KEYS = 3;
