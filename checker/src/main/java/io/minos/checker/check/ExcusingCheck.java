@@ -39,7 +39,8 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
     /** Returns the check itself if no fault can excuse it. */
     public static Check around(Check check, Scope scope, boolean violatedByLoss, Guarantees guarantees) {
         boolean byLoss = violatedByLoss && !check.modelsLosses();
-        boolean excuses = !guarantees.faults().equals(Guarantees.Coverage.ALL) || (byLoss && !guarantees.durable());
+        boolean coversAll = guarantees.faults().except() && guarantees.faults().kinds().isEmpty();
+        boolean excuses = !coversAll || (byLoss && !guarantees.durable());
         return excuses ? new ExcusingCheck(check, scope, byLoss) : check;
     }
 

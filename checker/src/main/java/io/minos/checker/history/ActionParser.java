@@ -3,7 +3,6 @@ package io.minos.checker.history;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /** What a client asked or was told, from its JSON, as the action's {@link Form} has it. For one thread. */
 final class ActionParser {
     private static final int ELEMENTS_MAX = 1_000_000;
-    private static final ObjectMapper TREES = new ObjectMapper();
     private static final String OPS = "ops";
     private static final String EVENT_KV = "events.kv";
 
@@ -81,7 +79,7 @@ final class ActionParser {
         if (type == Seen.class) return new Seen(kv(json, field));
         if (type == JsonNode.class) {
             FieldTypes.requireObject(json, field);
-            return TREES.readTree(json);
+            return HistoryFormat.MAPPER.readTree(json);
         }
         if (type.isRecord()) return element(json, field, type, ok);
         if (type == String.class) return recent.string(json, field);

@@ -51,8 +51,8 @@ final class Form {
             return new Form(type);
         }
     };
-    private static final Map<String, Form> ACTIONS = actions(Action.class).map(Form::of)
-            .flatMap(form -> form.names.stream().map(name -> Map.entry(name, form))).collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+    private static final Map<String, Class<?>> ACTIONS = actions(Action.class)
+            .flatMap(type -> names(type).stream().map(name -> Map.entry(name, type))).collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
     private static final OperationCatalog OF_WORKLOADS =
             ServiceLoader.load(OperationCatalog.class, Form.class.getClassLoader()).findFirst().orElseThrow();
@@ -62,14 +62,18 @@ final class Form {
     private final Constructor<?> constructor;
 
     private Form(Class<?> type) {
-        Action.Name name = type.getAnnotation(Action.Name.class);
-        names = name == null ? List.of() : List.of(name.value());
+        names = names(type);
         parts = Arrays.stream(type.getRecordComponents()).map(Part::of).toArray(Part[]::new);
         try {
             constructor = type.getDeclaredConstructor(Arrays.stream(parts).map(Part::type).toArray(Class<?>[]::new));
         } catch (NoSuchMethodException e) {
             throw new IllegalArgumentException("no record: " + type, e);
         }
+    }
+
+    private static List<String> names(Class<?> type) {
+        Action.Name name = type.getAnnotation(Action.Name.class);
+        return name == null ? List.of() : List.of(name.value());
     }
 
     private static Stream<Class<?>> actions(Class<?> type) {
@@ -83,8 +87,8 @@ final class Form {
 
     /** Null: no action has this f. */
     static @Nullable Form named(String f) {
-        Form form = ACTIONS.get(f);
-        return form != null ? form : OF_WORKLOADS.operation(f).map(Form::of).orElse(null);
+        Class<?> type = ACTIONS.get(f);
+        return type != null ? of(type) : OF_WORKLOADS.operation(f).map(Form::of).orElse(null);
     }
 
     /** Under which f an action stands, the usual one first. */

@@ -43,7 +43,8 @@ public record ViolationHeadline(String name, String clause, String expected) {
 
     private static Map<String, List<String>> read() {
         return Resources.text(ViolationHeadline.class, "headlines.txt").lines()
-                .filter(line -> !line.isEmpty() && !line.startsWith("#")).map(line -> List.of(line.split(" ?\\| ?")))
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .map(line -> List.of(line.replace(" |", "|").replace("| ", "|").split("\\|")))
                 .collect(Collectors.toMap(row -> row.get(0), row -> row));
     }
 }

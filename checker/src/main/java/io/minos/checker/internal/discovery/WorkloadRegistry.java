@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,7 +64,9 @@ public final class WorkloadRegistry implements OperationCatalog {
      */
     public static CustomWorkload ofClass(String name) {
         CustomWorkload workload = instance(name, CustomWorkload.class);
-        flaw(workload, all().stream().filter(other -> !other.getClass().isInstance(workload)).toList())
+        Map<String, WorkloadDefinition> others = new LinkedHashMap<>(byKind());
+        others.values().removeIf(other -> other.getClass().isInstance(workload));
+        flaw(workload, others)
                 .ifPresent(flaw -> {
                     throw new IllegalArgumentException("the workload " + name + " " + flaw);
                 });
@@ -126,7 +127,7 @@ public final class WorkloadRegistry implements OperationCatalog {
         Map<String, WorkloadDefinition> all = new LinkedHashMap<>();
         try {
             for (WorkloadDefinition workload : ServiceLoader.load(WorkloadDefinition.class, loader)) {
-                flaw(workload, all.values()).ifPresent(flaw -> {
+                flaw(workload, all).ifPresent(flaw -> {
                     throw new HarnessFailure("The workload " + workload.getClass().getName() + " " + flaw + ".");
                 });
                 all.put(workload.kind(), workload);
@@ -137,7 +138,7 @@ public final class WorkloadRegistry implements OperationCatalog {
         return all;
     }
 
-    private static Optional<String> flaw(WorkloadDefinition workload, Collection<WorkloadDefinition> others) {
+    private static Optional<String> flaw(WorkloadDefinition workload, Map<String, WorkloadDefinition> others) {
         if (!(workload instanceof Record) || !Arrays.stream(workload.getClass().getRecordComponents())
                 .allMatch(part -> PARAMETER_TYPES.contains(part.getType()))) {
             return Optional.of("must be a record whose components are of the types int, boolean, Duration, String,"
@@ -153,7 +154,7 @@ public final class WorkloadRegistry implements OperationCatalog {
             return Optional.of("must have a prefix that is one word and a slash, other than " + Anomaly.PROBE_PREFIX);
         }
         List<String> taken = new ArrayList<>(workload.operations().isEmpty() ? List.of() : names(Action.class));
-        others.forEach(other -> other.operations().forEach(operation -> taken.addAll(names(operation))));
+        others.values().forEach(other -> other.operations().forEach(operation -> taken.addAll(names(operation))));
         for (Class<?> operation : workload.operations()) {
             if (!operation.isRecord() || !Modifier.isPublic(operation.getModifiers()) || names(operation).isEmpty()
                     || !Collections.disjoint(taken, names(operation))) {
@@ -162,9 +163,9 @@ public final class WorkloadRegistry implements OperationCatalog {
             }
             taken.addAll(names(operation));
         }
-        String kind = workload.kind();
-        return others.stream()
-                .filter(other -> other.kind().equals(kind) || (!prefix.isEmpty() && prefix.equals(other.prefix())))
-                .findFirst().map(other -> "must have another kind and another prefix than " + other.kind());
+        return Optional.ofNullable(others.get(workload.kind()))
+                .or(() -> others.values().stream().filter(other -> !prefix.isEmpty() && prefix.equals(other.prefix()))
+                        .findFirst())
+                .map(other -> "must have another kind and another prefix than " + other.kind());
     }
 }

@@ -34,9 +34,11 @@ final class UserClassLoader extends URLClassLoader {
     }
 
     private boolean isSameOnBothSides(String resource) {
+        if (findResource(resource) == null) {
+            return false; // Looking further would open most of Minos's jars.
+        }
         try (InputStream own = getResourceAsStream(resource); InputStream other = minos.getResourceAsStream(resource)) {
-            return findResource(resource) != null && own != null && other != null
-                    && Arrays.equals(own.readAllBytes(), other.readAllBytes());
+            return own != null && other != null && Arrays.equals(own.readAllBytes(), other.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -37,7 +37,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -217,7 +216,8 @@ public final class RunCommand extends StoreCommand {
     private int maelstrom(String program) {
         // An option that is not listed is refused, so that none is ever dropped without a word.
         Set<String> taken = Set.of("--target", "--nodes", "--time-limit", "--rate", "--concurrency", "--seed", "--out");
-        spec.commandLine().getParseResult().matchedOptions().stream().map(OptionSpec::longestName)
+        // A reference to a method of picocli would keep its class out of the class-data archive.
+        spec.commandLine().getParseResult().matchedOptions().stream().map(option -> option.longestName())
                 .filter(option -> !taken.contains(option)).findFirst().ifPresent(option -> {
                     throw new ScenarioException("--target maelstrom:COMMAND takes --nodes, --time-limit, --rate, --concurrency, --seed and --out, and not " + option
                             + "; 'maelstrom --help' has more, and so has a scenario file with cluster.maelstrom");
