@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,5 +14,15 @@ class Sha256Test {
         Path file = Files.writeString(directory.resolve("etcd"), "abc");
         assertThat(Sha256.of(file)).contains("ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad");
         assertThat(Sha256.of(directory.resolve("missing"))).isEmpty();
+    }
+
+    @Test
+    void a_large_file_has_the_digest_of_its_content_whatever_its_name(@TempDir Path place) throws Exception {
+        String content = "x".repeat(8 << 20);
+        String digest = Sha256.ofText(content);
+
+        for (String name : List.of("a store", "back\\slash")) {
+            assertThat(Sha256.of(Files.writeString(place.resolve(name), content))).contains(digest);
+        }
     }
 }

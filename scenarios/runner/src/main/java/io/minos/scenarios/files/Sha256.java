@@ -1,6 +1,7 @@
 package io.minos.scenarios.files;
 
 import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.internal.FileCache;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,13 +21,25 @@ import java.util.stream.Collectors;
 
 /** Identifies a build of a program, or a scenario, by its content. All digests are in hex. */
 public final class Sha256 {
+    private static final long LARGE_BYTES = 8 << 20;
+    private static final int SECONDS_MAX = 30;
     private static final FileCache<String> OF_FILES = new FileCache<>();
 
     private Sha256() {}
 
     /** Returns what {@code sha256sum} prints; empty if the file cannot be read. */
     public static Optional<String> of(Path file) {
-        return OF_FILES.get(file, () -> read(file));
+        return OF_FILES.get(file, () -> bySha256sum(file).or(() -> read(file)));
+    }
+
+    /** Short runs and hunts go without the optimising compiler, and Java then takes three times as long. */
+    private static Optional<String> bySha256sum(Path file) {
+        if (file.toFile().length() < LARGE_BYTES) {
+            return Optional.empty();
+        }
+        Question.Said said = Question.ask(List.of("sha256sum", file.toAbsolutePath().toString()), SECONDS_MAX);
+        return Optional.of(said.text().split(" ", 2)[0])
+                .filter(digest -> said.succeeded() && digest.matches("[0-9a-f]{64}"));
     }
 
     private static Optional<String> read(Path file) {

@@ -76,8 +76,10 @@ public final class RunPlanner {
     Planned planSegments(String source, Scenario chosen, int segments) {
         Scenario written = Catalogue.written(source, set);
         StoreProgram program = environment.program(chosen.cluster().target());
-        Preloading.digest(program);
         Plan plan = located(source, () -> Plan.of(chosen, program, askHosts));
+        if (askHosts) { // A dry run needs no digest.
+            Preloading.digest(program);
+        }
         return new Planned(plan, segments, (seed, again) -> new PlannedRun(environment, plan, segments, seed, again,
                 program, toxiproxy, keep, failFast, checkTime, written, () -> { }));
     }
