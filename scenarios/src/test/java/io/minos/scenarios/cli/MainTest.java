@@ -115,7 +115,7 @@ class MainTest {
                 Arguments.of(new String[] {"chek"}, "minos: Unknown command: 'chek' (did you mean check?) (see minos --help)"),
                 Arguments.of(new String[] {"biuld", "--help"}, "minos: Unknown command: 'biuld' (did you mean build?) (see minos --help)"),
                 Arguments.of(new String[] {"nod", "--name", "n1"}, "minos: Unknown command: 'nod' (did you mean node?) (see minos --help)"),
-                Arguments.of(new String[] {"bench", "drivr"}, "minos: there is no store \"drivr\"; there are node, etcd, etcd:PATH (did you mean driver?)"),
+                Arguments.of(new String[] {"bench", "drivr"}, "minos: there is no store \"drivr\"; there are node, etcd, etcd:PATH (did you mean minos bench driver?)"),
                 Arguments.of(new String[] {"run", "--traget=etcd"}, "minos: Unknown option: '--traget' (did you mean --target?) (see minos run --help)"),
                 Arguments.of(new String[] {"run", "--sead", "5"}, "minos: Unknown option: '--sead' (did you mean --seed?) (see minos run --help)"),
                 Arguments.of(new String[] {"run", "smok"}, "minos: there is no scenario smok; there are " + String.join(", ", Catalogue.names()) + ", or give a YAML file (did you mean smoke?)"),

@@ -213,7 +213,8 @@ public final class Main implements Runnable {
         return complaint + command.getCommandSpec().positionalParameters().stream()
                 .flatMap(parameter -> parameter.originalStringValues().stream()).findFirst()
                 .filter(word -> !complaint.endsWith("?)"))
-                .map(word -> Spelling.hint(word, command.getSubcommands().keySet())).orElse("");
+                .map(word -> Spelling.hint(word, command.getSubcommands().keySet())).orElse("")
+                .replace("mean ", "mean " + command.getCommandSpec().qualifiedName() + " ");
     }
 
     private static int failed(Throwable e, CommandLine command) {
