@@ -20,8 +20,10 @@ import io.minos.node.replica.Replica;
 import io.minos.node.replica.ReplicaConfig;
 import io.minos.node.sim.EventLog.What;
 import io.minos.node.wal.Wal;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
@@ -61,6 +63,7 @@ final class Life {
     private List<Event> inbox = new ArrayList<>();
     private List<Event> taken = new ArrayList<>();
     private final List<Runnable> held = new ArrayList<>();
+    private final Queue<Runnable> streamWork = new ArrayDeque<>();
 
     /** What was last written down of it. */
     private RaftStatus told = new RaftStatus(0, Role.FOLLOWER, 0, 0, 0, 0, 0, 0, Membership.ofVoters(List.of()));
@@ -120,7 +123,7 @@ final class Life {
         paused = false;
         List<Runnable> work = List.copyOf(held);
         held.clear();
-        long waited = wakeNanos();
+        long waited = random.nextBoolean() ? 0 : wakeNanos(); // An overdue tick comes at once, so only 0 precedes it.
         work.forEach(each -> later(waited, each));
         if (member.clock().nanos() >= nextTick) {
             awaitTick();
@@ -141,12 +144,12 @@ final class Life {
 
     long openWatch(WatchSink sink, Claim claim) {
         long stream = clients.stream(sink);
-        unlessPaused(() -> post(new Event.WatchOpened(stream, claim)));
+        inStreamOrder(() -> post(new Event.WatchOpened(stream, claim)));
         return stream;
     }
 
     void ofWatch(Event.OfWatch event) {
-        unlessPaused(() -> {
+        inStreamOrder(() -> {
             if (clients.isOpen(event.stream())) {
                 post(event);
             }
@@ -154,11 +157,17 @@ final class Life {
     }
 
     void closeWatch(long stream) {
-        unlessPaused(() -> {
+        inStreamOrder(() -> {
             if (clients.close(stream)) {
                 post(new Event.WatchClosed(stream));
             }
         });
+    }
+
+    /** What arrives just after a pause may run before what was held, but a stream's requests keep their order. */
+    private void inStreamOrder(Runnable work) {
+        streamWork.add(work);
+        unlessPaused(() -> streamWork.remove().run());
     }
 
     /** See {@link FirstStart}; nothing is said while this member does not know. */

@@ -2,6 +2,9 @@ package io.minos.node.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.etcd.api.WatchCreateRequest;
+import io.minos.etcd.api.WatchRequest;
+import io.minos.etcd.api.WatchResponse;
 import io.minos.node.apply.Command;
 import io.minos.node.apply.MemberAdd;
 import io.minos.node.apply.MemberRemove;
@@ -52,6 +55,29 @@ class FaultsTest {
         follower.start();
         assertThat(follower.status().lastIndex()).isEqualTo(last);
         assertThat(follower.life()).isEqualTo(2);
+    }
+
+    @Test
+    void a_watch_request_after_a_pause_does_not_overtake_the_opening_of_its_stream() {
+        SimulatedMember member = leaderAfter(2);
+        List<WatchResponse> responses = new ArrayList<>();
+        member.pause();
+        long stream = member.openWatch(new WatchSink() {
+            @Override
+            public void response(WatchResponse response) {
+                responses.add(response);
+            }
+
+            @Override
+            public void ended() {
+                throw new AssertionError("the stream ended");
+            }
+        }).orElseThrow();
+        member.resume();
+        member.requestWatch(stream,
+                WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.getDefaultInstance()).build());
+        run(1);
+        assertThat(responses).extracting(WatchResponse::getCreated).containsExactly(true);
     }
 
     @Test
