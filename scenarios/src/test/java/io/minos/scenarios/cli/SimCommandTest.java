@@ -31,7 +31,7 @@ class SimCommandTest {
 
     @Test
     void one_seed_is_drawn_played_and_told_between_two_lines_with_the_seed() {
-        assertThat(execute("sim", "--seed", "3", "--seconds-simulated", "3", "--nodes", "3", "--rate", "50")).as(err + "" + out).isZero();
+        assertThat(execute("sim", "--seed", "3", "--nodes", "3", "--rate", "50")).as(err + "" + out).isZero();
 
         assertThat(out.toString().lines()).first().isEqualTo("SEED=3");
         assertThat(out.toString().lines()).last().isEqualTo("SEED=3");

@@ -118,7 +118,7 @@ class SimulatedScenarioFileTest {
 
     static Stream<Arguments> mistakes() {
         return Stream.of(
-                section("colour: red", "simulation.colour is not a field; there are network, disk, clocks, node, settleWithin, leases, users, askProgressEvery, operationsMax"),
+                section("colour: red", "simulation.colour is not a field; there are network, disk, clocks, node, settleWithin, leases, users, askProgressEvery, operationsMax, extensionsMax"),
                 section("network: {los: 1}", "simulation.network.los is not a field; there are latencyMin, latencyMean, shape, loss, duplication, ordered (did you mean loss?)"),
                 section("network: {loss: 1.5}", "simulation.network.loss must be from 0 to 1, not 1.5"),
                 section("network: {shape: round}", "simulation.network.shape cannot be \"round\"; allowed are exponential, long-tail, uniform"),
@@ -128,7 +128,7 @@ class SimulatedScenarioFileTest {
                 section("node: {snapshotCount: 0}", "simulation.node snapshotCount is too small"),
                 section("operationsMax: 0", "simulation operationsMax must be positive"),
                 section("settleWithin: 0s", "simulation settleWithin must be positive"),
-                Arguments.of(SMALL + "simulation: 3\n", "simulation must be a mapping with network, disk, clocks, node, settleWithin, leases, users, askProgressEvery, operationsMax"),
+                Arguments.of(SMALL + "simulation: 3\n", "simulation must be a mapping with network, disk, clocks, node, settleWithin, leases, users, askProgressEvery, operationsMax, extensionsMax"),
                 Arguments.of(SMALL + "cluster: {target: etcd}\n", "cluster.target cannot be etcd in the simulator, only reference"),
                 Arguments.of(SMALL + "cluster: {flags: {pre-vote: false}}\n", "cluster.flags.pre-vote means nothing in the simulator; it knows "
                         + "snapshot-count, quota-backend-bytes, heartbeat-interval, election-timeout, auto-compaction-mode, auto-compaction-retention, experimental-watch-progress-notify-interval, "

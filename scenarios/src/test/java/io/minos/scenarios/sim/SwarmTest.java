@@ -54,7 +54,7 @@ class SwarmTest {
     @Test
     void some_have_leases_and_some_have_locks() {
         for (Class<?> kind : List.of(Workload.Lease.class, Workload.Lock.class)) {
-            assertThat(MANY).filteredOn(drawn -> drawn.scenario().workloads().stream().anyMatch(kind::isInstance)).hasSizeBetween(90, 210);
+            assertThat(MANY).filteredOn(drawn -> drawn.scenario().workloads().stream().anyMatch(kind::isInstance)).hasSizeBetween(40, 210);
         }
     }
 
@@ -62,7 +62,8 @@ class SwarmTest {
     void faults_are_in_order_and_none_begins_as_the_load_ends() {
         Comparator<FaultSpec> byTime = Comparator.comparing(fault -> ((Trigger.After) fault.trigger()).delay());
         assertThat(MANY).allSatisfy(drawn -> assertThat(drawn.scenario().faults()).isSortedAccordingTo(byTime)
-                .allMatch(fault -> ((Trigger.After) fault.trigger()).delay().toMillis() < 57_000 && !fault.duration().isZero()));
+                .allMatch(fault -> ((Trigger.After) fault.trigger()).delay().toMillis()
+                        < drawn.scenario().duration().toMillis() * 19 / 20 && !fault.duration().isZero()));
     }
 
     @Test
@@ -88,6 +89,8 @@ class SwarmTest {
 
         assertThat(changed.world().members()).isEqualTo(drawn.world().members() + 2);
         assertThat(changed.scenario().duration()).isEqualTo(Duration.ofSeconds(7));
+        assertThat(drawn.extensionsMax()).isPositive();
+        assertThat(changed.extensionsMax()).isZero();
         assertThat(changed.scenario().rate()).isEqualTo(33);
         assertThat(changed.world().net()).isEqualTo(drawn.world().net());
         assertThat(changed.world().node()).isEqualTo(drawn.world().node());

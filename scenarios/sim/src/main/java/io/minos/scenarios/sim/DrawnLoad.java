@@ -7,6 +7,7 @@ import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.node.sim.Randomness;
 import io.minos.scenarios.draw.Dice;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.sim.Swarm.Focus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,17 +26,40 @@ import java.util.stream.Stream;
  * @param askProgressEvery zero: clients that watch never ask for it
  */
 record DrawnLoad(List<Workload> workloads, double rate, int concurrency, Duration timeout, Duration compactEvery, int leases, int users, Duration askProgressEvery) {
-    static DrawnLoad of(Randomness randomness) {
+    private static final int REQUESTS_PER_TTL_MIN = 15;
+
+    static DrawnLoad of(Randomness randomness, Focus focus) {
         Dice dice = new Dice(randomness.stream("swarm-load", 0));
+        if (focus == Focus.CONSENSUS) {
+            return ofRegisters(dice);
+        }
         int users = users(new Dice(randomness.stream("swarm-users", 0)));
-        return new DrawnLoad(workloads(randomness, users > 0),
-                dice.oneOf(20, 50, 50, 100, 100, 100, 200),
+        int rate = focus == Focus.FAULTS ? dice.oneOf(20, 30, 50) : dice.oneOf(50, 100, 100, 100, 200);
+        List<WorkloadDefinition> workloads = servable(workloads(randomness, users > 0), rate);
+        // Any lease makes the check of leases ask for reads of leased keys, which a lease holder sends.
+        int holdersMin = workloads.stream().allMatch(workload -> workload.leases().isZero()) ? 0 : 1;
+        return new DrawnLoad(workloads.stream().map(Workload::of).toList(), rate,
                 dice.between(2, 12),
-                Duration.ofMillis(dice.scaled(300, 5_000)),
-                dice.chance(0.5) ? Duration.ofMillis(dice.scaled(1_000, 20_000)) : Duration.ZERO,
-                dice.chance(0.5) ? dice.between(1, 5) : 0,
+                Duration.ofMillis(focus == Focus.FAULTS ? dice.scaled(200, 2_000) : dice.scaled(300, 5_000)),
+                dice.chance(0.5) ? Duration.ofMillis(dice.scaled(500, 10_000)) : Duration.ZERO,
+                dice.chance(0.5) ? dice.between(1, 5) : holdersMin,
                 users,
                 askProgressEvery(new Dice(randomness.stream("swarm-progress", 0))));
+    }
+
+    private static DrawnLoad ofRegisters(Dice dice) {
+        WorkloadDefinition.Draw registers = WorkloadRegistry.named("register").orElseThrow().simulationDraw();
+        return new DrawnLoad(List.of(Workload.of(registers.parameters().apply(dice))), dice.oneOf(50, 100),
+                dice.between(15, 40), Duration.ofMillis(dice.scaled(200, 1_000)),
+                Duration.ofMillis(dice.scaled(500, 5_000)), dice.chance(0.5) ? dice.between(1, 5) : 0, 0,
+                Duration.ZERO);
+    }
+
+    /** Leaves out a workload whose leases would expire before it has used them. A longer load would not help it. */
+    private static List<WorkloadDefinition> servable(List<WorkloadDefinition> drawn, double rate) {
+        double ratePerShare = rate / drawn.stream().mapToInt(WorkloadDefinition::share).sum();
+        return drawn.stream().filter(workload -> workload.leases().isZero()
+                || ratePerShare * workload.share() * workload.leases().toSeconds() >= REQUESTS_PER_TTL_MIN).toList();
     }
 
     private static int users(Dice dice) {
@@ -47,7 +71,7 @@ record DrawnLoad(List<Workload> workloads, double rate, int concurrency, Duratio
     }
 
     /** The kinds that share a stream are drawn from it in a fixed order. Every other kind has a stream of its own. */
-    private static List<Workload> workloads(Randomness randomness, boolean hasUsers) {
+    private static List<WorkloadDefinition> workloads(Randomness randomness, boolean hasUsers) {
         Function<String, Dice> streams = name -> new Dice(randomness.stream("swarm-" + name, 0));
         Map<String, WorkloadDefinition.Draw> left = new TreeMap<>();
         WorkloadRegistry.all().forEach(workload -> left.put(workload.kind(), workload.simulationDraw()));
@@ -75,6 +99,6 @@ record DrawnLoad(List<Workload> workloads, double rate, int concurrency, Duratio
                 ? watch.withDrawnWatches(watches) : one);
         // The simulator's own users and a workload's would change each other's rights.
         drawn.removeIf(one -> hasUsers && one instanceof EtcdWorkload own && own.hasUsers());
-        return drawn.stream().map(Workload::of).toList();
+        return drawn;
     }
 }

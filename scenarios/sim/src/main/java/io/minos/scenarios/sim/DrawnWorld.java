@@ -4,6 +4,7 @@ import io.minos.node.sim.Randomness;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.draw.Dice;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.sim.Swarm.Focus;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -19,25 +20,29 @@ final class DrawnWorld {
 
     private DrawnWorld() {}
 
-    static int members(Randomness randomness) {
+    static int members(Randomness randomness, Focus focus) {
         Dice dice = new Dice(randomness.stream("swarm-members", 0));
-        return dice.oneOf(1, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 5, 5, 5, 5, 7, 7);
+        return focus == Focus.CONSENSUS ? dice.oneOf(3, 3, 5)
+                : dice.oneOf(1, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 5, 5, 5, 5, 7, 7);
     }
 
     /** The part that real clusters can be told as well. */
-    static Scenario.Cluster cluster(Randomness randomness, int members) {
+    static Scenario.Cluster cluster(Randomness randomness, Focus focus, int members) {
         Dice dice = new Dice(randomness.stream("swarm-cluster", 0));
         Map<String, String> flags = new TreeMap<>();
-        int heartbeatMillis = dice.oneOf(20, 50, 100, 100, 100);
+        boolean quick = focus != Focus.OPERATIONS;
+        int heartbeatMillis = quick ? dice.oneOf(30, 40, 50) : dice.oneOf(20, 50, 100, 100, 100);
+        int electionHeartbeats = quick ? 5 : dice.oneOf(5, 10, 10, 10, 20);
+        long snapshotCount = quick ? dice.scaled(5, 100) : dice.scaled(10, 1_000);
         flags.put("heartbeat-interval", Integer.toString(heartbeatMillis));
-        flags.put("election-timeout", Integer.toString(heartbeatMillis * dice.oneOf(5, 10, 10, 10, 20)));
-        flags.put("snapshot-count", Long.toString(dice.chance(0.3) ? 10_000 : dice.scaled(10, 3_000)));
+        flags.put("election-timeout", Integer.toString(heartbeatMillis * electionHeartbeats));
+        flags.put("snapshot-count", Long.toString(dice.chance(0.3) ? 10_000 : snapshotCount));
         if (dice.chance(0.15)) {
-            flags.put("quota-backend-bytes", Long.toString(dice.scaled(64 * KIB, 2 * MIB)));
+            flags.put("quota-backend-bytes", Long.toString(dice.scaled(64 * KIB, MIB)));
         }
         if (dice.chance(0.2)) {
             flags.put("auto-compaction-mode", "revision");
-            flags.put("auto-compaction-retention", Long.toString(dice.scaled(50, 2_000)));
+            flags.put("auto-compaction-retention", Long.toString(dice.scaled(20, 700)));
         }
         if (dice.chance(0.5)) {
             flags.put(EtcdFlags.WATCH_PROGRESS, dice.scaled(50, 5_000) + "ms");
@@ -46,14 +51,14 @@ final class DrawnWorld {
         return new Scenario.Cluster("reference", members, flags, diskBytes);
     }
 
-    static WorldOptions of(Randomness randomness, Scenario.Cluster cluster) {
+    static WorldOptions of(Randomness randomness, Focus focus, Scenario.Cluster cluster) {
         WorldOptions base = EtcdFlags.world(cluster);
         long electionNanos = base.node().electionTicks() * base.node().tick();
         return new WorldOptions(base.members(),
                 net(new Dice(randomness.stream("swarm-net", 0)), electionNanos),
                 disk(new Dice(randomness.stream("swarm-disk", 0)), base.disk(), electionNanos),
                 clocks(new Dice(randomness.stream("swarm-clocks", 0))),
-                node(new Dice(randomness.stream("swarm-node", 0)), base.node()));
+                node(new Dice(randomness.stream("swarm-node", 0)), focus, base.node()));
     }
 
     /** A round trip must fit into an election timeout several times, or there is never a leader. */
@@ -75,10 +80,10 @@ final class DrawnWorld {
         return new WorldOptions.Clocks(dice.chance(0.6) ? dice.scaledRate(0.00001, 0.03) : 0, dice.scaled(10 * MICRO, 5 * MILLI));
     }
 
-    private static WorldOptions.Node node(Dice dice, WorldOptions.Node base) {
+    private static WorldOptions.Node node(Dice dice, Focus focus, WorldOptions.Node base) {
         return new WorldOptions.Node(base.tick(), base.electionTicks(), base.electionSpreadTicks(), base.heartbeatTicks(), base.requestTimeout(),
                 base.quotaBytes(), base.snapshotCount(),
-                (int) dice.scaled(1, 5_000),
+                (int) dice.scaled(1, focus != Focus.OPERATIONS ? 20 : 2_000),
                 (int) dice.scaled(256, 64 * KIB),
                 (int) (dice.chance(0.5) ? MIB : dice.scaled(64, 64 * KIB)),
                 dice.chance(0.5) ? 256 : (int) dice.scaled(1, 64),

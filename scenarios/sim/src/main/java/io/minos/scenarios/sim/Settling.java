@@ -39,7 +39,7 @@ final class Settling {
     private static final long TO_EXPIRE_NANOS = Duration.ofSeconds(3).toNanos();
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /** Of these alone etcd takes a deletion. */
-    private static final String NO_SPACE = "no-space";
+    static final String NO_SPACE = "no-space";
 
     private final SimulatedSystem system;
     private final SimulatedCluster cluster;
@@ -47,7 +47,7 @@ final class Settling {
     private final Supplier<Membership> membership;
     private final Runnable aLittle;
     private final long beganNanos;
-    private final long deadlineNanos;
+    private long deadlineNanos;
     private int written;
 
     /**
@@ -121,6 +121,15 @@ final class Settling {
             return isFull ? Operation.request(new Action.Delete(write.key())) : Operation.request(new Action.Write(write.key(), "recovered-" + written++));
         }
         return operation;
+    }
+
+    /** Gives the keeper some time to disarm an alarm. A store whose live keys exceed the quota stays full. */
+    void makeSpace(SpaceKeeper keeper) {
+        long fromNanos = cluster.now();
+        while (keeper.hasWork() && cluster.now() - fromNanos < TIMEOUT.toNanos()) {
+            aLittle.run();
+        }
+        deadlineNanos += cluster.now() - fromNanos; // The cluster did not ask for this time.
     }
 
     /** Sends new audits to every survivor. */

@@ -120,7 +120,7 @@ final class SimulatedLoad {
                 connect();
             }
             system.whenDone(store.perform(process, operation), outcome -> {
-                if (outcome instanceof Outcome.Info || member.isRemoved()) {
+                if (outcome instanceof Outcome.Info || !system.isEndpoint(member)) {
                     begin();
                 }
                 plan.ended(this, operation, outcome, system.agenda().now());

@@ -18,6 +18,7 @@ import io.minos.scenarios.internal.etcd.kubernetes.Informers;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.scenario.YamlText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
@@ -93,16 +95,38 @@ public final class SimulatedRun {
         }
     }
 
-    /** @throws IllegalStateException if Minos itself failed, which says nothing about the node */
+    /**
+     * While a check lacks evidence, the seed is played again with twice the duration, as often as the scenario allows.
+     * The longer load repeats the shorter one and goes on from its end. It cannot simply be resumed, because the checks
+     * need the final reads to say what they lack. The result has the scenario that was played last.
+     *
+     * @throws IllegalStateException if Minos itself failed, which says nothing about the node
+     */
     public static Played play(SimulatedScenario scenario, long seed) {
-        return new SimulatedRun(scenario, seed).played();
+        return untilDecided(scenario, attempt -> new SimulatedRun(attempt, seed).played());
     }
 
-    /** @param events takes every event of the world as a line, when it happens */
+    /** @param events takes every event of the world as a line, and a comment before each extension */
     public static Played play(SimulatedScenario scenario, long seed, Consumer<String> events) {
-        SimulatedRun run = new SimulatedRun(scenario, seed);
-        run.cluster.log().tee(events);
-        return run.played();
+        return untilDecided(scenario, attempt -> {
+            Duration duration = attempt.scenario().duration();
+            if (!duration.equals(scenario.scenario().duration())) {
+                events.accept("# A check lacks evidence, so the seed starts again with a load of "
+                        + YamlText.duration(duration) + ".");
+            }
+            SimulatedRun run = new SimulatedRun(attempt, seed);
+            run.cluster.log().tee(events);
+            return run.played();
+        });
+    }
+
+    private static Played untilDecided(SimulatedScenario scenario, Function<SimulatedScenario, Played> player) {
+        for (int extensions = 0; ; extensions++) {
+            Played played = player.apply(scenario.extended(extensions));
+            if (played.violation().isPresent() || played.doubts().isEmpty() || extensions == scenario.extensionsMax()) {
+                return played;
+            }
+        }
     }
 
     private Played played() {
@@ -140,7 +164,7 @@ public final class SimulatedRun {
                 scenario.keySpaces(), simulated.askProgressEvery());
         Informers informers = SimulatedInformers.start(system, scenario.informers());
         LeaseHolders leases = new LeaseHolders(system, simulated.leases(), scenario.timeout());
-        new SpaceKeeper(system);
+        SpaceKeeper keeper = new SpaceKeeper(system, RECOVERY_PREFIX);
         Phase.LOAD.record(recorder);
         SimulatedLoad load = new SimulatedLoad(system, scenario, simulated.operationsMax());
         SortedSet<Long> healed = load(load);
@@ -150,6 +174,7 @@ public final class SimulatedRun {
         watchers.keepTo(settling::survivors);
         Phase.RECOVERY.record(recorder);
         settling.recover(RECOVERY_PREFIX);
+        settling.makeSpace(keeper);
         setNodes(settling.survivors());
         settling.audit(load::audits);
         settling.admit(tenants);
@@ -193,7 +218,12 @@ public final class SimulatedRun {
     }
 
     private void aLittle() {
+        Membership before = memberships.newest();
         cluster.agenda().runUntil(cluster.now() + LOOK.toNanos());
+        Membership after = memberships.newest();
+        if (!after.equals(before)) {
+            before.members().stream().filter(id -> !after.members().contains(id)).forEach(system::forgetSoon);
+        }
         cluster.leader().filter(leader -> leader.status().term() > leaderTerm).ifPresent(leader -> {
             leaderTerm = leader.status().term();
             system.note(F.LEADER, JsonNodeFactory.instance.objectNode().put("node", SimulatedSystem.name(leader.id())).put("term", leaderTerm));

@@ -3,6 +3,7 @@ package io.minos.scenarios.sim;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.node.sim.WorldOptions;
+import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
@@ -26,11 +27,14 @@ import java.util.stream.Collectors;
  * @param users clients that authenticate, each with rights on its own keys, which change; 0 leaves authentication off
  * @param askProgressEvery clients that watch ask how far they have been told; zero: they never do
  * @param operationsMax the load ends early after so many operations; how a failure is made smaller
+ * @param extensionsMax how often the duration of the load may be doubled while a check lacks evidence
  */
-public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration settleWithin, int leases, int users, Duration askProgressEvery, long operationsMax) {
+public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration settleWithin, int leases, int users, Duration askProgressEvery, long operationsMax,
+        int extensionsMax) {
     /** For {@code operationsMax}. */
     public static final long WITHOUT_END = Long.MAX_VALUE;
 
+    private static final int EXTENSIONS_LIMIT = 8;
     private static final int NAMES_WIDTH = 11;
 
     public SimulatedScenario {
@@ -47,6 +51,14 @@ public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration 
         }
         require(!askProgressEvery.isNegative(), "askProgressEvery must not be negative");
         require(operationsMax > 0, "operationsMax must be positive");
+        require(extensionsMax >= 0 && extensionsMax <= EXTENSIONS_LIMIT,
+                "extensionsMax must be from 0 to " + EXTENSIONS_LIMIT);
+    }
+
+    /** Creates a scenario whose load is never extended. */
+    public SimulatedScenario(Scenario scenario, WorldOptions world, Duration settleWithin, int leases, int users,
+            Duration askProgressEvery, long operationsMax) {
+        this(scenario, world, settleWithin, leases, users, askProgressEvery, operationsMax, 0);
     }
 
     /** Without users, and nobody asks for progress. */
@@ -69,13 +81,22 @@ public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration 
     public SimulatedScenario with(Overrides overrides) {
         Scenario changed = overrides.apply(scenario);
         WorldOptions ofThatSize = new WorldOptions(changed.cluster().nodes(), world.net(), world.disk(), world.clocks(), world.node());
-        return new SimulatedScenario(changed, ofThatSize, settleWithin, leases, changed.hasUsers() ? 0 : users, askProgressEvery, operationsMax);
+        return new SimulatedScenario(changed, ofThatSize, settleWithin, leases, changed.hasUsers() ? 0 : users,
+                askProgressEvery, operationsMax, overrides.duration().isPresent() ? 0 : extensionsMax);
     }
 
     /** Returns the same with other workloads. */
     public SimulatedScenario with(List<Workload> workloads) {
         Scenario changed = scenario.with(workloads);
-        return new SimulatedScenario(changed, world, settleWithin, leases, changed.hasUsers() ? 0 : users, askProgressEvery, operationsMax);
+        return new SimulatedScenario(changed, world, settleWithin, leases, changed.hasUsers() ? 0 : users,
+                askProgressEvery, operationsMax, extensionsMax);
+    }
+
+    /** Returns a copy whose duration is doubled so many times, and is final. */
+    SimulatedScenario extended(int times) {
+        Duration duration = scenario.duration().multipliedBy(1L << times);
+        Scenario longer = Components.changed(scenario, (name, value) -> name.equals("duration") ? duration : value);
+        return new SimulatedScenario(longer, world, settleWithin, leases, users, askProgressEvery, operationsMax);
     }
 
     /** What was chosen, in a few aligned lines; the words are those of scenario files. */
@@ -100,7 +121,8 @@ public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration 
     private String load() {
         String text = "duration=" + YamlText.duration(scenario.duration()) + " rate=" + YamlText.number(scenario.rate()) + " concurrency=" + scenario.concurrency()
                 + " timeout=" + YamlText.duration(scenario.timeout()) + " compactEvery=" + YamlText.duration(scenario.compactEvery()) + " leases=" + leases + " users=" + users
-                + " askProgressEvery=" + YamlText.duration(askProgressEvery) + " settleWithin=" + YamlText.duration(settleWithin);
+                + " askProgressEvery=" + YamlText.duration(askProgressEvery) + " settleWithin=" + YamlText.duration(settleWithin)
+                + (extensionsMax == 0 ? "" : " extensionsMax=" + extensionsMax);
         return operationsMax == WITHOUT_END ? text : text + " operationsMax=" + operationsMax;
     }
 

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class SimulatedScenarioFile {
     private static final Duration SETTLE_WITHIN = Duration.ofSeconds(60);
     private static final List<String> SECTION = List.of(SimulationSection.NETWORK, SimulationSection.DISK, SimulationSection.CLOCKS, SimulationSection.NODE,
-            "settleWithin", "leases", "users", "askProgressEvery", "operationsMax");
+            "settleWithin", "leases", "users", "askProgressEvery", "operationsMax", "extensionsMax");
 
 
     private SimulatedScenarioFile() {}
@@ -74,7 +74,8 @@ public final class SimulatedScenarioFile {
                 section.integer("leases", 0),
                 section.integer("users", 0),
                 section.duration("askProgressEvery", Duration.ZERO),
-                section.whole("operationsMax").orElse(SimulatedScenario.WITHOUT_END)));
+                section.whole("operationsMax").orElse(SimulatedScenario.WITHOUT_END),
+                section.integer("extensionsMax", 0)));
     }
 
     /** A file that also serves real runs may name checks that only those have, but not only such checks. */
@@ -147,6 +148,9 @@ public final class SimulatedScenarioFile {
         section.put("askProgressEvery", YamlText.duration(simulated.askProgressEvery()));
         if (simulated.operationsMax() != SimulatedScenario.WITHOUT_END) {
             section.put("operationsMax", Long.toString(simulated.operationsMax()));
+        }
+        if (simulated.extensionsMax() > 0) {
+            section.put("extensionsMax", Integer.toString(simulated.extensionsMax()));
         }
         text.block(ScenarioFile.SIMULATION, section);
         return text.toString();

@@ -20,8 +20,10 @@ import io.minos.node.sim.promise.Promises;
 import io.minos.scenarios.cluster.ProcessIds;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -31,14 +33,18 @@ import java.util.function.Consumer;
  *
  * @param caller who its clients are, as long as they do not say otherwise
  * @param deadlines by how long they wait
+ * @param forgotten the former members that clients no longer connect to
  */
 record SimulatedSystem(SimulatedCluster cluster, Promises promises, Recorder recorder, Caller caller, Requests requests, Told.Ears told, Unanswered unanswered,
-        ProcessIds ids, Wording wording, Map<Long, Deadlines> deadlines, RequestCounter counter) {
+        ProcessIds ids, Wording wording, Map<Long, Deadlines> deadlines, RequestCounter counter,
+        Set<Long> forgotten) {
+    private static final Duration FORGET_AFTER = Duration.ofSeconds(2);
+
     SimulatedSystem(SimulatedCluster cluster, Promises promises, Recorder recorder, Caller caller) {
         this(cluster, promises, recorder, caller,
                 new Requests(cluster.options().node().electionTicks() * cluster.options().node().tick(), cluster.randomness().stream("lease-ids", 0)),
                 new Told.Ears(promises, cluster::now), new Unanswered(), new ProcessIds(), new Wording(), new HashMap<>(),
-                new RequestCounter());
+                new RequestCounter(), new HashSet<>());
     }
 
     Agenda agenda() {
@@ -55,9 +61,18 @@ record SimulatedSystem(SimulatedCluster cluster, Promises promises, Recorder rec
         return "n" + member;
     }
 
-    /** Whom clients may turn to: not those that have been removed and know it. */
+    /** A removed member may never learn of its removal. Clients still use it for a while, and then move on. */
+    void forgetSoon(long member) {
+        agenda().after(FORGET_AFTER.toNanos(), () -> forgotten.add(member));
+    }
+
+    boolean isEndpoint(SimulatedMember member) {
+        return !member.isRemoved() && !forgotten.contains(member.id());
+    }
+
+    /** Returns the members that clients connect to. */
     List<Long> members() {
-        return cluster.members().values().stream().filter(member -> !member.isRemoved()).map(SimulatedMember::id).toList();
+        return cluster.members().values().stream().filter(this::isEndpoint).map(SimulatedMember::id).toList();
     }
 
     SimulatedClient client(long member, Duration timeout) {

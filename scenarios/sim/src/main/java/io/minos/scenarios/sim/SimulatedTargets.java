@@ -25,6 +25,9 @@ final class SimulatedTargets {
      * @param isInForce whether a node has a fault of this kind already
      */
     List<String> of(FaultSpec spec, BiPredicate<FaultSpec, String> isInForce) {
+        if (spec.target().needsLeader() && world.cluster().leader().isEmpty() && !spec.namesItsNodes()) {
+            return List.of();
+        }
         List<String> nodes = roster.nodes();
         if (spec.namesItsNodes()) {
             List<String> there = spec.namedNodes().stream().filter(nodes::contains).filter(node -> roster.member(node).isUp()).toList();
@@ -41,9 +44,6 @@ final class SimulatedTargets {
             return possible.stream().filter(named.nodes()::contains).toList();
         }
         Optional<String> leader = roster.leader();
-        if (spec.target().needsLeader() && leader.isEmpty()) {
-            return List.of();
-        }
         try {
             return spec.target().choose(possible, leader, random(spec)).stream().filter(possible::contains).toList();
         } catch (IllegalStateException nobody) {

@@ -31,7 +31,8 @@ public final class MutantSearch {
     /** @param plan for each bug; always ends with the first violation */
     public MutantSearch(SeedSearch.Plan plan, LongFunction<SimulatedScenario> scenarios, Simulator player) {
         this.plan = new SeedSearch.Plan(plan.first(), plan.last(), plan.jobs(), true);
-        this.scenarios = scenarios;
+        // Only a pass needs evidence, and the next seed is likelier to show the bug than an extension without faults.
+        this.scenarios = seed -> ScenarioCopies.with(scenarios.apply(seed), "extensionsMax", 0).orElseThrow();
         this.player = player;
     }
 

@@ -7,6 +7,7 @@ import io.minos.scenarios.internal.run.RunRequest;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
+import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenario;
@@ -111,6 +112,10 @@ public final class SimCommand extends Subcommand {
             played = played(scenario, chosen);
         } catch (IllegalStateException e) {
             throw failures().harnessFailure(e, chosen);
+        }
+        Duration load = played.scenario().scenario().duration();
+        if (!load.equals(scenario.scenario().duration())) {
+            terminal.println("extended   to duration=" + YamlText.duration(load) + ", because a check lacked evidence");
         }
         terminal.println();
         terminal.println(SimulationText.result(played, System.nanoTime() - start));
