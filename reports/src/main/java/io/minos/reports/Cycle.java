@@ -25,7 +25,8 @@ record Cycle(Markup page, Anomaly anomaly) {
                 page.close().text(whole).close();
             }
             String next = i + 1 == cycle.size() ? "T1 again, which is impossible" : "T" + (i + 2);
-            page.open("p", "class", "before").leaf("span", "before " + next).text(" because " + abridgement.sentence(each.because())).close().close();
+            page.open("p", "class", "before").leaf("span", "before " + next)
+                    .text(" because " + abridgement.sentence(each.because())).close().close();
         }
         page.close();
     }

@@ -99,7 +99,8 @@ final class Intervals {
             sighting();
         }
         page.leaf("figcaption", "In the order of time, and not to scale."
-                + (faults.size() > FAULTS_MAX ? " The last " + FAULTS_MAX + " of " + faults.size() + " faults have a row." : "")
+                + (faults.size() > FAULTS_MAX
+                        ? " The last " + FAULTS_MAX + " of " + faults.size() + " faults have a row." : "")
                 + (shown.isEmpty() ? "" : " Click an operation to see all of it."));
         if (anomaly.calls().size() > shown.size()) {
             page.leaf("p", "It takes " + Units.count(anomaly.calls().size() - shown.size(), "more operation") + " to know this; they are in the text below.", "class", "muted");
@@ -181,7 +182,8 @@ final class Intervals {
         Impossible impossible = anomaly.impossible();
         page.open("span", "class", "possible").leaf("strong", "✗ impossible" + lines.seenNanos(anomaly).map(nanos -> " at " + Units.moment(nanos)).orElse(""));
         if (impossible != null && impossible.possible() != null) {
-            page.text(" — possible was: ").leaf("b", abridgement.sentence(impossible.possible()), "title", impossible.possible());
+            page.text(" — possible was: ")
+                    .leaf("b", abridgement.sentence(impossible.possible()), "title", impossible.possible());
         }
         page.close();
     }

@@ -57,7 +57,8 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         Anomaly anomaly = exhibit.anomaly();
         page.open("article");
         if (!isFirst) {
-            page.leaf("h3", ViolationHeadline.of(exhibit.check(), anomaly).sentence()).leaf("p", new Abridgement(anomaly).sentence(Sighting.of(anomaly)), "class", "summary");
+            page.leaf("h3", ViolationHeadline.of(exhibit.check(), anomaly).sentence())
+                    .leaf("p", new Abridgement(anomaly).sentence(Sighting.of(anomaly)), "class", "summary");
         }
         if (!anomaly.cycle().isEmpty()) {
             new Cycle(page, anomaly).write();

@@ -52,7 +52,8 @@ final class Form {
         }
     };
     private static final Map<String, Class<?>> ACTIONS = actions(Action.class)
-            .flatMap(type -> names(type).stream().map(name -> Map.entry(name, type))).collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+            .flatMap(type -> names(type).stream().map(name -> Map.entry(name, type)))
+            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
     private static final OperationCatalog OF_WORKLOADS =
             ServiceLoader.load(OperationCatalog.class, Form.class.getClassLoader()).findFirst().orElseThrow();

@@ -59,7 +59,8 @@ public record Baseline(String file, String today, List<Accepted> entries) {
     /** Returns the baseline that a run was given. If that cannot be read, nothing is accepted. */
     public static Baseline recordedIn(Judgement judgement) {
         try {
-            return judgement.run().get(FACT) instanceof Map<?, ?> fact ? Json.MAPPER.convertValue(fact, Baseline.class) : NONE;
+            return judgement.run().get(FACT) instanceof Map<?, ?> fact
+                    ? Json.MAPPER.convertValue(fact, Baseline.class) : NONE;
         } catch (IllegalArgumentException e) {
             return NONE;
         }

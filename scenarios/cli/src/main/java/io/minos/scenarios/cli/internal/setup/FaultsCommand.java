@@ -127,7 +127,8 @@ public final class FaultsCommand extends Subcommand {
         table.toString().lines().forEach(lines::add);
         lines.add("");
         for (String paragraph : explanation(kind)) {
-            TextTable wrapped = TextTable.forColumns(Help.defaultColorScheme(Help.Ansi.OFF), new Column(WIDTH, 0, Column.Overflow.WRAP));
+            TextTable wrapped = TextTable.forColumns(Help.defaultColorScheme(Help.Ansi.OFF),
+                    new Column(WIDTH, 0, Column.Overflow.WRAP));
             wrapped.indentWrappedLines = 0;
             wrapped.addRowValues(paragraph);
             lines.add(wrapped.toString());
