@@ -13,6 +13,7 @@ import io.minos.reports.plot.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -35,6 +36,8 @@ final class Intervals {
     private final Anomaly anomaly;
     private final Abridgement abridgement;
     private final HistoryLines lines;
+    /** If so, the indices of events stand in for their times. */
+    private final boolean lacksTimes;
     private final List<Call> shown;
     private final List<FaultRecord> faults;
     private final long fromNanos;
@@ -46,10 +49,11 @@ final class Intervals {
         this.exhibit = exhibit;
         this.anomaly = exhibit.anomaly();
         this.lines = report.lines();
+        this.lacksTimes = report.lacksTimes();
         this.shown = shown(exhibit);
         this.abridgement = new Abridgement(anomaly);
         long seen = report.momentNanos(exhibit);
-        long first = shown.stream().mapToLong(Call::invokedNanos).min().orElse(Math.max(0, seen - BEFORE_NANOS));
+        long first = shown.stream().mapToLong(this::startNanos).min().orElse(Math.max(0, seen - BEFORE_NANOS));
         this.toNanos = Math.max(first, shown.stream().mapToLong(this::endNanos).max().orElse(seen));
         this.faults = report.judgement().faults().stream()
                 .filter(fault -> !fault.neverInjected() && fault.effectNanos() <= toNanos && (fault.healedNanos() == null || fault.healedNanos() >= first)).toList();
@@ -70,14 +74,18 @@ final class Intervals {
 
     private List<Long> moments() {
         List<Long> moments = new ArrayList<>(List.of(fromNanos, toNanos));
-        shown.forEach(call -> moments.addAll(List.of(call.invokedNanos(), endNanos(call))));
+        shown.forEach(call -> moments.addAll(List.of(startNanos(call), endNanos(call))));
         faults.forEach(fault -> moments.addAll(List.of(within(fault.effectNanos()), within(healedNanos(fault)))));
         lines.seenNanos(anomaly).ifPresent(nanos -> moments.add(within(nanos)));
         return moments;
     }
 
+    private long startNanos(Call call) {
+        return lacksTimes ? call.index() : call.invokedNanos();
+    }
+
     private long endNanos(Call call) {
-        return call.completedNanos() == null ? call.invokedNanos() : call.completedNanos();
+        return Objects.requireNonNullElse(lacksTimes ? call.completed() : call.completedNanos(), startNanos(call));
     }
 
     private long healedNanos(FaultRecord fault) {
@@ -141,10 +149,11 @@ final class Intervals {
         says(abridged);
         page.leaf("span", outcome(call));
         String lasted = call.completedNanos() == null ? "" : " + " + Units.duration(call.completedNanos() - call.invokedNanos());
-        page.leaf("span", Units.moment(call.invokedNanos()) + lasted, "class", "when").close();
+        page.leaf("span", lacksTimes ? "#" + call.index() + ", process " + call.process()
+                : Units.moment(call.invokedNanos()) + lasted, "class", "when").close();
         page.open("span", "class", "track");
-        long to = call.completedNanos() == null ? toNanos : call.completedNanos();
-        bar(call.invokedNanos(), to, "interval " + call.outcome().name().toLowerCase(Locale.ROOT));
+        long to = call.completedNanos() == null ? toNanos : endNanos(call);
+        bar(startNanos(call), to, "interval " + call.outcome().name().toLowerCase(Locale.ROOT));
         if (culprit) {
             lines.seenNanos(anomaly).ifPresent(nanos -> bar(nanos, nanos, "seen"));
         }

@@ -12,6 +12,16 @@ record OverTimeSection(Markup page, RunReport report, Optional<String> noTimelin
             page.leaf("p", "No operation was recorded.", "class", "none");
             return;
         }
+        if (report.lacksTimes()) {
+            page.leaf("p", "The history has no times, so there is no latency or throughput to draw.", "class", "none");
+        } else {
+            plot();
+        }
+        noTimeline.ifPresentOrElse(why -> page.leaf("p", why, "class", "flaw"),
+                () -> page.open("p").leaf("a", "Zoom into the operations and search them in the timeline →", "href", Reports.TIMELINE, "class", "explore").close());
+    }
+
+    private void plot() {
         page.open("figure").open("div", "class", "scroll");
         OverviewPlot.draw(page, report.series(), report.judgement(), report.exhibits().stream().map(Exhibit::anomaly).toList());
         page.close().open("figcaption")
@@ -19,7 +29,5 @@ record OverTimeSection(Markup page, RunReport report, Optional<String> noTimelin
                         + "an octagon and a solid line mark an anomaly. Latency is drawn where an operation was invoked, throughput and errors "
                         + "where it completed. A black bar on the floor of the throughput: an outage.").close();
         page.close();
-        noTimeline.ifPresentOrElse(why -> page.leaf("p", why, "class", "flaw"),
-                () -> page.open("p").leaf("a", "Zoom into the operations and search them in the timeline →", "href", Reports.TIMELINE, "class", "explore").close());
     }
 }

@@ -47,6 +47,11 @@ record RunReport(Judgement judgement, String directory, Optional<String> history
         return new RunReport(judgement, directory, flaw, series.finish(calls.lastNanos()), exhibits, lines, NodeWords.of(logs, judgement.run(), firstStarts));
     }
 
+    /** Returns whether the history has only the order of its events, as another tool's may. */
+    boolean lacksTimes() {
+        return !series.isEmpty() && series.durationNanos() == 0;
+    }
+
     RunFacts facts() {
         return new RunFacts(judgement.run(), directory);
     }
