@@ -258,4 +258,28 @@ class CheckCommandTest {
         assertThat(err.toString().strip()).startsWith("minos: " + message).hasLineCount(1);
         assertThat(out.toString()).isEmpty();
     }
+
+    @Test
+    void a_history_without_times_is_drawn_in_the_order_of_its_events() throws IOException {
+        String stale = file("stale.edn", VALID.replace(":read, :value 1", ":read, :value nil"));
+
+        assertThat(check(stale, "--model", "register", "--out", directory.resolve("report").toString())).isEqualTo(1);
+
+        assertThat(Files.readString(directory.resolve("report/report.html")))
+                .containsSubsequence("#0, process 0", "left:0%;width:33.3", "#2, process 1", "left:66.", "has no times");
+    }
+
+    @Test
+    void an_unreadable_file_does_not_hide_the_violation_of_a_run() throws IOException {
+        String run = file("run.jsonl", """
+                {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"historyVersion":1}}
+                {"index":1,"time":1,"process":"0","type":"invoke","f":"write","value":{"key":"x","value":"1"}}
+                {"index":2,"time":2,"process":"0","type":"ok","f":"write","value":{"key":"x","value":"1"}}
+                {"index":3,"time":3,"process":"0","type":"invoke","f":"read","value":{"key":"x"}}
+                {"index":4,"time":4,"process":"0","type":"ok","f":"read","value":{"key":"x","kv":null}}
+                """);
+
+        assertThat(check(file("empty.edn", ""), run)).isEqualTo(1);
+        assertThat(err.toString()).contains("empty.edn");
+    }
 }

@@ -160,11 +160,23 @@ public final class CheckCommand extends StoreCommand {
     private boolean areWhole() {
         try {
             Format given = given();
-            return subject.isEmpty() && !options.namesEngine() && !elle.namesAnomalies() && !files.isEmpty()
-                    && files.stream().allMatch(file -> (given == null ? HistoryFile.format(file) : given) == Format.MINOS)
-                    && (guarantees.isEmpty() || files.stream().allMatch(file -> maelstromRun(HistoryFile.in(file)).isEmpty()));
+            if (!subject.isEmpty() || options.namesEngine() || elle.namesAnomalies()) return false;
+            List<Path> readable = files.stream().filter(file -> given != null || hasFormat(file)).toList();
+            return !readable.isEmpty()
+                    && readable.stream().allMatch(file -> (given == null ? HistoryFile.format(file) : given) == Format.MINOS)
+                    && (guarantees.isEmpty() || readable.stream().allMatch(file -> maelstromRun(HistoryFile.in(file)).isEmpty()));
         } catch (HarnessFailure e) {
             throw new ScenarioException(e.getMessage());
+        }
+    }
+
+    /** A file without one gets its error in its turn, so that it hides no verdict of another file. */
+    private static boolean hasFormat(Path file) {
+        try {
+            HistoryFile.format(file);
+            return true;
+        } catch (HarnessFailure e) {
+            return false;
         }
     }
 
@@ -232,6 +244,7 @@ public final class CheckCommand extends StoreCommand {
     private CheckedFile whole(Path path, Judge judge) {
         PrintWriter terminal = terminal();
         try {
+            if (given() == null) HistoryFile.format(path); // It says best why a file is no history.
             RunHistory run = new RunHistory(path, guarantees);
             Path file = run.file();
             Judgement judgement = run.judge(judge);
