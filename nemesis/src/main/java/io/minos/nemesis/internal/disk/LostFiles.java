@@ -64,7 +64,7 @@ public final class LostFiles implements Fault {
             .needs(Capability.PROCESSES, Capability.FILES)
             .traits(FaultTrait.CORRUPTS_FILES)
             .drawn(Role.EXCLUSIVE.of(1.5, LEADER, FOLLOWER).ifNodeCanBeLost())
-            .says("The targets stop, a bit of an old record in their logs flips, and new members replace them.");
+            .says("The targets restart with a flipped bit in an old log record, and are later replaced.");
     public static final FaultDefinition WIPE = kind((it, files) -> pattern(it.spec().parameters()).isEmpty() ? files.wipe() : files.deleteMatching(),
             FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find"))

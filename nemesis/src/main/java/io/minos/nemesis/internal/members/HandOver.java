@@ -23,7 +23,7 @@ public final class HandOver implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, it -> new HandOver(it.cluster(), it.targets().get(0)))
             .needs(Capability.LEADER, Capability.OPERATORS).performs(OperatorAction.TRANSFER_LEADER)
             .drawn(Role.OPERATION.of(3, FOLLOWER))
-            .says("Leadership is transferred, to the target if another node leads.");
+            .says("Leadership moves to the target, or away from it if it already leads.");
 
     private static final Duration ANSWERS_WITHIN = Duration.ofMillis(700);
     private static final Duration LEADS_WITHIN = Duration.ofSeconds(5);
