@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.scenarios.cli.internal.check.CheckCommand;
 import java.lang.reflect.Field;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sets up what most commands need, on another processor while picocli reads the command line. It initializes no
@@ -23,14 +24,17 @@ final class Preload extends Thread {
         // Java generates a class for each type of annotation, and this command has all that the others use.
         for (Class<?> type = CheckCommand.class; type != null; type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
-                var unused = field.getAnnotations();
+                discard(field.getAnnotations());
             }
         }
         if (words.contains("--model") || words.contains("-m")) {
             return; // The history of another tool needs no more.
         }
-        var unused = new ObjectMapper();
+        discard(new ObjectMapper());
         // The search for a missing resource opens all jars, as the first search for a service would.
-        var unusedResource = Preload.class.getResource("missing");
+        discard(Preload.class.getResource("missing"));
     }
+
+    /** Takes a result that was made only for the sake of the set-up behind it. */
+    private static void discard(@Nullable Object unused) {}
 }
