@@ -312,7 +312,7 @@ final class Demands {
         Sensitivity clean = new Sensitivity(counted.stream().filter(WeighedRun::clean).count());
         long missing = clean.missing(bugs.oneRunIn(), bugs.confidence());
         String says = String.format(Locale.ROOT,
-                "%s would have shown a bug that shows in one run of %,d with a probability of %s; "
+                "%s would catch a 1-in-%,d bug with a probability of %s; "
                         + "the policy demands %s.%s",
                 Units.count(clean.runs(), "clean run"), bugs.oneRunIn(),
                 Sensitivity.percent(clean.seen(bugs.oneRunIn())), Sensitivity.percent(bugs.confidence()),

@@ -43,7 +43,7 @@ public record Sensitivity(long runs) {
         if (runs == 0) {
             return "No run was clean, which says nothing about rare bugs.";
         }
-        return String.format(Locale.ROOT, "%s would have shown a bug that shows in %s of all runs, with a probability of %s."
+        return String.format(Locale.ROOT, "%s can rule out only bugs that occur in at least %s of runs (at %s confidence)."
                 + " A 1-in-10 bug needs %,d more runs, and a 1-in-100 bug %,d more.",
                 Units.count(runs, "clean run"), percent(1 / rarest(CONFIDENCE)), percent(CONFIDENCE), missing(10, CONFIDENCE), missing(100, CONFIDENCE));
     }
