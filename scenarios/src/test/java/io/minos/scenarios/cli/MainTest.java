@@ -142,6 +142,8 @@ class MainTest {
                 Arguments.of(new String[] {"recheck"}, "minos: Missing required parameter: 'RUN' (see minos recheck --help)"),
                 Arguments.of(new String[] {"serve", "no/such/runs"}, "minos: there is no directory no/such/runs; ./minos run makes the first run in runs"),
                 Arguments.of(new String[] {"serve", "--port", "70000"}, "minos: --port 70000 is not a port; give a number from 0 to 65535"),
+                Arguments.of(new String[] {"run", "--target", "db/mine.yaml"}, "minos: --target cannot be a file; for the store that the file describes, write program:db/mine.yaml"),
+                Arguments.of(new String[] {"bench", "overhead", "--round", "1s"}, "minos: --rounds must be positive, and --round at least 10s"),
                 Arguments.of(new String[] {"bench", "zookeeper"}, "minos: there is no store \"zookeeper\"; there are node, etcd, etcd:PATH"),
                 Arguments.of(new String[] {"bench", "node", "--rounds", "0"}, "minos: --rounds, --nodes and --clients must be positive"),
                 Arguments.of(new String[] {"bench", "grpc", "zookeeper"}, "minos: there is no store \"zookeeper\"; there are node, etcd, etcd:PATH"),

@@ -68,7 +68,10 @@ public interface RunEnvironment {
 
     /** @throws ScenarioException if the target names no store */
     default void requireTarget(String target) {
-        if (!ScenarioFile.isTarget(target)) {
+        if (!ScenarioFile.isTarget(target) && target.matches(".*\\.ya?ml")) {
+            throw new ScenarioException(parameter("--target") + " cannot be a file; for the store that the file "
+                    + "describes, write program:" + target);
+        } else if (!ScenarioFile.isTarget(target)) {
             throw new ScenarioException(parameter("--target") + " cannot be \"" + target + "\"; allowed are "
                     + String.join(", ", Stores.targets()) + Spelling.hint(target, Stores.targets()));
         }
