@@ -212,18 +212,19 @@ public sealed interface Action extends Value
 
         @Override
         public Effects effects() {
-            List<String> keys = new ArrayList<>(micros.size());
-            List<Effects.Write> writes = new ArrayList<>();
-            List<Kv> shown = new ArrayList<>();
+            String[] keys = new String[micros.size()];
+            List<Effects.Write> writes = new ArrayList<>(keys.length);
+            List<Kv> shown = new ArrayList<>(keys.length);
             boolean puts = false; // A deletion may find nothing.
-            for (Micro micro : micros) {
-                keys.add(micro.key());
+            for (int i = 0; i < keys.length; i++) {
+                Micro micro = micros.get(i);
+                keys[i] = micro.key();
                 puts |= micro instanceof Micro.Write;
                 if (micro instanceof Micro.Read read) shown.addAll(Effects.shown(read.seen()));
                 else writes.add(new Effects.Write(micro.key(), micro instanceof Micro.Write put ? put.value() : null));
             }
             Change change = puts ? Change.CERTAIN : writes.isEmpty() ? Change.READ_ONLY : Change.POSSIBLE;
-            return new Effects(Subject.KEYS, keys, writes, change, writes.size() < micros.size(), shown, false);
+            return new Effects(Subject.KEYS, List.of(keys), writes, change, writes.size() < micros.size(), shown, false);
         }
 
         @Override

@@ -101,9 +101,14 @@ public final class TimelineData implements AutoCloseable {
 
     private static byte[] shortened(ByteBuffer rawLine) {
         int length = rawLine.remaining();
-        byte[] end = length <= LINE_BYTES_MAX ? new byte[0] : ("… (" + length + " bytes)").getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(Math.min(length, LINE_BYTES_MAX) + end.length)
-                .put(rawLine.slice().limit(Math.min(length, LINE_BYTES_MAX))).put(end).array();
+        if (length <= LINE_BYTES_MAX) {
+            byte[] whole = new byte[length];
+            rawLine.get(rawLine.position(), whole);
+            return whole;
+        }
+        byte[] end = ("… (" + length + " bytes)").getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(LINE_BYTES_MAX + end.length)
+                .put(rawLine.slice().limit(LINE_BYTES_MAX)).put(end).array();
     }
 
     private void note(Event event, boolean whole) {

@@ -60,7 +60,9 @@ public final class Changes {
 
     /** Returns whether the operation certainly made a revision of its own. Objects have no revisions. */
     public static boolean madeRevision(Operation operation) {
-        return operation.didChange() && operation.effects().subject() != Effects.Subject.OBJECTS;
+        if (!operation.ok()) return false;
+        Effects effects = operation.effects();
+        return effects.change() == Effects.Change.CERTAIN && effects.subject() != Effects.Subject.OBJECTS;
     }
 
     /** Returns whether the operation may have made a revision of its own. */
