@@ -28,11 +28,6 @@ public record CommandLineEnvironment(Baseline baseline) implements RunEnvironmen
     }
 
     @Override
-    public void prepareDriver() {
-        DriverCompilation.limit();
-    }
-
-    @Override
     public StoreProgram program(String target) {
         StoreProgram program = RunEnvironment.super.program(target);
         if (mutant().isPresent() && !(program instanceof ReferenceNode)) {

@@ -50,9 +50,6 @@ public interface RunEnvironment {
     /** Is called before a run, with the directory in which its log belongs. */
     default void logInto(Path directory) {}
 
-    /** Is called before a run whose clients compete with the store for processors. */
-    default void prepareDriver() {}
-
     /** @throws ScenarioException if there is no such store, or it is not installed */
     default StoreProgram program(String target) {
         if (Endpoints.of(target).isPresent()) {

@@ -30,7 +30,6 @@ final class ToldRun {
     static Judgement perform(RunEnvironment environment, Options options, String store, String leftOut,
             PrintWriter terminal, Deed deed) {
         environment.logInto(options.directory());
-        environment.prepareDriver();
         Scenario scenario = options.scenario();
         terminal.printf(Locale.ROOT, "seed %d, scenario %s, %s, load %s s%n", options.seed(), scenario.name(),
                 Quantity.of(scenario.cluster().nodes(), store + " node"),

@@ -1,7 +1,6 @@
 package io.minos.scenarios.cli.internal.bench;
 
 import io.minos.scenarios.bench.grpc.DriverBench;
-import io.minos.scenarios.cli.internal.DriverCompilation;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.internal.run.RunRequest;
 import io.minos.scenarios.scenario.Overrides;
@@ -74,7 +73,6 @@ final class BenchDriverCommand extends Subcommand {
                 .workloads(workloads).scenario("smoke");
         PrintWriter terminal = terminal();
         StoreProgram program = StoreBenchCommand.binaries(List.of(store), terminal).get(store);
-        DriverCompilation.limit();
         try (var scratch = new ScratchDirectory(out)) {
             new DriverBench(program, scenario, rounds, eachRound, eachWarmUp, scratch.path, seed).run(terminal::println);
         }
