@@ -46,7 +46,7 @@ record VerdictHeader(Markup page, RunReport report) {
         page.close();
     }
 
-    /** Whoever is about to trust a pass must see its caveats. */
+    /** A reader must see the caveats before trusting a pass. */
     private void findingsAndCaveats(Triage triage) {
         TriageText.html(page, triage, run -> "");
         caveats(caveat -> caveat.topic().equals(Caveats.SETTINGS));

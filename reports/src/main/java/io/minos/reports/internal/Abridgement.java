@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Shortens a long operation to the parts whose keys or values the explanation of an anomaly names. It goes by brackets
- * and separators alone, so it serves the operations of any workload. Whoever shows the result must offer the whole too.
+ * and separators alone, so it serves the operations of any workload. The caller must also offer the full text.
  */
 public final class Abridgement {
     private static final int WHOLE_LENGTH_MAX = 120;
