@@ -21,7 +21,7 @@ class PurityTest {
     private static final JavaClasses CLASSES = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("io.minos.checker");
 
     private static final String[] ENGINES = {"..checker.model..", "..checker.linear..", "..checker.txn.."};
-    private static final String[] CHECKS = Stream.concat(Stream.of("..check.."), Stream.of("facts", "events", "excuse", "linear", "txn",
+    private static final String[] CHECKS = Stream.concat(Stream.of("..check.."), Stream.of("facts", "events", "excuse",
             "weak", "durability", "revision", "response", "watch", "lease", "liveness", "logs", "evidence", "etcd.api", "etcd.auth",
             "etcd.admin", "etcd.election", "workload")
             .map(room -> "..internal." + room + "..")).toArray(String[]::new);
@@ -49,7 +49,7 @@ class PurityTest {
 
     @Test
     void engines_know_models_and_nothing_of_histories() {
-        noClasses().that().resideInAnyPackage(ENGINES).should().dependOnClassesThat().resideInAnyPackage("..history..", "..checker.internal..", "..check..", "..judge..", "..interop..", "com.fasterxml..").check(CLASSES);
+        noClasses().that().resideInAnyPackage(ENGINES).and().resideOutsideOfPackage("..check..").should().dependOnClassesThat().resideInAnyPackage("..history..", "..checker.internal..", "..check..", "..judge..", "..interop..", "com.fasterxml..").check(CLASSES);
         noClasses().that().resideInAPackage("..model..").should().dependOnClassesThat().resideInAPackage("..linear..").check(CLASSES);
         noClasses().that().resideInAnyPackage("..history..", "..verdict..").should().dependOnClassesThat().resideInAnyPackage("..model..", "..linear..", "..txn..", "..availability..", "..check..", "..judge..").check(CLASSES);
         noClasses().that().resideInAnyPackage(CHECKS).and().areNotAnnotatedWith(Deprecated.class)

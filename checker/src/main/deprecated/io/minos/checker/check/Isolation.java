@@ -4,6 +4,6 @@ package io.minos.checker.check;
 @Deprecated
 public final class Isolation extends ForwardingCheck {
     public Isolation() {
-        super(new io.minos.checker.internal.txn.Isolation());
+        super(new io.minos.checker.txn.internal.check.Isolation());
     }
 }

@@ -4,6 +4,6 @@ package io.minos.checker.check;
 @Deprecated
 public final class LinearizableRegister extends ForwardingCheck {
     public LinearizableRegister() {
-        super(new io.minos.checker.internal.linear.LinearizableRegister());
+        super(new io.minos.checker.linear.internal.check.LinearizableRegister());
     }
 }

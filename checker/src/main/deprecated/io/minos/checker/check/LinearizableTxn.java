@@ -4,6 +4,6 @@ package io.minos.checker.check;
 @Deprecated
 public final class LinearizableTxn extends ForwardingCheck {
     public LinearizableTxn() {
-        super(new io.minos.checker.internal.linear.LinearizableTxn());
+        super(new io.minos.checker.linear.internal.check.LinearizableTxn());
     }
 }

@@ -11,10 +11,10 @@ import java.util.Optional;
 /** @deprecated use {@link io.minos.checker.judge.ModelSpec} */
 @Deprecated
 public final class ModelCheck<S, A> extends ForwardingCheck {
-    public static final String DISAGREEMENTS = io.minos.checker.internal.linear.ModelCheck.DISAGREEMENTS;
+    public static final String DISAGREEMENTS = io.minos.checker.linear.internal.check.ModelCheck.DISAGREEMENTS;
 
     public ModelCheck(NamedModel<S, A> model, Map<String, List<Span<A>>> objects, Engine engine,
             Optional<Engine> second, Crew crew) {
-        super(new io.minos.checker.internal.linear.ModelCheck<>(model, objects, engine, second, crew));
+        super(new io.minos.checker.linear.internal.check.ModelCheck<>(model, objects, engine, second, crew));
     }
 }

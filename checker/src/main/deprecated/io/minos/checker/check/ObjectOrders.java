@@ -12,6 +12,6 @@ public final class ObjectOrders {
     private ObjectOrders() {}
 
     public static <S, A> List<Linearization> of(NamedModel<S, A> named, Map<String, List<Span<A>>> objects) {
-        return io.minos.checker.internal.linear.ObjectOrders.of(named, objects);
+        return io.minos.checker.linear.internal.check.ObjectOrders.of(named, objects);
     }
 }

@@ -4,6 +4,6 @@ package io.minos.checker.check;
 @Deprecated
 public final class SerializableTxn extends ForwardingCheck {
     public SerializableTxn() {
-        super(new io.minos.checker.internal.txn.SerializableTxn());
+        super(new io.minos.checker.txn.internal.check.SerializableTxn());
     }
 }

@@ -10,14 +10,14 @@ import java.util.List;
 @Deprecated
 public final class TxnsCheck extends ForwardingCheck {
     public TxnsCheck(String name, Txns txns) {
-        super(new io.minos.checker.internal.txn.TxnsCheck(name, txns));
+        super(new io.minos.checker.txn.internal.check.TxnsCheck(name, txns));
     }
 
     public TxnsCheck(String name, Txns txns, ConsistencyModel promised) {
-        super(new io.minos.checker.internal.txn.TxnsCheck(name, txns, promised));
+        super(new io.minos.checker.txn.internal.check.TxnsCheck(name, txns, promised));
     }
 
     public TxnsCheck(String name, Recording recording, Transactions.Kind kind, List<ConsistencyModel> promised) {
-        super(new io.minos.checker.internal.txn.TxnsCheck(name, recording, kind, promised));
+        super(new io.minos.checker.txn.internal.check.TxnsCheck(name, recording, kind, promised));
     }
 }

@@ -8,18 +8,18 @@ import io.minos.checker.linear.witness.Columns;
 /** @deprecated this is a part of the checks, which {@link io.minos.checker.judge.Judge} runs */
 @Deprecated
 public final class WitnessColumns {
-    private final io.minos.checker.internal.linear.WitnessColumns moved;
+    private final io.minos.checker.linear.internal.check.WitnessColumns moved;
 
-    private WitnessColumns(io.minos.checker.internal.linear.WitnessColumns moved) {
+    private WitnessColumns(io.minos.checker.linear.internal.check.WitnessColumns moved) {
         this.moved = moved;
     }
 
     public WitnessColumns() {
-        this(new io.minos.checker.internal.linear.WitnessColumns());
+        this(new io.minos.checker.linear.internal.check.WitnessColumns());
     }
 
     public static WitnessColumns of(History history) {
-        return new WitnessColumns(io.minos.checker.internal.linear.WitnessColumns.of(history));
+        return new WitnessColumns(io.minos.checker.linear.internal.check.WitnessColumns.of(history));
     }
 
     public Columns build() {

@@ -3,10 +3,10 @@ package io.minos.checker.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.History;
-import io.minos.checker.internal.txn.TxnsCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.txn.TxnNotation;
+import io.minos.checker.txn.internal.check.TxnsCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;

@@ -71,7 +71,7 @@ class DefinitionsTest {
                 .map(cell -> cell.workload().kind).distinct();
 
         assertThat(WorkloadRegistry.all().stream().filter(workload -> !(workload instanceof CustomWorkload)
-                && workload.getClass().getName().startsWith("io.minos.checker.internal.")).map(WorkloadDefinition::kind))
+                && workload.getClass().getName().contains(".internal.")).map(WorkloadDefinition::kind))
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.concat(withCells, WITHOUT_CELLS.keySet().stream()).toList());
     }

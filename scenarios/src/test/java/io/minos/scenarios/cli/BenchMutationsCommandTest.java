@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.scenarios.bench.mutation.TrueRuns;
 import io.minos.scenarios.cli.internal.CommandLineEnvironment;
-import io.minos.scenarios.internal.run.Destination;
+import io.minos.scenarios.launch.internal.Destination;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

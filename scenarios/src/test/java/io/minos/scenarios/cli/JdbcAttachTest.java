@@ -3,8 +3,8 @@ package io.minos.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.internal.url.StoreUrls;
 import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.internal.StoreUrls;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -8,7 +8,7 @@ import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.cli.internal.maelstrom.MaelstromTestCommand;
-import io.minos.scenarios.internal.run.MaelstromFront;
+import io.minos.scenarios.launch.internal.MaelstromFront;
 import io.minos.scenarios.maelstrom.cluster.RandomPartitions;
 import io.minos.scenarios.maelstrom.network.LatencyDistribution;
 import io.minos.scenarios.maelstrom.network.Weather;

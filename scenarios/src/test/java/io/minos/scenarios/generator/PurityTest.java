@@ -14,13 +14,14 @@ import org.junit.jupiter.api.Test;
 
 /** Generators, and what decides who does what and when, do so by their state and by the time and the random numbers they are given. */
 class PurityTest {
-    private static final String[] PACKAGES = {"io.minos.scenarios.generator", "io.minos.scenarios.internal.etcd.api",
-        "io.minos.scenarios.internal.etcd.kubernetes", "io.minos.scenarios.internal.etcd.maintenance"};
+    private static final String[] PACKAGES = {"io.minos.scenarios.generator", "io.minos.scenarios.etcd.internal.api",
+        "io.minos.scenarios.etcd.internal.kubernetes", "io.minos.scenarios.etcd.internal.maintenance"};
     private static final JavaClasses GENERATORS = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages(PACKAGES)
             .that(DescribedPredicate.describe("are no forwarders", type -> !isForwarder(type)));
     private static final JavaClasses DECISIONS = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages(Stream.concat(Stream.of(PACKAGES), Stream.of("io.minos.scenarios.load", "io.minos.checker.internal")).toList())
+            .importPackages(Stream.concat(Stream.of(PACKAGES), Stream.of("io.minos.scenarios.load", "io.minos.checker.internal",
+                    "io.minos.checker.txn.internal.check")).toList())
             .that(DescribedPredicate.describe("are the runner's, or generators of workloads",
                     type -> type.getName().startsWith("io.minos.scenarios.") || type.isAssignableTo(OperationGenerator.class)));
 
@@ -31,7 +32,7 @@ class PurityTest {
     @Test
     void generators_know_values_and_operations_only() {
         classes().should().onlyDependOnClassesThat().resideInAnyPackage(
-                "io.minos.scenarios.generator..", "io.minos.scenarios.internal.etcd..", "io.minos.checker.internal.etcd",
+                "io.minos.scenarios.generator..", "io.minos.scenarios.etcd.internal..", "io.minos.checker.internal.etcd",
                 "io.minos.checker.internal.workload", "io.minos.etcd.api", "com.google.protobuf", "com.fasterxml.jackson.databind",
                 "java.nio.charset", "java.time", "java.util.concurrent", // informers wait for futures, through their driver
                 "io.minos.client", "io.minos.client.operation", "io.minos.checker.history", "io.minos.checker.workload",

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.draw.Feature;
-import io.minos.scenarios.internal.run.DrawnRuns;
-import io.minos.scenarios.internal.run.RunEnvironment;
-import io.minos.scenarios.internal.run.RunRequest;
+import io.minos.scenarios.launch.internal.DrawnRuns;
+import io.minos.scenarios.launch.internal.RunEnvironment;
+import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.minos.checker.internal.levels;
 
 import io.minos.checker.history.History;
-import io.minos.checker.internal.txn.TxnsCheck;
 import io.minos.checker.internal.workload.listappend.ListAppendCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.txn.internal.check.TxnsCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Verdict;
 import java.util.Collection;

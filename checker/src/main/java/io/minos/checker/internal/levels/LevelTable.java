@@ -2,8 +2,6 @@ package io.minos.checker.internal.levels;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
-import io.minos.checker.internal.txn.Isolation;
-import io.minos.checker.internal.txn.TxnsCheck;
 import io.minos.checker.internal.workload.listappend.ListAppendCheck;
 import io.minos.checker.internal.workload.predicate.PredicateCheck;
 import io.minos.checker.interop.Recording;
@@ -11,6 +9,8 @@ import io.minos.checker.interop.Transactions;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.txn.internal.check.Isolation;
+import io.minos.checker.txn.internal.check.TxnsCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import java.util.Collections;

@@ -3,7 +3,7 @@ package io.minos.checker.linear.witness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Notation;
-import io.minos.checker.internal.linear.WitnessColumns;
+import io.minos.checker.linear.internal.check.WitnessColumns;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -3,8 +3,8 @@ package io.minos.checker.linear.witness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Notation;
-import io.minos.checker.internal.linear.WitnessColumns;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.linear.internal.check.WitnessColumns;
 import io.minos.checker.linear.witness.Testimony.Contradicted;
 import io.minos.checker.linear.witness.Testimony.Explained;
 import java.util.Arrays;

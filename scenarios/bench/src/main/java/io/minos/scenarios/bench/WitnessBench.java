@@ -1,8 +1,8 @@
 package io.minos.scenarios.bench;
 
 import io.minos.checker.history.HistoryReader;
-import io.minos.checker.internal.linear.WitnessColumns;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.linear.internal.check.WitnessColumns;
 import io.minos.checker.linear.witness.Columns;
 import io.minos.checker.linear.witness.Testimony;
 import io.minos.checker.linear.witness.Verifier;

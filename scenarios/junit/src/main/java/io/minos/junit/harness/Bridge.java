@@ -8,7 +8,7 @@ import io.minos.junit.port.Harness;
 import io.minos.junit.port.Judged;
 import io.minos.junit.port.RunPlan;
 import io.minos.reports.FileProblem;
-import io.minos.scenarios.internal.console.FailureLog;
+import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.minos.junit.harness;
 
-import io.minos.scenarios.internal.run.ClassPath;
+import io.minos.scenarios.launch.internal.ClassPath;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

@@ -2,8 +2,8 @@ package io.minos.junit.harness;
 
 import io.minos.junit.port.Judged;
 import io.minos.scenarios.hunt.HuntLimits;
-import io.minos.scenarios.internal.run.DrawnRuns;
-import io.minos.scenarios.internal.run.RunRequest;
+import io.minos.scenarios.launch.internal.DrawnRuns;
+import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;

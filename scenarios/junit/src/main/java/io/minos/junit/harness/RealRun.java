@@ -5,7 +5,7 @@ import io.minos.junit.port.Judged;
 import io.minos.junit.port.RunPlan;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.catalogue.Catalogue;
-import io.minos.scenarios.internal.run.RunRequest;
+import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.scenario.Overrides;
 import java.io.PrintWriter;
 import java.io.Writer;

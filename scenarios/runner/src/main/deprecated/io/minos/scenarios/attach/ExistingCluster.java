@@ -7,7 +7,7 @@ import java.nio.file.Path;
 
 /** @deprecated Use {@code minos run --attach}. */
 @Deprecated
-public class ExistingCluster extends io.minos.scenarios.internal.etcd.attach.ExistingCluster {
+public class ExistingCluster extends io.minos.scenarios.etcd.internal.attach.ExistingCluster {
     public ExistingCluster(Scenario scenario, Endpoints endpoints, Access access, Path directory) throws IOException {
         super(scenario, endpoints, access, directory);
     }

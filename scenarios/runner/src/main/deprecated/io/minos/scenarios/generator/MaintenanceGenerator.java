@@ -21,7 +21,7 @@ public record MaintenanceGenerator(String key, boolean changeMembers, boolean up
     }
 
     private Generator moved() {
-        return io.minos.scenarios.internal.etcd.maintenance.MaintenanceGenerator
+        return io.minos.scenarios.etcd.internal.maintenance.MaintenanceGenerator
                 .of(key.substring(0, key.length() - KEY.length()), changeMembers, updateLearners);
     }
 

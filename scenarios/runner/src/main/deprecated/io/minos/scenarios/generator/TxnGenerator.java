@@ -20,7 +20,7 @@ public record TxnGenerator(String prefix, int keysPerGroup, int transactionsPerG
     }
 
     private Generator moved() {
-        return Generator.of(io.minos.checker.internal.txn.TxnGenerator
+        return Generator.of(io.minos.checker.txn.internal.check.TxnGenerator
                 .of(prefix, groups.size(), keysPerGroup, transactionsPerGroup));
     }
 

@@ -5,7 +5,7 @@ package io.minos.scenarios.scenario;
 public record ApiWorkload(int share, int keys, boolean largeValues, boolean revisionsInWrites, boolean putAndDelete)
         implements Workload.OfCalls {
     public ApiWorkload {
-        new io.minos.scenarios.internal.etcd.api.ApiWorkload(share, keys, largeValues, revisionsInWrites, putAndDelete);
+        new io.minos.scenarios.etcd.internal.api.ApiWorkload(share, keys, largeValues, revisionsInWrites, putAndDelete);
     }
 
     public ApiWorkload() {

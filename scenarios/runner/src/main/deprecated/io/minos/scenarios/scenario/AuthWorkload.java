@@ -5,7 +5,7 @@ package io.minos.scenarios.scenario;
 public record AuthWorkload(int share, int users, int roles, int keys, int changePercent, boolean rangesInWrites)
         implements Workload.OfCalls {
     public AuthWorkload {
-        new io.minos.scenarios.internal.etcd.api.AuthWorkload(share, users, roles, keys, changePercent, rangesInWrites);
+        new io.minos.scenarios.etcd.internal.api.AuthWorkload(share, users, roles, keys, changePercent, rangesInWrites);
     }
 
     public AuthWorkload() {

@@ -5,7 +5,7 @@ package io.minos.scenarios.scenario;
 public record KubernetesWorkload(int share, int objects, int informers, int operationsPerCompaction)
         implements Workload.OfCalls {
     public KubernetesWorkload {
-        new io.minos.scenarios.internal.etcd.kubernetes.KubernetesWorkload(share, objects, informers, operationsPerCompaction);
+        new io.minos.scenarios.etcd.internal.kubernetes.KubernetesWorkload(share, objects, informers, operationsPerCompaction);
     }
 
     public KubernetesWorkload() {

@@ -5,7 +5,7 @@ package io.minos.scenarios.scenario;
 public record MaintenanceWorkload(int share, boolean changeMembers, boolean updateLearners)
         implements Workload.Operating {
     public MaintenanceWorkload {
-        new io.minos.scenarios.internal.etcd.maintenance.MaintenanceWorkload(share, changeMembers, updateLearners);
+        new io.minos.scenarios.etcd.internal.maintenance.MaintenanceWorkload(share, changeMembers, updateLearners);
     }
 
     public MaintenanceWorkload() {

@@ -1,6 +1,6 @@
 package io.minos.scenarios.catalogue;
 
-import io.minos.scenarios.internal.rehearsal.Rehearsal;
+import io.minos.scenarios.catalogue.internal.Rehearsal;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;

@@ -5,7 +5,7 @@ import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.profile.OlderProfiles;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.ProcessTable;
-import io.minos.scenarios.internal.assertion.AssertionCollector;
+import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.process.TiedProcess;
 import io.minos.scenarios.store.StoreProgram;

@@ -2,8 +2,8 @@ package io.minos.scenarios.cluster;
 
 import io.minos.client.HttpTransport;
 import io.minos.nemesis.network.NodeAddress;
+import io.minos.scenarios.etcd.internal.GatewayProbe;
 import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.internal.etcd.GatewayProbe;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.process.Tether;

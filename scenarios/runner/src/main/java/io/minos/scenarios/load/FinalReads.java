@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.minos.client.operation.ApiJson;
 import io.minos.client.operation.Operation;
 import io.minos.etcd.api.RangeRequest;
-import io.minos.scenarios.internal.etcd.api.RequestDraw;
+import io.minos.scenarios.etcd.internal.api.RequestDraw;
 import java.util.ArrayList;
 import java.util.List;
 

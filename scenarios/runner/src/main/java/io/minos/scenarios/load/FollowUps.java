@@ -5,7 +5,7 @@ import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.LeaseAction;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.ApiJson;
-import io.minos.scenarios.internal.etcd.api.RequestDraw;
+import io.minos.scenarios.etcd.internal.api.RequestDraw;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import java.util.List;

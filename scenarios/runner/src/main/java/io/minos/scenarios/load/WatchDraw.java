@@ -7,7 +7,7 @@ import io.minos.checker.internal.workload.Magnitudes;
 import io.minos.client.operation.EtcdStore;
 import io.minos.client.operation.WatchOptions;
 import io.minos.client.operation.WatchSpec;
-import io.minos.scenarios.internal.etcd.api.RequestDraw;
+import io.minos.scenarios.etcd.internal.api.RequestDraw;
 import io.minos.scenarios.scenario.Workload;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.maelstrom;
 
 import io.minos.nemesis.internal.threads.Daemons;
-import io.minos.scenarios.internal.assertion.AssertionCollector;
+import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.TiedProcess;
 import java.io.BufferedInputStream;

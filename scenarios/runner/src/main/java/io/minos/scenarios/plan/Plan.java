@@ -16,7 +16,7 @@ import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.reports.Caveats;
 import io.minos.reports.runs.Provenance;
-import io.minos.scenarios.internal.etcd.EtcdPhrases;
+import io.minos.scenarios.etcd.internal.EtcdPhrases;
 import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.KnownBugTriggers;

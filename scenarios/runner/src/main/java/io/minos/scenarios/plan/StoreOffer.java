@@ -4,7 +4,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.OperatorAction;
-import io.minos.scenarios.internal.etcd.EtcdPhrases;
+import io.minos.scenarios.etcd.internal.EtcdPhrases;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.store.ReplicatedProgram;
 import io.minos.scenarios.store.StoreKind;

@@ -5,7 +5,7 @@ import io.minos.checker.verdict.ApiCoverage;
 import io.minos.client.coverage.CoverageRows;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.gate.CoverageDemand;
-import io.minos.scenarios.internal.etcd.EtcdPhrases;
+import io.minos.scenarios.etcd.internal.EtcdPhrases;
 import io.minos.scenarios.scenario.Fields;
 import io.minos.scenarios.scenario.Spelling;
 import java.util.Arrays;

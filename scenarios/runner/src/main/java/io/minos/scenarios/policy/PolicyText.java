@@ -7,7 +7,7 @@ import io.minos.reports.gate.HuntDemand;
 import io.minos.reports.gate.Policy;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.plot.Markup;
-import io.minos.scenarios.internal.console.PlainText;
+import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.YamlText;
 import java.util.LinkedHashMap;
 import java.util.List;

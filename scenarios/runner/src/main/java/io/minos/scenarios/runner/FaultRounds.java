@@ -9,7 +9,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
-import io.minos.scenarios.internal.liveness.MajorityHeal;
+import io.minos.scenarios.liveness.internal.MajorityHeal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

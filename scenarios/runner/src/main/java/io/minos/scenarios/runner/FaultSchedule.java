@@ -5,7 +5,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.MomentSensor;
 import io.minos.nemesis.internal.threads.Daemons;
-import io.minos.scenarios.internal.liveness.MajorityHeal;
+import io.minos.scenarios.liveness.internal.MajorityHeal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.minos.client.operation.RecordedStore;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
-import io.minos.scenarios.internal.etcd.kubernetes.Informers;
+import io.minos.scenarios.etcd.internal.kubernetes.Informers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.minos.scenarios.scenario;
 
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Trigger;
-import io.minos.scenarios.internal.parameters.ConfiguredFile;
-import io.minos.scenarios.internal.parameters.ScenarioParameters;
+import io.minos.scenarios.scenario.internal.ConfiguredFile;
+import io.minos.scenarios.scenario.internal.ScenarioParameters;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
 import java.io.IOException;

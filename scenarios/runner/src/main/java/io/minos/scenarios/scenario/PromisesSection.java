@@ -8,7 +8,7 @@ import io.minos.checker.txn.ConsistencyModel;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
-import io.minos.scenarios.internal.parameters.ConfiguredFile;
+import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

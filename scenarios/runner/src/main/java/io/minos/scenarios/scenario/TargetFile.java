@@ -1,6 +1,6 @@
 package io.minos.scenarios.scenario;
 
-import io.minos.scenarios.internal.parameters.ConfiguredFile;
+import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.io.File;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.minos.scenarios.internal.yaml.YamlSource;
+import io.minos.scenarios.scenario.internal.YamlSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

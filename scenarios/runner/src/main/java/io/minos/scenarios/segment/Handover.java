@@ -16,7 +16,7 @@ import io.minos.etcd.api.DeleteRangeRequest;
 import io.minos.etcd.api.RangeRequest;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
-import io.minos.scenarios.internal.etcd.api.RequestDraw;
+import io.minos.scenarios.etcd.internal.api.RequestDraw;
 import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;

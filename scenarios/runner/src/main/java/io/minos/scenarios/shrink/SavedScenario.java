@@ -1,9 +1,9 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.reports.Reports;
-import io.minos.scenarios.internal.parameters.ConfiguredFile;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.minos.scenarios.suite;
 
 import io.minos.scenarios.catalogue.Catalogue;
-import io.minos.scenarios.internal.parameters.ConfiguredFile;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;

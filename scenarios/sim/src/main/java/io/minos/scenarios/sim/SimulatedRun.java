@@ -14,7 +14,7 @@ import io.minos.node.sim.Observer;
 import io.minos.node.sim.SimulatedCluster;
 import io.minos.node.sim.SimulatedMember;
 import io.minos.node.sim.promise.Promises;
-import io.minos.scenarios.internal.etcd.kubernetes.Informers;
+import io.minos.scenarios.etcd.internal.kubernetes.Informers;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;

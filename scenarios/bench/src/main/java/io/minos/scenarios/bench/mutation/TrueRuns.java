@@ -2,11 +2,11 @@ package io.minos.scenarios.bench.mutation;
 
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.installation.Launcher;
-import io.minos.scenarios.internal.run.MaelstromFront;
-import io.minos.scenarios.internal.run.MaelstromSession;
-import io.minos.scenarios.internal.run.RunEnvironment;
-import io.minos.scenarios.internal.run.RunRequest;
-import io.minos.scenarios.internal.run.RunSeries;
+import io.minos.scenarios.launch.internal.MaelstromFront;
+import io.minos.scenarios.launch.internal.MaelstromSession;
+import io.minos.scenarios.launch.internal.RunEnvironment;
+import io.minos.scenarios.launch.internal.RunRequest;
+import io.minos.scenarios.launch.internal.RunSeries;
 import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.maelstrom.cluster.RandomPartitions;
 import io.minos.scenarios.maelstrom.network.Weather;

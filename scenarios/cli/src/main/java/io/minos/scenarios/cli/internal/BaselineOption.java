@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli.internal;
 
 import io.minos.reports.internal.finding.Baseline;
-import io.minos.scenarios.internal.baseline.BaselineFile;
+import io.minos.scenarios.baseline.internal.BaselineFile;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -1,6 +1,6 @@
 package io.minos.scenarios.cli.internal;
 
-import io.minos.scenarios.internal.run.RunRequest;
+import io.minos.scenarios.launch.internal.RunRequest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli.internal;
 
 import io.minos.reports.internal.finding.Baseline;
-import io.minos.scenarios.internal.run.RunEnvironment;
+import io.minos.scenarios.launch.internal.RunEnvironment;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.reference.ReferenceNode;

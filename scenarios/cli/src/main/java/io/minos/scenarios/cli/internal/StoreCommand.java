@@ -1,6 +1,6 @@
 package io.minos.scenarios.cli.internal;
 
-import io.minos.scenarios.internal.run.ClassPath;
+import io.minos.scenarios.launch.internal.ClassPath;
 import picocli.CommandLine.Option;
 
 /** A command that finds stores and workloads in the user's jars too. */

@@ -1,6 +1,6 @@
 package io.minos.scenarios.cli.internal;
 
-import io.minos.scenarios.internal.run.RunEnvironment;
+import io.minos.scenarios.launch.internal.RunEnvironment;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -19,9 +19,9 @@ public record ApiGenerator(Options options, Observations seen, long serial, @Nul
     }
 
     private Generator moved() {
-        var moved = new io.minos.scenarios.internal.etcd.api.ApiGenerator.Options(options.keys(), options.largeValues(),
+        var moved = new io.minos.scenarios.etcd.internal.api.ApiGenerator.Options(options.keys(), options.largeValues(),
                 options.revisionsInWrites(), options.putAndDelete());
-        return new io.minos.scenarios.internal.etcd.api.ApiGenerator(moved, seen.moved(), serial, followUp);
+        return new io.minos.scenarios.etcd.internal.api.ApiGenerator(moved, seen.moved(), serial, followUp);
     }
 
     @Override

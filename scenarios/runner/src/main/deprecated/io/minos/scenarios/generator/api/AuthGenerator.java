@@ -17,8 +17,8 @@ public final class AuthGenerator implements Generator {
     private final Generator moved;
 
     public AuthGenerator(Options options) {
-        moved = new io.minos.scenarios.internal.etcd.api.AuthGenerator(
-                new io.minos.scenarios.internal.etcd.api.AuthGenerator.Options(options.users(), options.roles(),
+        moved = new io.minos.scenarios.etcd.internal.api.AuthGenerator(
+                new io.minos.scenarios.etcd.internal.api.AuthGenerator.Options(options.users(), options.roles(),
                         options.keys(), options.changePercent(), options.rangesInWrites()));
     }
 

@@ -5,12 +5,12 @@ import java.util.random.RandomGenerator;
 /** @deprecated a run starts the informers of its workload {@code kubernetes} itself */
 @Deprecated
 public final class Informers {
-    public interface Driver extends io.minos.scenarios.internal.etcd.kubernetes.Informers.Driver {}
+    public interface Driver extends io.minos.scenarios.etcd.internal.kubernetes.Informers.Driver {}
 
-    private final io.minos.scenarios.internal.etcd.kubernetes.Informers moved;
+    private final io.minos.scenarios.etcd.internal.kubernetes.Informers moved;
 
     public Informers(int count, Driver driver, RandomGenerator random) {
-        moved = new io.minos.scenarios.internal.etcd.kubernetes.Informers(count, driver, random);
+        moved = new io.minos.scenarios.etcd.internal.kubernetes.Informers(count, driver, random);
     }
 
     public void stop() {

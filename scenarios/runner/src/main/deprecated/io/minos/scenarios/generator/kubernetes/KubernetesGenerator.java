@@ -9,15 +9,15 @@ import java.util.random.RandomGenerator;
 /** @deprecated use {@link io.minos.scenarios.scenario.Workload.Operating#generator} */
 @Deprecated
 public final class KubernetesGenerator implements Generator {
-    public static final String PREFIX = io.minos.scenarios.internal.etcd.kubernetes.KubernetesGenerator.PREFIX;
+    public static final String PREFIX = io.minos.scenarios.etcd.internal.kubernetes.KubernetesGenerator.PREFIX;
 
     public record Settings(int objects, int operationsPerCompaction, boolean leases) {}
 
     private final Generator moved;
 
     public KubernetesGenerator(Settings settings) {
-        moved = new io.minos.scenarios.internal.etcd.kubernetes.KubernetesGenerator(
-                new io.minos.scenarios.internal.etcd.kubernetes.KubernetesGenerator.Settings(settings.objects(),
+        moved = new io.minos.scenarios.etcd.internal.kubernetes.KubernetesGenerator(
+                new io.minos.scenarios.etcd.internal.kubernetes.KubernetesGenerator.Settings(settings.objects(),
                         settings.operationsPerCompaction(), settings.leases()));
     }
 

@@ -1,7 +1,6 @@
 package io.minos.scenarios.maelstrom.cluster;
 
 import io.minos.checker.txn.ConsistencyModel;
-import io.minos.scenarios.internal.parameters.ConfiguredFile;
 import io.minos.scenarios.maelstrom.network.Weather;
 import io.minos.scenarios.maelstrom.workload.Topology;
 import io.minos.scenarios.maelstrom.workload.WorkloadOptions;
@@ -14,6 +13,7 @@ import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Template;
 import io.minos.scenarios.scenario.YamlText;
+import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.minos.scenarios.store.program;
 
 import io.minos.checker.internal.profile.ProfileException;
 import io.minos.nemesis.cluster.Capability;
-import io.minos.scenarios.internal.parameters.ConfiguredFile;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import io.minos.scenarios.bench.LinearBench;
 import io.minos.scenarios.bench.internal.IsolationBench;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.cli.internal.check.SubjectOptions;
-import io.minos.scenarios.internal.console.ExitCodes;
+import io.minos.scenarios.console.internal.ExitCodes;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.minos.scenarios.cli.internal.bench;
 
 import io.minos.scenarios.bench.grpc.DriverBench;
 import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.internal.run.RunRequest;
+import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;

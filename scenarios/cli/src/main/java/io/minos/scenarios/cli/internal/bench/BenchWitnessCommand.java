@@ -2,7 +2,7 @@ package io.minos.scenarios.cli.internal.bench;
 
 import io.minos.scenarios.bench.WitnessBench;
 import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.internal.console.ExitCodes;
+import io.minos.scenarios.console.internal.ExitCodes;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli.internal.bench;
 
 import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.internal.run.Destination;
+import io.minos.scenarios.launch.internal.Destination;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.minos.scenarios.cli.internal.check;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.minos.checker.internal.linear.ModelCheck;
 import io.minos.checker.interop.Format;
 import io.minos.checker.interop.Recording;
+import io.minos.checker.linear.internal.check.ModelCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.internal.console.ExitCodes;
+import io.minos.scenarios.console.internal.ExitCodes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

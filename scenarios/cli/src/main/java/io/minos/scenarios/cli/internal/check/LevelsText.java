@@ -10,7 +10,7 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Caveats;
-import io.minos.scenarios.internal.console.PlainText;
+import io.minos.scenarios.logs.internal.PlainText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

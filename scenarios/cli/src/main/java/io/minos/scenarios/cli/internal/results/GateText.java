@@ -6,7 +6,7 @@ import io.minos.reports.gate.Finding;
 import io.minos.reports.gate.ListedRun;
 import io.minos.reports.gate.WaiverUse;
 import io.minos.reports.internal.finding.TriageText;
-import io.minos.scenarios.internal.console.PlainText;
+import io.minos.scenarios.logs.internal.PlainText;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;

@@ -5,7 +5,7 @@ import io.minos.reports.plot.Units;
 import io.minos.reports.serve.ReportServer;
 import io.minos.reports.serve.shelf.Contents;
 import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.internal.console.LauncherProcess;
+import io.minos.scenarios.console.internal.LauncherProcess;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -4,7 +4,7 @@ import io.minos.scenarios.cli.internal.BaselineOption;
 import io.minos.scenarios.cli.internal.CommandLineEnvironment;
 import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
-import io.minos.scenarios.internal.run.CampaignRuns;
+import io.minos.scenarios.launch.internal.CampaignRuns;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.suite.Shard;
 import io.minos.scenarios.suite.Suite;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.cli.internal.run;
 
 import io.minos.scenarios.cli.internal.StoreCommand;
-import io.minos.scenarios.internal.regression.RegressionFile;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.shrink.internal.RegressionFile;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

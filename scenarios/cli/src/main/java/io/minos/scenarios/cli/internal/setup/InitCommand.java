@@ -2,9 +2,9 @@ package io.minos.scenarios.cli.internal.setup;
 
 import io.minos.reports.internal.Resources;
 import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.console.internal.FailureLog;
+import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.installation.Version;
-import io.minos.scenarios.internal.console.FailureLog;
-import io.minos.scenarios.internal.console.RunLine;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;

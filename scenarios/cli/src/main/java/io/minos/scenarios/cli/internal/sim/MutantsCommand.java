@@ -2,7 +2,7 @@ package io.minos.scenarios.cli.internal.sim;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.internal.console.FailureLog;
+import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
 import io.minos.scenarios.sim.SimulatedRun;

@@ -3,7 +3,7 @@ package io.minos.scenarios.cli.internal.sim;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.installation.Launcher;
-import io.minos.scenarios.internal.run.Destination;
+import io.minos.scenarios.launch.internal.Destination;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.Played;

@@ -1,9 +1,9 @@
 package io.minos.scenarios.cli.internal.sim;
 
 import io.minos.scenarios.cli.internal.Subcommand;
-import io.minos.scenarios.internal.console.Interruption;
-import io.minos.scenarios.internal.console.ProgressLine;
-import io.minos.scenarios.internal.run.RunRequest;
+import io.minos.scenarios.console.internal.Interruption;
+import io.minos.scenarios.console.internal.ProgressLine;
+import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;

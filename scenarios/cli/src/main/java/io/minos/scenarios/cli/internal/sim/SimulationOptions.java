@@ -1,7 +1,7 @@
 package io.minos.scenarios.cli.internal.sim;
 
 import io.minos.scenarios.cli.internal.RateConverter;
-import io.minos.scenarios.internal.console.RunLine;
+import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;

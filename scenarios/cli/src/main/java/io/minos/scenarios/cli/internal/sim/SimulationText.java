@@ -2,8 +2,8 @@ package io.minos.scenarios.cli.internal.sim;
 
 import io.minos.checker.history.Quantity;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.internal.console.ExitCodes;
-import io.minos.scenarios.internal.console.PlainText;
+import io.minos.scenarios.console.internal.ExitCodes;
+import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.Violation;
 import io.minos.scenarios.sim.search.SearchResult;

@@ -1,0 +1,264 @@
+package io.minos.checker.linear.internal.check;
+
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.facts.Contradiction;
+import io.minos.checker.internal.facts.Keys;
+import io.minos.checker.internal.facts.LossWindows;
+import io.minos.checker.internal.facts.RegisterAccess;
+import io.minos.checker.internal.facts.SettledReads;
+import io.minos.checker.internal.isolation.Decision;
+import io.minos.checker.internal.weak.AccessSearch;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.linear.Counterexample;
+import io.minos.checker.linear.Crew;
+import io.minos.checker.linear.Engine;
+import io.minos.checker.linear.Finding;
+import io.minos.checker.linear.Groups;
+import io.minos.checker.linear.Reductions;
+import io.minos.checker.linear.Shrinker;
+import io.minos.checker.linear.Span;
+import io.minos.checker.linear.Wgl;
+import io.minos.checker.linear.justintime.JustInTime;
+import io.minos.checker.linear.witness.Testimony;
+import io.minos.checker.linear.witness.Witness;
+import io.minos.checker.linear.zones.UniqueValues;
+import io.minos.checker.model.Model;
+import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.Linearization;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Judges groups of spans. What the {@linkplain Witness revision witness} says of the whole history counts
+ * first: an order that explains everything, or a contradiction, which is the verdict on the group it is about. Every other
+ * group is searched: with revisions, by an order that keeps what they promise; then, to name what is broken, by the values
+ * alone.
+ *
+ * <p>If a fault may have undone writes, it has also set the revisions back. The values alone then decide, and a group
+ * without an order is searched again with the losses as steps.
+ */
+public final class LinearJudge {
+    /** Spans that share no key with those of another name. */
+    record Named<S, A>(String name, List<Span<A>> spans, Model<S, A> model) {}
+
+    /** Making a contradiction small costs far more than finding it; a few small ones are what a person reads. */
+    private static final int SHRUNK_MAX = 3;
+
+    /** The part of the time that making one of them small may take: the verdict is known, and somebody waits for it. */
+    private static final int SHRINKING = 20;
+
+    private static final int PLAIN_MAX = 6;
+
+    /** So many contradictions get a longest valid order, each of which takes a short search. */
+    private static final int ORDERED_MAX = 20;
+
+    /** Revisions leave it hardly a choice. */
+    private final Engine byRevisions = new Wgl();
+    private final Engine byValues = new UniqueValues(JustInTime.both());
+    private final Ruling ruling;
+    private final Budget budget;
+    private final History history;
+    private final Testimony testimony;
+    private final LossWindows windows;
+    private boolean contradictionTold;
+    private int groups;
+    private int witnessed;
+    private int decided;
+    private int contradicted;
+    private int explainedByLoss;
+    private long spansJudged;
+    private long steps;
+
+    public LinearJudge(History history, Ruling ruling, Budget budget) {
+        this.ruling = ruling;
+        this.budget = budget;
+        this.history = history;
+        this.testimony = RevisionTestimony.of(history, budget);
+        this.windows = LossWindows.of(history);
+    }
+
+    /**
+     * All of them: what easy ones leave of the time is there for hard ones, see {@link Groups#share}.
+     *
+     * @param operations those of the workload
+     */
+    <S, A> void judge(List<Named<S, A>> all, List<Operation> operations) {
+        List<Named<S, A>> searched = new ArrayList<>();
+        for (Named<S, A> group : all) {
+            if (settledByWitness(group)) continue;
+            searched.add(windows.isEmpty() ? group
+                    : new Named<>(group.name, byValue(group.spans, group.model), group.model));
+        }
+        Predicate<Operation> isFinal = SettledReads.finalAmong(operations, history);
+        searched.sort(Comparator.comparing(group -> group.name.startsWith(Anomaly.PROBE_PREFIX))); // only the first few are made small
+        Map<Integer, Finding> undecided = new TreeMap<>();
+        Groups.share(searched.size(), budget, Crew.ALONE, (share, i) -> {
+            Named<S, A> group = searched.get(i);
+            List<Span<A>> reduced = Reductions.apply(group.spans, group.model);
+            Finding finding = engineFor(reduced).check(reduced, group.model, share);
+            boolean isDecided = !(finding instanceof Finding.Undecided);
+            if (finding instanceof Finding.NotLinearizable not && !windows.isEmpty()) {
+                ruleWithLosses(group, reduced, not, isFinal, share);
+            } else if (isDecided) {
+                rule(group.name, group.spans, reduced, finding, group.model);
+            }
+            if (isDecided) undecided.remove(i);
+            else undecided.put(i, finding);
+            return isDecided;
+        });
+        undecided.forEach((i, finding) -> rule(searched.get(i).name, searched.get(i).spans, searched.get(i).spans, finding, searched.get(i).model));
+    }
+
+    private <S, A> void ruleWithLosses(Named<S, A> group, List<Span<A>> reduced, Finding.NotLinearizable not,
+            Predicate<Operation> isFinal, Budget share) {
+        var keys = new Keys(group.spans.stream().flatMap(span -> group.model.footprint(span.action()).keys().stream())
+                .distinct().toList());
+        List<RegisterAccess> accesses = group.spans.stream().map(Span::id).distinct().map(history::operation)
+                .flatMap(Optional::stream).flatMap(operation -> RegisterAccess.all(operation, keys).stream()).toList();
+        if (accesses.stream().noneMatch(access -> access.writes() && !windows.mayUndo(access.operation()).isEmpty())) {
+            rule(group.name, group.spans, reduced, not, group.model);
+            return;
+        }
+        Decision decision = AccessSearch.decide(accesses, ConsistencyModel.STRICT_SERIALIZABLE,
+                access -> isFinal.test(access.operation()), history, share);
+        if (decision instanceof Decision.Refuted
+                && precedeLosses(not.blocked().stream().map(Finding.Blocked::id).toList())) {
+            rule(group.name, group.spans, reduced, not, group.model);
+            return;
+        }
+        groups++;
+        spansJudged += group.spans.size();
+        if (decision instanceof Decision.Undecided undecided) {
+            ruling.unfinished(group.name + ": " + undecided.reason());
+            return;
+        }
+        decided++;
+        if (decision instanceof Decision.Proved proved) {
+            explainedByLoss++;
+            ruling.proved();
+            ruling.lost(proved.lost());
+        } else if (decision instanceof Decision.Refuted refuted) {
+            ruling.anomaly("nonlinearizable", "No order of the operations on " + group.name + " explains their"
+                    + " responses, whichever writes the faults undid.", group.name, refuted.anomaly().operations(),
+                    refuted.anomaly().steps());
+        }
+    }
+
+    /** Returns whether these operations completed before any fault could undo a write. */
+    private boolean precedeLosses(List<Long> operations) {
+        return windows.isEmpty() || operations.stream().map(history::operation).flatMap(Optional::stream)
+                .allMatch(one -> (one.ok() ? one.completed() : one.index()) < windows.all().get(0).from());
+    }
+
+    private boolean settledByWitness(Named<?, ?> group) {
+        boolean witnesses = testimony instanceof Testimony.Explained || testimony instanceof Testimony.Contradicted contradicted && isAbout(contradicted, group);
+        if (!witnesses) return false;
+        groups++;
+        spansJudged += group.spans.size();
+        decided++;
+        witnessed++;
+        ruling.proved();
+        if (testimony instanceof Testimony.Contradicted contradicted) tell(group, contradicted);
+        return true;
+    }
+
+    /** @param finding some engine's, on {@code reduced} */
+    public <S, A> void rule(String name, List<Span<A>> spans, List<Span<A>> reduced, Finding finding, Model<S, A> model) {
+        groups++;
+        spansJudged += spans.size();
+        steps += finding.steps();
+        if (finding instanceof Finding.Undecided undecided) {
+            ruling.unfinished(undecided.steps() == 0 ? name + ": the engine did not decide it" : name + ": the budget ran out after " + Quantity.of(undecided.steps(), "step") + " with " + undecided.deepest() + " of " + Quantity.of(undecided.definite(), "operation") + " placed");
+            return;
+        }
+        decided++;
+        if (finding instanceof Finding.NotLinearizable not) explain(name, spans, reduced, not, model);
+        else if (LinearizationReplay.holds(((Finding.Linearizable) finding).order(), spans, model)) ruling.proved();
+        else ruling.noAnomalyFound();
+    }
+
+    /** A contradiction is told once; one about no operation in particular is another check's. */
+    private <S, A> boolean isAbout(Testimony.Contradicted contradicted, Named<S, A> group) {
+        if (contradictionTold || contradicted.kind().equals(Testimony.Contradicted.UNEXPLAINED)) return false;
+        if (!precedeLosses(contradicted.operations())) return false;
+        String key = contradicted.key();
+        return group.spans.stream().anyMatch(span -> contradicted.operations().contains(span.id()) && (key == null || group.model.footprint(span.action()).keys().contains(key)));
+    }
+
+    private <S, A> void tell(Named<S, A> group, Testimony.Contradicted contradicted) {
+        contradictionTold = true;
+        Finding values = byValues.check(Reductions.apply(byValue(group.spans, group.model), group.model), group.model, budget.share(4));
+        Optional<Linearization> order = LongestOrder.stuckAt(contradicted.operations(), byValue(group.spans, group.model), group.model)
+                .or(() -> RevisionOrder.of(contradicted.operations(), history))
+                .or(() -> LongestOrder.stuckAt(contradicted.operations(), group.spans, group.model));
+        ruling.anomaly(Contradiction.told(kind(values), group.name, contradicted, history).ordered(order.orElse(null)));
+        ruling.fact("contradiction", contradicted.kind());
+    }
+
+    private static String kind(Finding values) {
+        return values instanceof Finding.Linearizable ? "revision-order" : "nonlinearizable";
+    }
+
+    private static <S, A> List<Span<A>> byValue(List<Span<A>> spans, Model<S, A> model) {
+        return spans.stream().map(span -> new Span<>(span.id(), span.invoked(), span.returned(), model.withoutRevisions(span.action()))).toList();
+    }
+
+    private Engine engineFor(List<? extends Span<?>> spans) {
+        return spans.stream().allMatch(span -> span.rank().equals(Span.Rank.UNKNOWN)) ? byValues : byRevisions;
+    }
+
+    private <S, A> void explain(String name, List<Span<A>> spans, List<Span<A>> reduced, Finding.NotLinearizable not, Model<S, A> model) {
+        List<Span<A>> byValue = byValue(spans, model);
+        boolean plainly = byValue.equals(spans);
+        Finding values = plainly ? not : byValues.check(Reductions.apply(byValue, model), model, budget.share(4));
+        boolean shrinks = contradicted++ < SHRUNK_MAX;
+        Counterexample<A> small = shrinks ? shrink(engineFor(reduced), spans, not, model) : culprits(reduced, not);
+        if (shrinks && !plainly && values instanceof Finding.NotLinearizable alone) {
+            // What contradicts itself without revisions convinces more, unless it takes many more operations to see.
+            Counterexample<A> plain = shrink(byValues, byValue, alone, model);
+            if (plain.definite() <= Math.max(small.definite(), PLAIN_MAX)) small = plain;
+        }
+        Optional<Linearization> order = Optional.empty();
+        if (shrinks) {
+            if (!small.excerpt()) order = LongestOrder.of(small.spans(), model);
+        } else if (contradicted <= ORDERED_MAX) {
+            List<Long> blocked = not.blocked().stream().map(Finding.Blocked::id).toList();
+            order = LongestOrder.stuckAt(blocked, byValue, model).or(() -> LongestOrder.of(values instanceof Finding.NotLinearizable ? byValue : spans, model));
+        }
+        Anomaly told = Contradiction.told(kind(values), name, small, model, history);
+        ruling.anomaly((shrinks ? told : Contradiction.ofLateResponse(told, spans, history)).ordered(order.orElse(null)));
+    }
+
+    private <S, A> Counterexample<A> shrink(Engine engine, List<Span<A>> spans, Finding.NotLinearizable found, Model<S, A> model) {
+        return Contradiction.retold(new Shrinker<>(engine, model, budget.share(SHRINKING)).shrink(spans, found), model, budget.share(SHRINKING));
+    }
+
+    /** Unshrunk: only what could not come next. */
+    private static <A> Counterexample<A> culprits(List<Span<A>> spans, Finding.NotLinearizable found) {
+        List<Long> blocked = found.blocked().stream().map(Finding.Blocked::id).toList();
+        return new Counterexample<>(spans.stream().filter(span -> blocked.contains(span.id())).toList(), found);
+    }
+
+    public String summary() {
+        ruling.fact("operations", spansJudged);
+        ruling.fact("groups", groups);
+        ruling.fact("decided", decided);
+        ruling.fact("steps", steps);
+        ruling.fact("decidedBy", witnessed == 0 ? "search" : witnessed == groups ? "revision witness" : "revision witness and search");
+        if (testimony instanceof Testimony.Explained explained) ruling.fact("unknownOutcomesPlaced", explained.placed());
+        if (testimony instanceof Testimony.Undecided undecided) ruling.fact("witnessSilent", undecided.reason());
+        boolean unplaced = testimony instanceof Testimony.Undecided undecided && undecided.reason().contains(Witness.TOO_MANY_CHOICES);
+        return Quantity.of(spansJudged, "operation") + " in " + Quantity.of(groups, "group") + ", each linearizable"
+                + (explainedByLoss == 0 ? "" : ", " + explainedByLoss + " of them only because faults may undo writes")
+                + (unplaced ? "; indeterminate writes were placed group by group, not for all keys at once" : "");
+    }
+}

@@ -1,0 +1,54 @@
+package io.minos.checker.linear.internal.check;
+
+import io.minos.checker.check.Check;
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.History;
+import io.minos.checker.internal.facts.Workloads;
+import io.minos.checker.linear.Budget;
+import io.minos.checker.linear.Partition;
+import io.minos.checker.linear.Span;
+import io.minos.checker.model.MultiRegister;
+import io.minos.checker.verdict.CheckResult;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Transactions are strictly serializable, and revisions order them. Keys that no transaction connects are judged apart. */
+public final class LinearizableTxn implements Check {
+    private static final int KEYS_NAMED_MAX = 3;
+
+    @Override
+    public String name() {
+        return "linearizable-txn";
+    }
+
+    @Override
+    public boolean concerns(History history) {
+        return !Workloads.of(history).txns().keys().isEmpty();
+    }
+
+    @Override
+    public boolean modelsLosses() {
+        return true;
+    }
+
+    @Override
+    public CheckResult check(History history, Budget budget) {
+        Ruling ruling = new Ruling(name(), "Every transaction takes effect atomically between its invocation and its response, in the order of its revision.", history);
+        MultiRegister model = new MultiRegister();
+        List<List<Span<MultiRegister.Action>>> groups = Partition.byKeys(Spans.of(history).transactions(Workloads.of(history).txns()), model);
+        LinearJudge judge = new LinearJudge(history, ruling, budget);
+        judge.judge(groups.stream().map(group -> new LinearJudge.Named<>(name(group), group, model)).toList(),
+                Workloads.of(history).txns().operations());
+        String summary = judge.summary();
+        if (groups.isEmpty()) ruling.doubt("no transaction");
+        return ruling.result(summary);
+    }
+
+    private static String name(List<Span<MultiRegister.Action>> group) {
+        Set<String> keys = new TreeSet<>();
+        group.forEach(span -> span.action().parts().forEach(part -> keys.add(part.key())));
+        String named = String.join(", ", keys.stream().limit(KEYS_NAMED_MAX).toList());
+        return keys.size() <= KEYS_NAMED_MAX ? named : named + " and " + (keys.size() - KEYS_NAMED_MAX) + " more";
+    }
+}

@@ -1,0 +1,295 @@
+package io.minos.scenarios.attach.internal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.CustomAction;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.Recorder;
+import io.minos.client.CallError;
+import io.minos.client.operation.Operation;
+import io.minos.client.operation.Store;
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.LeaderQuery;
+import io.minos.nemesis.cluster.Nodes;
+import io.minos.nemesis.fault.Nemesis;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.process.Host;
+import io.minos.reports.Caveats;
+import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.plan.Place;
+import io.minos.scenarios.process.Pause;
+import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.scenario.internal.StoreUrls;
+import io.minos.scenarios.store.AttachableStore;
+import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.ReplicatedProgram;
+import io.minos.scenarios.store.StoreNodes;
+import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.internal.LeaderRedirect;
+import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.workload.internal.WorkloadProbes;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** An existing cluster of an {@link AttachableStore}. Its only faults are commands. Thread-safe. */
+public final class PlugInCluster extends GuestCluster {
+    /** A connection may break during the setup, and a replica takes a while to show what the setup has created. */
+    private static final Duration SERVES_WITHIN = Duration.ofSeconds(10);
+    private static final int ATTEMPTS_ON_ONE_NODE = 3;
+    /** Beside the load, Minos asks each node for its status and sends it a write and a read. */
+    private static final int OWN_CLIENTS_PER_NODE = 3;
+    private static final Duration LEFT_WITHIN = Duration.ofSeconds(15);
+
+    private final Scenario scenario;
+    private final Endpoints endpoints;
+    private final StoreProgram program;
+    private final Path directory;
+    private final Map<String, InetSocketAddress> addresses = new LinkedHashMap<>();
+    private final Map<String, Host> hosts = new HashMap<>();
+    private final StoreNodes store;
+    private final LeaderRedirect redirect;
+    private final WorkloadProbes probes;
+    private final Map<String, String> imposed;
+    private boolean entered;
+    private volatile boolean left;
+    private Optional<String> remains = Optional.empty();
+
+    /** @param directory the run's own */
+    public PlugInCluster(Scenario scenario, Endpoints endpoints, StoreProgram program, Path directory)
+            throws IOException {
+        this.scenario = scenario;
+        this.endpoints = endpoints;
+        this.program = program;
+        this.directory = directory;
+        program.refusal(scenario.cluster().flags()).ifPresent(why -> {
+            throw new ScenarioException(why);
+        });
+        nodes().forEach(node -> addresses.put(node, StoreUrls.address(endpoints.url(node))));
+        for (Hosts.Place place : scenario.cluster().hosts().map(Hosts::places).orElse(List.of())) {
+            hosts.put(nodes().get(hosts.size()), Host.through(place.words()));
+        }
+        List<NodePlace> places = nodes().stream().map(node ->
+                new NodePlace(node, directory, List.of(), addresses.get(node), Map.of(), OptionalLong.empty()))
+                .toList();
+        store = program.nodes(places, node -> true, (node, client, operation) -> client.perform(operation), directory);
+        imposed = program.imposedSettings(places.get(0), scenario.cluster().flags());
+        Map<String, String> flags = new TreeMap<>(program.flagsWhenJudged());
+        flags.putAll(scenario.cluster().flags());
+        store.useFlags(flags);
+        probes = new WorkloadProbes(scenario.definitions());
+        store.useProbes(probes);
+        redirect = new LeaderRedirect(nodes(), LeaderRedirect.REFUSED);
+    }
+
+    @Override
+    public List<String> nodes() {
+        return endpoints.nodes();
+    }
+
+    @Override
+    public Map<String, String> facts() {
+        Map<String, String> facts = new LinkedHashMap<>();
+        facts.put("target", program.name());
+        facts.put("targetVersion", program.version());
+        facts.put("attached", endpoints.toString());
+        facts.putAll(store.facts());
+        if (!imposed.isEmpty()) {
+            facts.put(Caveats.IMPOSED_SETTINGS,
+                    imposed.entrySet().stream().map(Object::toString).collect(Collectors.joining(", ")));
+        }
+        return facts;
+    }
+
+    @Override
+    public Optional<JsonNode> profile() {
+        return program.profile().map(file -> ProgramProfile.of(Optional.of(file)).whole().copy());
+    }
+
+    @Override
+    public synchronized void start(Recorder recorder, ProcessIds ids) throws IOException {
+        entered = true;
+        long endNanos = System.nanoTime() + SERVES_WITHIN.toNanos();
+        List<String> waiting = new ArrayList<>(nodes());
+        waiting.removeIf(node -> !left && store.serves(node));
+        // A replica that was asked before the primary gets a second turn, however long the setup took.
+        for (int attempts = 1; !waiting.isEmpty() && !left && (attempts == 1 || System.nanoTime() - endNanos < 0)
+                && (nodes().size() > 1 || attempts < ATTEMPTS_ON_ONE_NODE); attempts++) {
+            Pause.millis(500);
+            waiting.removeIf(store::serves);
+        }
+        if (!waiting.isEmpty()) {
+            Map<String, String> urlsByReason = waiting.stream().collect(Collectors.groupingBy(store::reason,
+                    LinkedHashMap::new, Collectors.mapping(this::url, Collectors.joining(","))));
+            throw new ScenarioException(urlsByReason.entrySet().stream()
+                    .map(same -> same.getValue() + " does not serve: " + same.getKey())
+                    .collect(Collectors.joining("; ")));
+        }
+        if (answers(F.READ)) {
+            requireRoomForClients();
+        }
+        for (String node : nodes()) {
+            recorder.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, JsonNodeFactory.instance.objectNode()
+                    .put("node", node).put("state", "ready").put("detail", url(node)), null, null);
+        }
+    }
+
+    /** If the load took the last connections that the store allows, Minos's own requests would report an outage. */
+    private void requireRoomForClients() {
+        int own = (OWN_CLIENTS_PER_NODE + scenario.workloads(Workload.Readers.class).toList().size()) * nodes().size();
+        Operation read = Operation.request(new Action.Read(OWN_PREFIX + "setup"));
+        List<Store> clients = new ArrayList<>();
+        try {
+            while (clients.size() < scenario.concurrency() + own) {
+                Store client = connect(nodes().get(clients.size() % nodes().size()), SERVES_WITHIN);
+                clients.add(client);
+                Supplier<Optional<CallError>> attempt = () -> client.perform(read).join().problem();
+                attempt.get().flatMap(first -> attempt.get()).ifPresent(error -> {
+                    throw new ScenarioException("the store serves only " + (clients.size() - 1) + " clients at once,"
+                            + " and the run needs " + scenario.concurrency() + " for its load and " + own
+                            + " more; allow more connections, or lower --concurrency: " + error);
+                });
+            }
+        } finally {
+            clients.forEach(Store::disconnect);
+        }
+    }
+
+    private String url(String node) {
+        return StoreUrls.decoded(endpoints.url(node));
+    }
+
+    @Override
+    public boolean answers(String f) {
+        return Place.ATTACHED.supports(f) && program.answers(f);
+    }
+
+    @Override
+    public boolean answers(Operation operation) {
+        return operation.asked() instanceof CustomAction ? answers(F.CUSTOM)
+                : answers(operation.f()) && store.answers(operation);
+    }
+
+    @Override
+    public List<Operation> probes() {
+        return probes.get();
+    }
+
+    @Override
+    public List<String> notJudged() {
+        return Stream.concat(program.notJudged().stream(), Place.ATTACHED.notJudged().stream()).distinct().toList();
+    }
+
+    @Override
+    public Store connect(String node, Duration timeout) {
+        Function<String, Store> connect = one -> store.connect(one, addresses, timeout);
+        return ReplicatedProgram.isLeaderOnly(program) ? redirect.client(node, connect) : connect.apply(node);
+    }
+
+    @Override
+    public Store connectDirectly(String node, Duration timeout) {
+        return connect(node, timeout);
+    }
+
+    @Override
+    public Optional<Leadership> leadership() {
+        return store.leader().map(leader -> new Leadership(leader.node(), leader.term()));
+    }
+
+    @Override
+    public Nemesis nemesis(Recorder recorder, RandomGenerator random) {
+        return new Nemesis(Capabilities.of(new CommandTargets())
+                .with(LeaderQuery.class, () -> leadership().map(Leadership::node)), recorder, random);
+    }
+
+    /** A fault may just have been healed, so this keeps trying for a while. */
+    @Override
+    public synchronized Optional<String> leave() {
+        long endNanos = System.nanoTime() + LEFT_WITHIN.toNanos();
+        Map<String, String> errors = new TreeMap<>();
+        for (int attempt = 0; entered && !left; attempt++) {
+            String node = nodes().get(attempt % nodes().size());
+            remains = store.tearDown(node).map(why -> {
+                errors.put(node, why);
+                return data() + " may be left for you to delete: "
+                        + errors.values().stream().distinct().collect(Collectors.joining("; "));
+            });
+            // A node that hangs must not use up the turn of the one that can delete.
+            boolean late = System.nanoTime() - endNanos > 0 && errors.size() == nodes().size();
+            left = remains.isEmpty() || late || !Deadline.pause(250);
+        }
+        left = true;
+        return remains;
+    }
+
+    @Override
+    protected synchronized Optional<String> footprint() {
+        return entered ? Optional.of(data()) : Optional.empty();
+    }
+
+    private String data() {
+        return "the run's data" + (store.facts().isEmpty() ? "" : store.facts().entrySet().stream()
+                .map(fact -> fact.getKey() + ": " + fact.getValue()).collect(Collectors.joining("; ", " (", ")")));
+    }
+
+    @Override
+    public void close() {
+        leave();
+        store.close();
+    }
+
+    private final class CommandTargets implements Nodes {
+        @Override
+        public List<String> nodes() {
+            return endpoints.nodes();
+        }
+
+        @Override
+        public boolean answers(String node, Duration deadline) {
+            return store.answers(node, deadline);
+        }
+
+        @Override
+        public OptionalInt port(String node) {
+            return IntStream.of(addresses.get(node).getPort()).filter(port -> port > 0).findFirst();
+        }
+
+        @Override
+        public String host(String node) {
+            return addresses.get(node).getHostString();
+        }
+
+        @Override
+        public Host machine(String node) {
+            return Objects.requireNonNull(hosts.get(node), "the scenario names no host for " + node);
+        }
+
+        @Override
+        public Path commandOutputs() {
+            return directory.resolve("commands");
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.minos.scenarios.composer.internal;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.history.CustomAction;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.assertion.TestCommandsCheck;
+import io.minos.checker.internal.assertion.TestCommandsWorkload;
+import io.minos.nemesis.cluster.DataFiles;
+import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.process.Placeholders;
+import io.minos.scenarios.assertion.internal.AssertionCollector;
+import io.minos.scenarios.cluster.ManagedCluster;
+import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.logs.LastError;
+import io.minos.scenarios.process.Tether;
+import io.minos.scenarios.process.TiedProcess;
+import io.minos.scenarios.scenario.Passwords;
+import io.minos.scenarios.scenario.YamlText;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Starts test commands, and records each as an operation whose key is the path of its log. It is thread-safe. */
+public final class CommandLauncher implements AutoCloseable {
+    /** The commands' working directory, relative to the run directory. It is kept whenever the nodes' data is. */
+    public static final String WORK = TestCommandsWorkload.KIND + "/work";
+
+    private static final int NAME_LENGTH_MAX = 100;
+
+    private final TestCommandsWorkload workload;
+    private final Path run;
+    private final Recorder recorder;
+    private final ProcessIds ids;
+    private final Consumer<Event.Type> progress;
+    private final Map<String, String> environment = new HashMap<>();
+    private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("test-command"));
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private int started;
+    private volatile boolean killed;
+
+    /** Creates the working directory. The type of each event that it records goes to {@code progress}. */
+    public CommandLauncher(TestCommandsWorkload workload, Path run, ManagedCluster cluster, Recorder recorder,
+            ProcessIds ids, Consumer<Event.Type> progress) throws IOException {
+        this.workload = workload;
+        this.run = run.toAbsolutePath();
+        this.recorder = recorder;
+        this.ids = ids;
+        this.progress = progress;
+        List<InetSocketAddress> addresses = cluster.nodes().stream().map(cluster::entrance).toList();
+        List<String> data = new ArrayList<>();
+        for (String node : cluster.nodes()) {
+            data.add(cluster.capabilities().get(DataFiles.class).data(node).toAbsolutePath().toString());
+        }
+        Map<String, String> values = Map.of(
+                "endpoints", addresses.stream().map(each -> host(each) + ":" + each.getPort())
+                        .collect(Collectors.joining(",")),
+                "host", host(addresses.get(0)),
+                "port", Integer.toString(addresses.get(0).getPort()),
+                "data", String.join(",", data),
+                "work", Files.createDirectories(this.run.resolve(WORK)).toString());
+        environment.put("MINOS_ENDPOINTS", values.get("endpoints"));
+        workload.environment().forEach((name, value) -> environment.put(name, Placeholders.filled(value, values)));
+    }
+
+    private static String host(InetSocketAddress address) {
+        return address.getAddress().getHostAddress();
+    }
+
+    /** Starts a command. The result says whether it has succeeded, and comes soon after its timeout at the latest. */
+    synchronized CompletableFuture<Boolean> start(String command) {
+        started++;
+        String log = String.format(Locale.ROOT, "%s%04d-%." + NAME_LENGTH_MAX + "s.log", workload.prefix(), started,
+                command.replaceAll("[^\\w.-]", "_"));
+        var action = new CustomAction(workload.kind(), command, log, false, JsonNodeFactory.instance.nullNode(), null);
+        return CompletableFuture.supplyAsync(() -> perform(action), threads);
+    }
+
+    /** Returns whether some command was killed before its end. */
+    boolean hasKilled() {
+        return killed;
+    }
+
+    private boolean perform(CustomAction action) {
+        String process = ids.next();
+        Path log = run.resolve(action.key());
+        progress.accept(recorder.record(process, null, Event.Type.INVOKE, action.f(), action, null, null).type());
+        Optional<Integer> status = execute(action.name(), log);
+        Event end;
+        if (status.isEmpty()) {
+            killed = true;
+            end = recorder.recordError(process, null, Event.Type.INFO, action.f(), action, "timeout", "was killed "
+                    + (closed.isDone() ? "when the run ended" : "after " + YamlText.duration(workload.timeout())));
+        } else if (status.get() != 0) {
+            end = recorder.recordError(process, null, Event.Type.INFO, action.f(), action,
+                    TestCommandsCheck.NONZERO_EXIT, "exited with status " + status.get()
+                            + (log.toFile().length() == 0 ? "" : ": " + Passwords.masked(LastError.of(log))));
+        } else {
+            end = recorder.record(process, null, Event.Type.OK, action.f(), action.answered(0), null, null);
+        }
+        progress.accept(end.type());
+        return end.type() == Event.Type.OK;
+    }
+
+    /** Returns the exit status, or nothing if the command had to be killed. None of its children outlives it. */
+    private Optional<Integer> execute(String command, Path log) {
+        List<String> words = new ArrayList<>(Tether.words());
+        words.add(workload.directory().resolve(command).toString());
+        ProcessBuilder builder = new ProcessBuilder(words).directory(run.resolve(WORK).toFile())
+                .redirectErrorStream(true).redirectOutput(log.toFile());
+        builder.environment().putAll(environment);
+        try {
+            Files.createDirectories(run.resolve(WORK)); // An earlier command may have removed it.
+            TiedProcess process = AssertionCollector.start(builder, log, TiedProcess::start);
+            CompletableFuture.anyOf(process.root().onExit(), closed)
+                    .completeOnTimeout("", workload.timeout().toMillis(), TimeUnit.MILLISECONDS).join();
+            boolean ended = !process.root().isAlive();
+            process.end();
+            return ended ? Optional.of(process.root().exitValue()) : Optional.empty();
+        } catch (IOException e) {
+            throw new HarnessFailure("The test command " + command + " cannot be run: " + e.getMessage(), e);
+        }
+    }
+
+    /** Kills the commands that are still running, and waits until they are recorded. */
+    @Override
+    public void close() {
+        closed.complete(null);
+        threads.shutdown();
+        try {
+            threads.awaitTermination(1, TimeUnit.MINUTES);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.minos.scenarios.console.internal;
+
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.fault.Trigger;
+import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
+import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.Abort;
+import io.minos.scenarios.scenario.BlastRadius;
+import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Experiment;
+import io.minos.scenarios.scenario.Rate;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.scenario.YamlText;
+import java.io.PrintWriter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** What a scenario would do, and when. */
+public final class TimeLine {
+    private static final List<String> COMMANDS = List.of("inject", "heal", "evidence");
+
+    private TimeLine() {}
+
+    /** @param segments how often the plan is played on one cluster */
+    public static void print(PrintWriter out, Plan plan, int segments) {
+        Scenario scenario = plan.scenario();
+        String workloads = scenario.cluster().isMaelstrom() ? "Maelstrom's " + MaelstromFile.of(scenario.cluster()).test().name()
+                : scenario.workloads().stream().map(Workload::kind).collect(Collectors.joining(", "));
+        String nodes = Endpoints.of(scenario.cluster().target()).map(urls -> "the nodes at " + urls)
+                .orElseGet(() -> scenario.cluster().nodes() + " " + scenario.cluster().target() + " nodes");
+        String rate = scenario.rate() == Rate.MAX ? "send requests as fast as the store answers"
+                : "ask for " + YamlText.number(scenario.rate()) + " operations a second";
+        out.printf(Locale.ROOT, "%s: %s; %d clients %s: %s%n",
+                scenario.name(), nodes, scenario.concurrency(), rate, workloads);
+        plan.differences().forEach(out::println);
+        line(out, "0s", "the nodes serve, and the load begins");
+        faults(out, scenario);
+        line(out, YamlText.duration(scenario.duration()), "the load ends; faults are healed, everything is read back and checked");
+        experiment(out, scenario);
+        List<String> checks = scenario.checks();
+        out.println("  checks: " + (checks.isEmpty() ? "all that apply to the history" : String.join(", ", checks)));
+        plan.limitsOfVerdict().forEach(sentence -> out.println("  " + sentence));
+        if (scenario.cluster().hosts().filter(hosts -> !hosts.areNamespaces()).isPresent()) {
+            out.println("  the hosts were not contacted; the run asks them for what its faults need before it starts");
+        }
+        out.println("  about " + scenario.expectedRunTime().toSeconds() + " s in all, more if nodes are slow to come back");
+        if (segments > 1) {
+            out.printf(Locale.ROOT, "  this is one of %d segments on the same cluster, which take about %,d minutes together%n",
+                    segments, scenario.expectedRunTime().multipliedBy(segments).plusSeconds(59).toMinutes());
+        }
+    }
+
+    /** A line each, in their order; below it the user's own commands, to be read before they are agreed to. */
+    public static void faults(PrintWriter out, Scenario scenario) {
+        scenario.faults().stream().sorted(Comparator.comparing(fault -> fault.trigger().first())).forEach(fault -> {
+            line(out, when(fault), what(fault));
+            COMMANDS.stream().filter(fault.parameters()::containsKey).forEach(name -> line(out, "", "  " + name + ": " + fault.parameters().get(name)));
+        });
+    }
+
+    /** How much is broken at a time, when that ends early, and what for. */
+    public static void experiment(PrintWriter out, Scenario scenario) {
+        if (!scenario.faults().isEmpty()) {
+            out.println("  blast radius: " + BlastRadius.of(scenario));
+        }
+        Experiment experiment = scenario.experiment();
+        if (!experiment.abort().equals(Abort.NEVER)) {
+            out.println("  all is healed at once if: " + experiment.abort());
+        }
+        if (!experiment.hypothesis().isEmpty()) {
+            out.println("  hypothesis: " + experiment.hypothesis());
+        }
+    }
+
+    private static void line(PrintWriter out, String when, String what) {
+        out.printf(Locale.ROOT, "  %10s  %s%n", when, what);
+    }
+
+    private static String when(FaultSpec fault) {
+        return fault.trigger() instanceof Trigger.Operations operations ? operations.count() + " ops" : YamlText.duration(fault.trigger().first());
+    }
+
+    private static String what(FaultSpec fault) {
+        Map<String, String> others = new TreeMap<>(fault.parameters());
+        COMMANDS.forEach(others::remove);
+        String parameters = others.isEmpty() ? "" : " " + others;
+        String moment = fault.trigger().moment().map(awaited -> ", once " + awaited.words()).orElse("");
+        String again = fault.trigger().repetition().map(every -> ", every " + YamlText.duration(every.period())).orElse("");
+        String lasts = fault.duration().isZero() ? " until the load ends" : " for " + YamlText.duration(fault.duration());
+        return fault.kind().text() + " of " + target(fault.target()) + parameters + lasts + moment + again;
+    }
+
+    private static String target(Target target) {
+        return target instanceof Target.OneOf choice ? choice.targets().stream().map(ScenarioText::target).collect(Collectors.joining(" or ")) : ScenarioText.target(target);
+    }
+}

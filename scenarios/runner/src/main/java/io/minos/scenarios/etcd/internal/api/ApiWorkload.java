@@ -1,0 +1,70 @@
+package io.minos.scenarios.etcd.internal.api;
+
+import io.minos.checker.history.ApiCall;
+import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.scenarios.etcd.internal.WireWorkload;
+import io.minos.scenarios.generator.Generator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Any request that etcd's schema allows, on a few keys that live for the whole run.
+ *
+ * @param largeValues whether values near etcd's limit of 1.5 MiB are written
+ * @param revisionsInWrites whether a transaction that writes may also read at a revision
+ * @param putAndDelete whether a transaction may put and delete one key in a way that etcd fails to refuse
+ */
+public record ApiWorkload(int share, int keys, boolean largeValues, boolean revisionsInWrites, boolean putAndDelete)
+        implements WireWorkload {
+    public ApiWorkload {
+        WorkloadBounds.positive("share", share);
+        WorkloadBounds.txnKeys("keys", keys, 1);
+    }
+
+    public ApiWorkload() {
+        this(4, 10, false, true, false);
+    }
+
+    @Override
+    public List<String> asks() {
+        return ApiCall.NAMES;
+    }
+
+    @Override
+    public String prefix() {
+        return RequestDraw.LAST_SPACE;
+    }
+
+    @Override
+    public Generator clientGenerator(Predicate<String> supports) {
+        return ApiGenerator.of(new ApiGenerator.Options(keys, largeValues, revisionsInWrites, putAndDelete));
+    }
+
+    @Override
+    public WorkloadDefinition smaller() {
+        return keys == 1 ? this : new ApiWorkload(share, keys / 2, largeValues, revisionsInWrites, putAndDelete);
+    }
+
+    @Override
+    public List<String> keySpaces() {
+        return List.of(prefix());
+    }
+
+    @Override
+    public Set<Trait> traits() {
+        return largeValues ? Set.of(Trait.LARGE_VALUES) : Set.of();
+    }
+
+    @Override
+    public Draw huntDraw() {
+        return new Draw(2, 0.6, dice -> new ApiWorkload(dice.between(2, 6), (int) dice.scaled(2, 64), dice.chance(0.15),
+                dice.chance(0.4), false));
+    }
+
+    @Override
+    public Draw simulationDraw() {
+        return new Draw(0.4, dice -> new ApiWorkload(dice.between(1, 4), dice.between(2, 16), false, true, false));
+    }
+}

@@ -1,0 +1,66 @@
+package io.minos.scenarios.etcd.internal.kubernetes;
+
+import io.minos.checker.history.ApiCall;
+import io.minos.checker.history.F;
+import io.minos.checker.internal.workload.WorkloadBounds;
+import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.client.operation.KubernetesRequests;
+import io.minos.scenarios.etcd.internal.WireWorkload;
+import io.minos.scenarios.generator.Generator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The traffic of kube-apiserver.
+ *
+ * @param objects the number of names that pods have, and events
+ * @param informers how many clients list a resource and then watch it
+ * @param operationsPerCompaction of this workload, between two compactions; 0: it does not compact
+ */
+public record KubernetesWorkload(int share, int objects, int informers, int operationsPerCompaction)
+        implements WireWorkload {
+    public KubernetesWorkload {
+        WorkloadBounds.positive("share", share);
+        WorkloadBounds.within("objects", objects, 1, 1_000);
+        WorkloadBounds.within("informers", informers, 0, 100);
+        if (operationsPerCompaction != 0) {
+            WorkloadBounds.within("operationsPerCompaction, unless it is 0,", operationsPerCompaction, 10, Integer.MAX_VALUE);
+        }
+    }
+
+    public KubernetesWorkload() {
+        this(4, 12, 4, 200);
+    }
+
+    @Override
+    public List<String> asks() {
+        return informers == 0 ? List.of(ApiCall.RANGE, ApiCall.TXN) : List.of(ApiCall.RANGE, ApiCall.TXN, F.WATCH);
+    }
+
+    @Override
+    public String prefix() {
+        return KubernetesGenerator.PREFIX;
+    }
+
+    @Override
+    public List<String> keySpaces() {
+        return operationsPerCompaction == 0 ? List.of(prefix()) : List.of(prefix(), KubernetesRequests.COMPACT_REV_KEY);
+    }
+
+    @Override
+    public Generator clientGenerator(Predicate<String> supports) {
+        return new KubernetesGenerator(new KubernetesGenerator.Settings(objects,
+                supports.test(F.COMPACT) ? operationsPerCompaction : 0, supports.test(ApiCall.LEASE_GRANT)));
+    }
+
+    @Override
+    public WorkloadDefinition smaller() {
+        return objects == 1 ? this : new KubernetesWorkload(share, objects / 2, informers / 2, operationsPerCompaction);
+    }
+
+    @Override
+    public Draw huntDraw() {
+        return new Draw(8, 0.15, dice -> new KubernetesWorkload(dice.between(2, 5), (int) dice.scaled(2, 100),
+                dice.between(1, 4), dice.pick(List.of(0, 50, 200))));
+    }
+}

@@ -1,5 +1,0 @@
-/** The file in which a team lists the findings that it has accepted. */
-@NullMarked
-package io.minos.scenarios.internal.baseline;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What a run prints, and how the process that performs it ends. */
-@NullMarked
-package io.minos.scenarios.internal.console;
-
-import org.jspecify.annotations.NullMarked;

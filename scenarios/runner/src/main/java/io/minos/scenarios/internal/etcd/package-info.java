@@ -1,5 +1,0 @@
-/** The workloads whose requests are messages of etcd's API. */
-@NullMarked
-package io.minos.scenarios.internal.etcd;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,93 @@
+package io.minos.scenarios.launch.internal;
+
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.verdict.Judgement;
+import io.minos.scenarios.attach.internal.GuestCluster;
+import io.minos.scenarios.console.internal.Interruption;
+import io.minos.scenarios.console.internal.ProgressLine;
+import io.minos.scenarios.etcd.internal.attach.ExistingCluster;
+import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.runner.Faults;
+import io.minos.scenarios.runner.Options;
+import io.minos.scenarios.runner.Run;
+import io.minos.scenarios.scenario.Scenario;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * One scenario with one seed, against a cluster that runs already.
+ *
+ * @param again the command line that does it again
+ * @param written the scenario as its file has it
+ */
+public record AttachedRun(RunEnvironment environment, Plan plan, String store, long seed, String again,
+        Opener opener, boolean failFast, Duration checkTime, Scenario written) implements RunSeries.Part {
+    /** Reaches the cluster for the run with this directory. */
+    interface Opener {
+        GuestCluster open(Path directory) throws IOException;
+    }
+
+    private Scenario scenario() {
+        return plan.scenario();
+    }
+
+    /** Refuses hosts that do not match the members, before the user confirms the run. It writes nothing. */
+    public void checkHosts() {
+        if (scenario().cluster().hosts().isPresent() && store.equals(ExistingCluster.STORE)) {
+            try {
+                opener.open(Path.of(name())).close();
+            } catch (IOException e) {
+                throw new HarnessFailure(String.valueOf(e.getMessage()), e);
+            }
+        }
+    }
+
+    /** As directories are called. */
+    @Override
+    public String name() {
+        return scenario().name() + "-" + seed;
+    }
+
+    @Override
+    public Duration length() {
+        return scenario().expectedRunTime();
+    }
+
+    @Override
+    public Judgement perform(Path directory, PrintWriter terminal) {
+        return perform(directory, terminal, terminal);
+    }
+
+    /** @param cleanup is told what was removed from the cluster, last of all and however the run ends */
+    public Judgement perform(Path directory, PrintWriter terminal, PrintWriter cleanup) {
+        var options = new Options(scenario(), seed, again, directory, false, failFast, checkTime, written);
+        List<String> lastLines = new ArrayList<>();
+        try {
+            return ToldRun.perform(environment, options, store, String.join("\n", plan.differences()),
+                    terminal, told -> perform(told, terminal, cleanup, lastLines::add));
+        } finally {
+            lastLines.forEach(cleanup::println);
+            cleanup.flush();
+        }
+    }
+
+    private Judgement perform(Options options, PrintWriter terminal, PrintWriter cleanup, Consumer<String> removed)
+            throws Exception {
+        var progress = ProgressLine.withNotices(terminal);
+        try (var cluster = opener.open(options.directory());
+                var interruption = new Interruption(cleanup,
+                        () -> "what was recorded is in " + options.directory() + "\n" + cluster.leaveAndReport());
+                var printer = ProgressLine.printer(progress::line, terminal)) {
+            try {
+                return new Run(plan, options, cluster, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
+            } finally {
+                removed.accept(cluster.leaveAndReport());
+            }
+        }
+    }
+}

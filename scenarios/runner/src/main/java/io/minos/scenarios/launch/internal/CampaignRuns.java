@@ -1,0 +1,75 @@
+package io.minos.scenarios.launch.internal;
+
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.TriageText;
+import io.minos.scenarios.console.internal.Interruption;
+import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.scenario.YamlText;
+import io.minos.scenarios.suite.CampaignDirectory;
+import io.minos.scenarios.suite.CampaignState;
+import io.minos.scenarios.suite.Shard;
+import io.minos.scenarios.suite.Suite;
+import io.minos.scenarios.suite.SuiteRun;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Performs the runs of a campaign. */
+public final class CampaignRuns {
+    private CampaignRuns() {}
+
+    /** Returns how the suite's runs are performed, each with the command line that repeats it. */
+    public static Function<SuiteRun, RunSeries.Part> planner(RunEnvironment environment) {
+        Map<Map<String, String>, RunPlanner> planners = new HashMap<>();
+        return run -> planners.computeIfAbsent(run.set(), set -> new RunPlanner(environment, set))
+                .plan(run.source(), run.scenario()).run().with(run.seed(), new RunRequest(environment).set(run.set())
+                .target(run.target()).timeLimit(YamlText.duration(run.scenario().duration()))
+                .rate(run.scenario().rate()).command(run.source(), run.seed()));
+    }
+
+    /** A shard has a directory of its own in {@code --out}. */
+    public static Path directory(Path out, Shard part) {
+        return part.equals(Shard.WHOLE) ? out : out.resolve("shard-" + part.index() + "-of-" + part.count());
+    }
+
+    /**
+     * Runs what is left of the campaign in {@code directory}.
+     *
+     * @param planned how a run is done; what is wrong with one is found out here, before anything starts
+     * @return the exit code, for all runs of the shard
+     */
+    public static int perform(Suite given, Shard shard, Path directory, Optional<Duration> timeLimit, Baseline baseline,
+            Function<SuiteRun, RunSeries.Part> planned, PrintWriter terminal) {
+        Suite suite = given.namedFor(directory);
+        try (var campaign = CampaignDirectory.open(directory, suite.campaign(shard), baseline)) {
+            Set<String> names = campaign.left();
+            List<RunSeries.Renamed> left = suite.runs().stream().filter(run -> names.contains(run.name()))
+                    .map(run -> new RunSeries.Renamed(run.name(), new RetriedRun(planned.apply(run), run.retries()),
+                            () -> campaign.end(run.name())))
+                    .toList();
+            terminal.println(campaign.campaign().sentence());
+            try (var interruption = new Interruption(terminal, () -> "the same command resumes where it stopped: " + campaign.campaign().sentence())) {
+                new RunSeries(left, campaign::begin, timeLimit, terminal).perform();
+            }
+            return concluded(campaign, directory, terminal);
+        }
+    }
+
+    public static int concluded(CampaignDirectory results, Path directory, PrintWriter terminal) {
+        CampaignState campaign = results.campaign();
+        terminal.println();
+        campaign.unusable().forEach(each -> terminal.println("not counted: " + PlainText.line(each)));
+        results.untested().sentences().forEach(line -> terminal.println(PlainText.line(line)));
+        TriageText.console(results.triage()).forEach(line -> terminal.println(PlainText.line(line)));
+        terminal.println(campaign.ending().name() + ": " + campaign.sentence()
+                + campaign.acceptance().map(". "::concat).orElse(""));
+        terminal.println("summary " + directory.resolve("summary.md"));
+        return campaign.outcome().exitCode();
+    }
+}

@@ -1,0 +1,422 @@
+package io.minos.scenarios.launch.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.verdict.Fingerprint;
+import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.IoPoints;
+import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.RunFindings;
+import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.console.internal.Console;
+import io.minos.scenarios.console.internal.ExitCodes;
+import io.minos.scenarios.console.internal.FailureLog;
+import io.minos.scenarios.console.internal.Interruption;
+import io.minos.scenarios.console.internal.ProgressLine;
+import io.minos.scenarios.draw.DrawnScenario;
+import io.minos.scenarios.draw.Feature;
+import io.minos.scenarios.draw.ScenarioDraw;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.hunt.Hunt;
+import io.minos.scenarios.hunt.HuntLimits;
+import io.minos.scenarios.hunt.HuntResult;
+import io.minos.scenarios.hunt.HuntRunner;
+import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
+import io.minos.scenarios.hunt.HuntSubject;
+import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
+import io.minos.scenarios.installation.Version;
+import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
+import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
+import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Overrides;
+import io.minos.scenarios.scenario.Passwords;
+import io.minos.scenarios.scenario.Programs;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.scenario.internal.ConfiguredFile;
+import io.minos.scenarios.shrink.ShrinkResult;
+import io.minos.scenarios.shrink.Shrinking;
+import io.minos.scenarios.shrink.Symptom;
+import io.minos.scenarios.store.Executables;
+import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.suite.Shard;
+import io.minos.scenarios.suite.Suite;
+import io.minos.scenarios.suite.internal.UntestedFaults;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Draws the runs of a hunt and performs them on real processes, exactly as their replay commands would. */
+public final class DrawnRuns implements HuntRunner {
+    public static final String NO_EXISTING_CLUSTER = "a hunt cannot attach to an existing cluster, since it chooses the nodes "
+            + "and their settings; give --target, or test the cluster with run --attach";
+
+    /** The file in a run's directory that takes what the run would print. */
+    public static final String TRANSCRIPT = "console.log";
+
+    /** Without a file, the cluster is that of this built-in scenario. */
+    private static final String PLAIN = "smoke";
+    private static final Duration DEFAULT_TIME = Duration.ofMinutes(30);
+    private static final int JOBS_MAX = 32;
+    /** Leaves room for all seeds that follow the first. */
+    private static final long SEED_MAX = 1_000_000_000_000_000_000L;
+
+    private final RunEnvironment environment;
+
+    private final Scenario subject;
+    private final List<Integer> nodeCounts;
+    private final List<String> otherVersions;
+    private final boolean failFast;
+    private final String set;
+    private final MachineSpeed speed = new MachineSpeed(MachineSpeed::freeProcessors);
+    private volatile ScenarioDraw draw;
+    private Optional<Path> previous = Optional.empty();
+    private int jobs = 1;
+
+    private DrawnRuns(RunEnvironment environment, Scenario subject, List<Integer> nodeCounts,
+            List<String> otherVersions, Map<String, String> set, boolean failFast) {
+        this.nodeCounts = nodeCounts;
+        this.environment = environment;
+        this.subject = subject;
+        this.otherVersions = otherVersions;
+        // A run that ended at an accepted violation would never reach a new one.
+        this.failFast = failFast && !environment.baseline().given();
+        this.set = new TreeMap<>(set).entrySet().stream().map(each -> Passwords.masked(each.toString()))
+                .collect(Collectors.joining(", "));
+        this.draw = ScenarioDraw.of(subject, nodeCounts, otherVersions);
+    }
+
+    /**
+     * Returns the runs for the store that a file or the first target names.
+     *
+     * @param overrides gives the hosts and the values of {@code --set}
+     * @throws ScenarioException if the store cannot be started here
+     */
+    public static DrawnRuns of(RunEnvironment environment, Optional<String> file, List<String> targets,
+            Overrides overrides, boolean avoidKnownBugs, boolean failFast) {
+        Map<String, String> set = new HashMap<>(overrides.set());
+        if (file.isEmpty()) {
+            targets.stream().findFirst().flatMap(ConfiguredFile::ofTarget)
+                    .ifPresent(named -> named.values().forEach(set::putIfAbsent));
+        }
+        Scenario subject = subject(environment, file, targets, overrides.setting(set), avoidKnownBugs);
+        List<Integer> nodeCounts = source(file, targets)
+                .map(source -> ScenarioFile.nodeCounts(ScenarioFile.withParameters(source, Catalogue.text(source), set),
+                        subject.cluster().target()))
+                .orElse(List.of());
+        return new DrawnRuns(environment, subject, nodeCounts, targets.stream().skip(1).toList(), set, failFast);
+    }
+
+    /** A target that names a file stands for that file. */
+    private static Optional<String> source(Optional<String> file, List<String> targets) {
+        return file.or(() -> targets.stream().findFirst().flatMap(ConfiguredFile::ofTarget).map(ConfiguredFile::file)
+                .filter(Catalogue::isFile));
+    }
+    private static Scenario subject(RunEnvironment environment, Optional<String> file, List<String> targets,
+            Overrides overrides, boolean avoidKnownBugs) {
+        targets.forEach(environment::requireTarget);
+        Optional<String> target = targets.stream().findFirst();
+        String source = source(file, targets).orElse(PLAIN);
+        Scenario subject = Catalogue.find(source,
+                new Overrides(target, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+                        overrides.hosts(), overrides.set()));
+        if (Endpoints.of(subject.cluster().target()).isPresent()) {
+            throw new ScenarioException(NO_EXISTING_CLUSTER);
+        }
+        if (subject.cluster().isMaelstrom()) {
+            if (targets.size() > 1) {
+                throw new ScenarioException("a hunt cannot mix versions of a Maelstrom program; give one --target");
+            }
+            new RunPlanner(environment, overrides.set()).plan(source, subject);
+        } else {
+            Stream.concat(Stream.of(subject.cluster().target()), targets.stream()).forEach(environment::program);
+        }
+        return avoidKnownBugs ? subject.avoidingKnownBugs() : subject;
+    }
+
+    /** The digest covers the builds, so that a hunt does not go on with another and count the time of the old one. */
+    public HuntSubject described() {
+        String target = subject.cluster().target();
+        List<Path> files = new ArrayList<>();
+        String title;
+        if (subject.cluster().isMaelstrom()) {
+            MaelstromProgram program = MaelstromFile.of(subject.cluster());
+            files.addAll(Executables.filesOf(program.command(), program.directory()));
+            title = program.title();
+        } else {
+            List<StoreProgram> programs = Stream.concat(Stream.of(target), otherVersions.stream())
+                    .map(environment::program).toList();
+            programs.forEach(program -> files.addAll(program.files()));
+            title = programs.stream().map(program -> (program.name() + " " + program.version()).strip())
+                    .collect(Collectors.joining(" with "));
+        }
+        Map<String, String> parts = new LinkedHashMap<>();
+        parts.put("the target, scenario file or options",
+                ScenarioText.of(subject) + (nodeCounts.size() > 1 ? nodeCounts.toString() : ""));
+        parts.put("the other versions", otherVersions.toString());
+        parts.put("the planted bug", environment.mutant().orElse(""));
+        parts.put("the store's build", Sha256.ofFiles(files).orElse(""));
+        ConfiguredFile.ofTarget(target).ifPresent(description -> {
+            parts.put("the store's commands", ScenarioFile.clusterText(description.path()));
+            if (target.startsWith(Programs.TARGET)) {
+                parts.put("the adapter", Sha256.ofFiles(adapterFiles(description)).orElse(""));
+                ScenarioFile.programs(description).profile().filter(profile -> !draw.settings().isEmpty())
+                        .ifPresent(profile -> parts.put("the store's profile", ScenarioFile.text(profile)));
+            }
+        });
+        String identity = Sha256.ofText("hunt\n" + String.join("\n", parts.values()));
+        parts.replaceAll((name, text) -> Sha256.ofText(text));
+        return new HuntSubject(title, target, identity, parts, List.copyOf(draw.possible()),
+                draw.impossible().entrySet().stream()
+                        .map(each -> new UnsupportedFeature(each.getKey(), each.getValue())).toList(), set,
+                draw.machineLacks());
+    }
+
+    /** Returns a sentence for each thing that this machine lacks for some fault. */
+    public List<String> machineLacks() {
+        return UntestedFaults.onThisMachine(draw.machineLacks());
+    }
+
+    /** An executable that is named by its path is left out, since the store's commands may be what builds it. */
+    private static List<Path> adapterFiles(ConfiguredFile description) {
+        Programs programs = ScenarioFile.programs(description);
+        List<String> words = programs.adapter().words();
+        List<Path> executable = words.get(0).contains("/") ? Executables.filesOf(words.subList(0, 1), programs.directory()) : List.of();
+        return Executables.filesOf(words, programs.directory()).stream().filter(file -> !executable.contains(file)).toList();
+    }
+
+    /** Aims the faults {@code io-point} at the store's points, which are learned once for each build. */
+    private void learnIoPoints(Hunt hunt, HuntSubject store, Path directory, Consumer<String> console)
+            throws IOException {
+        if (!draw.possible().contains(Feature.of(FaultKind.IO_POINT))) {
+            return; // the hunt lists it among what it cannot reach, with the reason
+        }
+        Path file = directory.resolve(IoPointLearning.FILE);
+        // Without the files of a build, a changed store could not be told from the one that was traced.
+        Optional<IoPointCache> cache = IoPointCache
+                .of(System.getenv(), Version.MINOS + store.sha256() + store.possible())
+                .filter(entry -> !environment.program(subject.cluster().target()).files().isEmpty());
+        Optional<IoPoints> kept = Files.exists(file) ? Optional.empty() : cache.flatMap(IoPointCache::read);
+        if (kept.isPresent()) {
+            console.accept("Using the I/O points that an earlier hunt learned from this build.");
+            kept.get().write(file);
+        } else if (!Files.exists(file)) {
+            console.accept("Learning the store's I/O points, which takes about 15 s.");
+            long startNanos = System.nanoTime();
+            try {
+                IoPoints learned = IoPointLearning.cached(environment, subject, directory);
+                // A violation may have cut the run short, and the next hunt must be able to find it too.
+                if (!isInvalid(directory.resolve(IoPointLearning.RUN).resolve(Reports.RESULT))) {
+                    cache.ifPresent(entry -> entry.write(learned));
+                }
+            } catch (IOException | RuntimeException e) {
+                console.accept("No I/O points were learned, so io-point aims at any call: " + FailureLog.line(e));
+            }
+            clearLearningRun(hunt, directory, Duration.ofNanos(System.nanoTime() - startNanos));
+        }
+        useIoPoints(directory);
+    }
+
+    private static boolean isInvalid(Path result) {
+        return Files.exists(result) && JudgementFile.read(result).verdict() == Verdict.INVALID;
+    }
+
+    /** The run counts for the hunt only if it shows a violation. Otherwise a gate must not find it. */
+    private static void clearLearningRun(Hunt hunt, Path directory, Duration took) throws IOException {
+        Path run = directory.resolve(IoPointLearning.RUN);
+        Path result = run.resolve(Reports.RESULT);
+        if (isInvalid(result)) {
+            hunt.adopt(run, took);
+        } else if (Files.exists(directory.resolve(IoPointLearning.FILE))) {
+            FileTrees.delete(run);
+        } else { // its logs say why nothing was learned
+            Files.deleteIfExists(result);
+            Files.deleteIfExists(run.resolve(Reports.HISTORY));
+        }
+    }
+
+    /** Takes the points that a hunt in this directory has learned, if there are any. */
+    public void useIoPoints(Path directory) {
+        Path file = directory.resolve(IoPointLearning.FILE);
+        try {
+            draw = Files.exists(file) ? draw.with(IoPoints.read(file)) : draw;
+        } catch (IOException e) {
+            throw new ScenarioException(FailureLog.line(e));
+        }
+    }
+
+    @Override
+    public DrawnScenario draw(long seed) {
+        return draw.draw(seed, speed.slowdown());
+    }
+
+    /** Draws without measuring the machine, so that the seed alone decides. */
+    public DrawnScenario drawForIdleMachine(long seed) {
+        return draw.draw(seed);
+    }
+
+    @Override
+    public void run(Path scenarioFile, long seed) throws IOException {
+        run(scenarioFile, seed, () -> { });
+    }
+
+    @Override
+    public void run(Path scenarioFile, long seed, Runnable nodesStopped) throws IOException {
+        Path directory = scenarioFile.resolveSibling("");
+        environment.logInto(directory);
+        RunSeries.Part run = new RunRequest(environment).failFast(failFast)
+                .unsegmented(scenarioFile.toString(), seed);
+        try (var transcript = PlainText.on(Console.on(Files.newOutputStream(directory.resolve(TRANSCRIPT)), UTF_8))) {
+            run.perform(directory, transcript, usesOtherHosts() ? () -> { } : nodesStopped);
+        }
+        Optional.of(directory.resolve(Reports.RESULT)).filter(Files::exists)
+                .ifPresent(result -> speed.observe(JudgementFile.read(result).performance()));
+    }
+
+    /** The ports, files and packet filters of other hosts belong to one run until its very end. */
+    private boolean usesOtherHosts() {
+        return subject.cluster().hosts().filter(hosts -> !hosts.areNamespaces()).isPresent();
+    }
+
+    /**
+     * Lets the hunt run so many clusters at once.
+     *
+     * @throws ScenarioException if the number is out of range, or the clusters would share other hosts
+     */
+    public DrawnRuns jobs(int count) {
+        String option = environment.parameter("--jobs");
+        if (count < 1 || count > JOBS_MAX) {
+            throw new ScenarioException(option + " must be from 1 to " + JOBS_MAX + ", not " + count);
+        } else if (count > 1 && usesOtherHosts()) {
+            throw new ScenarioException(option + " needs nodes on this machine, since a fault on a host would hit "
+                    + "every cluster there; leave it out, and give each shard its own hosts");
+        }
+        jobs = count;
+        return this;
+    }
+
+    @Override
+    public ShrinkOutput shrink(Path run, Symptom symptom, Path out, Duration budget) {
+        // A new consequence of an accepted finding must itself stay. Of any other finding, each symptom will do.
+        ShrinkResult result = RunFindings.of(Shrinking.judgement(run)).stream()
+                .filter(each -> symptom.equals(Symptom.of(Fingerprint.of(each.fingerprints().get(0)), each.summary()))
+                        && environment.baseline().unaccepted(each).equals(each.symptoms()))
+                .min(Comparator.comparing(each -> each.knownBug() != null))
+                .map(finding -> Shrinking.ofFinding(run, finding.id())).orElseGet(() -> Shrinking.of(run, symptom))
+                .within(budget).into(out, new ShrinkRuns(environment));
+        Map<String, Path> files = new LinkedHashMap<>();
+        files.put("scenario", result.scenario());
+        files.put("report", result.report());
+        files.put("draft", result.issue());
+        return new ShrinkOutput(result.sentence(), files);
+    }
+
+    /**
+     * Lets the time limit count from the hunt's resumption.
+     *
+     * @param aside takes a hunt that cannot be resumed, so that a new one can begin
+     */
+    public void extend(Path aside) {
+        previous = Optional.of(aside);
+    }
+
+    /**
+     * Begins or resumes the hunt in a directory, and returns its exit code.
+     *
+     * @param resumption tells a person who interrupts the hunt how to resume it
+     */
+    public int hunt(Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption,
+            PrintWriter terminal) throws IOException, InterruptedException {
+        return perform(directory, shard, seed, limits, resumption, terminal).exitCode();
+    }
+
+    private HuntResult perform(Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption,
+            PrintWriter terminal) throws IOException, InterruptedException {
+        Optional<HuntResult> result;
+        HuntSubject store = described();
+        previous.flatMap(aside -> Hunt.makeRoom(directory, store, aside)).ifPresent(line -> print(line, terminal));
+        try (var hunt = Hunt.open(directory, store, shard, seed, RunRequest::freshSeed, this, limits,
+                        environment.baseline(), line -> print(line, terminal));
+                var interruption = new Interruption(terminal, () -> stopped(hunt) + resumption);
+                var status = ProgressLine.exclusive(hunt::status)) {
+            if (previous.isPresent()) {
+                hunt.extend();
+            }
+            learnIoPoints(hunt, store, directory, line -> print(line, terminal));
+            result = hunt.perform(jobs);
+        }
+        result.ifPresent(ended -> concluded(ended, terminal));
+        return result.orElse(new HuntResult(ExitCodes.HARNESS_FAILED, List.of()));
+    }
+
+    /** The verdict of a hunt, with and without the findings that its baseline accepts. */
+    public record HuntVerdict(Verdict verdict, Verdict withoutAccepted, String headline) {}
+
+    /** Begins or resumes a whole hunt for a Java program, and returns its verdict. */
+    public HuntVerdict verdict(Path directory, OptionalLong seed, HuntLimits limits, PrintWriter terminal)
+            throws IOException, InterruptedException {
+        HuntResult result = perform(directory, Shard.WHOLE, seed, limits, "the hunt resumes in " + directory, terminal);
+        Verdict rest = Stream.of(Verdict.values()).filter(each -> each.exitCode() == result.exitCode()).findFirst()
+                .orElseThrow(() -> new HarnessFailure("The hunt's runs failed; their reasons are in " + directory + "."));
+        return new HuntVerdict(result.violated() ? Verdict.INVALID : rest, rest, result.headline());
+    }
+
+    /**
+     * Returns the limits of a hunt, which takes half an hour if neither its time nor its runs are limited.
+     *
+     * @throws ScenarioException if the first seed or the number of runs is out of range
+     */
+    public static HuntLimits limits(RunEnvironment environment, @Nullable Long seed, Optional<Duration> time,
+            @Nullable Integer runs, Duration shrink, boolean failFast) {
+        if (seed != null && (seed < 0 || seed > SEED_MAX)) {
+            throw new ScenarioException(
+                    environment.parameter("--seed") + " must be from 0 to " + SEED_MAX + ", not " + seed);
+        } else if (runs != null && (runs < 1 || runs > Suite.RUNS_MAX)) {
+            throw new ScenarioException(
+                    environment.parameter("--runs") + " must be from 1 to " + Suite.RUNS_MAX + ", not " + runs);
+        }
+        return runs == null ? new HuntLimits(time.or(() -> Optional.of(DEFAULT_TIME)), Suite.RUNS_MAX, shrink, failFast)
+                : new HuntLimits(time, runs, shrink, failFast);
+    }
+
+    private static String stopped(Hunt hunt) {
+        try {
+            hunt.stop();
+            return "";
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            return "the last run could not be removed (" + FailureLog.line(e) + "); ";
+        }
+    }
+
+    public static int concluded(HuntResult result, PrintWriter terminal) {
+        result.lines().forEach(line -> print(line, terminal));
+        return result.exitCode();
+    }
+
+    private static void print(String line, PrintWriter terminal) {
+        ProgressLine.clear();
+        terminal.println(" ".repeat(line.length() - line.stripLeading().length()) + PlainText.line(line));
+    }
+}

@@ -1,0 +1,118 @@
+package io.minos.scenarios.launch.internal;
+
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.verdict.Judgement;
+import io.minos.scenarios.baseline.internal.BaselineReports;
+import io.minos.scenarios.console.internal.Conclusion;
+import io.minos.scenarios.console.internal.FailureLog;
+import io.minos.scenarios.console.internal.Interruption;
+import io.minos.scenarios.console.internal.ProgressLine;
+import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.maelstrom.Message;
+import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
+import io.minos.scenarios.maelstrom.cluster.MaelstromScenario;
+import io.minos.scenarios.maelstrom.run.NodeLogFollower;
+import io.minos.scenarios.runner.Options;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.shrink.SavedScenario;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * One scenario with one seed, against a Maelstrom program.
+ *
+ * @param again the command line that does it again
+ * @param keep the nodes' data, even when the verdict is VALID
+ * @param written the scenario as its file has it
+ * @param file the text of a scenario file for a run that a command line describes
+ */
+public record MaelstromSession(RunEnvironment environment, MaelstromScenario scenario, long seed, String again, boolean keep,
+        Scenario written, Logging logging, Optional<String> file) implements RunSeries.Part {
+
+    /** What is printed while the run goes on. */
+    public record Logging(boolean sent, boolean received, boolean stderr) {
+        public static final Logging NONE = new Logging(false, false, false);
+    }
+
+    @Override
+    public String name() {
+        return scenario.plan().scenario().name() + "-" + seed;
+    }
+
+    @Override
+    public Duration length() {
+        return scenario.plan().scenario().expectedRunTime();
+    }
+
+    @Override
+    public Judgement perform(Path directory, PrintWriter terminal) {
+        Scenario planned = scenario.plan().scenario();
+        MaelstromProgram program = scenario.program();
+        environment.logInto(directory);
+        terminal.printf(Locale.ROOT, "seed %d, workload %s, %s of %s, load %d s%n", seed, program.test().name(),
+                Quantity.of(program.names().size(), "node"), program.title(), planned.duration().toSeconds());
+        scenario.plan().differences().forEach(terminal::println);
+        terminal.flush();
+        Judgement judgement;
+        try (var interruption = new Interruption(terminal,
+                () -> "the nodes are stopped, and what was recorded is in " + directory)) {
+            judgement = run(new Options(planned, seed, again, directory, keep, false, RunRequest.TIME_PER_CHECK,
+                    written), terminal);
+        } catch (HarnessFailure ofProgram) {
+            FailureLog.written(ofProgram, directory); // a campaign reads the reason there
+            throw ofProgram;
+        } catch (Exception | Error e) {
+            throw FailureLog.written(e, directory);
+        }
+        judgement = BaselineReports.apply(environment.baseline(), judgement, directory, terminal);
+        Conclusion.print(terminal, judgement, directory);
+        printFigures(judgement, directory, terminal);
+        terminal.println("seed " + seed);
+        return judgement;
+    }
+
+    private Judgement run(Options options, PrintWriter terminal) throws Exception {
+        if (file.isPresent()) {
+            SavedScenario.write(options.directory(), file.get());
+        } else {
+            SavedScenario.write(options.directory(), options.scenario(), seed);
+        }
+        var progress = ProgressLine.withNotices(terminal);
+        List<String> followed = logging.stderr() ? scenario.program().names() : List.of();
+        try (var follower = new NodeLogFollower(options.directory().resolve(RunLogs.NODES), followed, terminal::println);
+                var run = scenario.open(options, progress);
+                var printer = logging.equals(Logging.NONE) ? ProgressLine.printer(progress::line, terminal) : null) {
+            run.traffic().watch(printer(logging.sent(), "send ", terminal),
+                    printer(logging.received(), "recv ", terminal));
+            return environment.supervise(run::perform, run);
+        }
+    }
+
+    private static Consumer<Message> printer(boolean wanted, String prefix, PrintWriter terminal) {
+        return wanted ? message -> terminal.println(prefix + message.line()) : message -> { };
+    }
+
+    private static void printFigures(Judgement judgement, Path directory, PrintWriter terminal) {
+        if (judgement.run().get("messagesBetweenNodes") instanceof Number messages
+                && judgement.run().get("messagesForEachRequest") instanceof Number perRequest) {
+            terminal.printf(Locale.ROOT, "messages between nodes: %,d, %.1f for each request%n", messages.longValue(),
+                    perRequest.doubleValue());
+        }
+        Map<String, Object> facts = judgement.checks().get(0).facts();
+        if (facts.containsKey("maxUntilInEveryReadMillis")) {
+            terminal.printf(Locale.ROOT, "stable latency: median %s ms, maximum %s ms%n",
+                    facts.get("medianUntilInEveryReadMillis"), facts.get("maxUntilInEveryReadMillis"));
+        }
+        if (Files.exists(directory.resolve(MaelstromScenario.MESSAGES))) {
+            terminal.println("messages " + directory.resolve(MaelstromScenario.MESSAGES));
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.minos.scenarios.launch.internal;
+
+import io.minos.checker.history.Quantity;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.cluster.BypassRestart;
+import io.minos.scenarios.cluster.ClusterSpec;
+import io.minos.scenarios.console.internal.FailureLog;
+import io.minos.scenarios.console.internal.Interruption;
+import io.minos.scenarios.draw.ScenarioDraw;
+import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.plan.Offer;
+import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.runner.Options;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.shrink.SavedScenario;
+import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.sweep.internal.RecoverySweep;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/** A recovery sweep that this machine can perform. */
+public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram program) {
+    /** @throws ScenarioException if the store cannot be swept here */
+    public static PlannedSweep of(RunEnvironment environment, Scenario subject) {
+        if (subject.cluster().isMaelstrom()) {
+            throw new ScenarioException("a sweep needs a store that keeps files, and not a Maelstrom program");
+        }
+        StoreProgram program = environment.program(subject.cluster().target());
+        Scenario placed = program.isSingleNode() ? subject.onFirstNode() : subject;
+        Offer offer = Plan.offer(subject.name(), placed.cluster(), program, false);
+        Plan.missingForSweep(offer).ifPresent(lack -> {
+            throw new ScenarioException("a sweep " + lack);
+        });
+        Scenario configured = IoPointLearning.configured(placed);
+        if (!configured.promises().covers(FaultKind.KILL.text())) {
+            throw new ScenarioException("a sweep crashes all nodes, and the store's promises do not cover kill");
+        }
+        Duration election = ProgramProfile.of(program.profile()).electionTimeout(configured.cluster().flags())
+                .orElse(Duration.ofMillis(500));
+        return new PlannedSweep(environment,
+                Plan.of(ScenarioDraw.forSweep(configured, offer, election), program, false),
+                program);
+    }
+
+    /**
+     * Sweeps into an empty directory, and returns the exit code.
+     *
+     * @param again the command line that repeats the sweep
+     */
+    public int perform(Path directory, long seed, String again, RecoverySweep.Limits limits,
+            PrintWriter terminal) {
+        environment.logInto(directory);
+        Path recording = directory.resolve(RecoverySweep.RECORDING);
+        var options = new Options(plan.scenario(), seed, again, recording, false, false, RunRequest.TIME_PER_CHECK);
+        var spec = new ClusterSpec(program, plan.scenario(), recording.resolve(RunLogs.NODES), Optional.empty(),
+                new SplittableRandom(seed).split()).withPowerCuts();
+        if (!RootlessRun.isChild()) {
+            terminal.println("seed " + seed + ", recovery sweep of "
+                    + Quantity.of(plan.scenario().cluster().nodes(), program.name() + " node") + ", in " + directory);
+            plan.differences().forEach(terminal::println);
+        }
+        try (var interruption = new Interruption(terminal, () -> "the states so far are in " + directory)) {
+            SavedScenario.write(Files.createDirectories(recording), plan.scenario(), seed);
+            return perform(RootlessRun.inherited(spec),
+                    new RecoverySweep(plan, options, limits, environment.baseline(), terminal), options, terminal);
+        } catch (ScenarioException e) {
+            throw e;
+        } catch (Exception e) {
+            throw FailureLog.written(e, directory);
+        }
+    }
+
+    private static int perform(ClusterSpec spec, RecoverySweep sweep, Options options, PrintWriter terminal)
+            throws Exception {
+        if (RootlessRun.isNeededFor(spec.cluster())) {
+            return RootlessRun.repeat(options.command(), spec.bypass().orElse(""),
+                    options.directory().resolveSibling(""), terminal);
+        }
+        return BypassRestart.perform(spec, terminal::println, cluster -> {
+            int exitCode = sweep.perform(cluster).exitCode();
+            sweep.conclude();
+            return exitCode;
+        }, again -> perform(again, sweep, options, terminal));
+    }
+}

@@ -1,0 +1,253 @@
+package io.minos.scenarios.launch.internal;
+
+import io.minos.checker.history.HistoryReader;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.RunFinding;
+import io.minos.reports.internal.finding.RunFindings;
+import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageText;
+import io.minos.scenarios.console.internal.ExitCodes;
+import io.minos.scenarios.console.internal.FailureLog;
+import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.SeedRange;
+import io.minos.scenarios.suite.Suite;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Several runs, one after the other, with one verdict at the end. One that fails does not keep the others from running. */
+public final class RunSeries {
+    /** One of them. */
+    public interface Part {
+        String name();
+
+        /** How long it takes, about. */
+        Duration length();
+
+        /** @param directory new, and this run's own */
+        Judgement perform(Path directory, PrintWriter terminal);
+
+        /** @param nodesStopped may be called before the judgement, as soon as another cluster can start */
+        default Judgement perform(Path directory, PrintWriter terminal, Runnable nodesStopped) {
+            return perform(directory, terminal);
+        }
+    }
+
+    /** A run under another name, after which something is done however it ends. */
+    public record Renamed(String name, Part run, Runnable afterwards) implements Part {
+        @Override
+        public Duration length() {
+            return run.length();
+        }
+
+        @Override
+        public Judgement perform(Path directory, PrintWriter terminal) {
+            try {
+                return run.perform(directory, terminal);
+            } finally {
+                afterwards.run();
+            }
+        }
+    }
+
+    /**
+     * @param verdict null: Minos itself failed
+     * @param exitCode without the findings that the baseline accepts
+     * @param checks the names of those that kept it from being VALID
+     */
+    private record Ended(@Nullable Verdict verdict, int exitCode, Path directory, String checks) {}
+
+    private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("EEE HH:mm", Locale.ROOT);
+
+    private final List<? extends Part> runs;
+    private final Function<String, Path> place;
+    private final Optional<Duration> budget;
+    private Predicate<Ended> endsSeries = run -> false;
+    private String endedBy = "";
+    /** How many runs were not begun because of how an earlier one ended. */
+    private int skipped;
+    private final PrintWriter terminal;
+    private final List<Ended> ended = new ArrayList<>();
+    private final Map<String, List<RunFinding>> findings = new LinkedHashMap<>();
+    private Baseline baseline = Baseline.NONE;
+    private final long startNanos = System.nanoTime();
+    private Duration foreseen = Duration.ZERO;
+
+    /** @param place makes the directory of the run with this name */
+    public RunSeries(List<? extends Part> runs, Function<String, Path> place, Optional<Duration> budget, PrintWriter terminal) {
+        this.runs = runs;
+        this.place = place;
+        this.budget = budget;
+        this.terminal = terminal;
+    }
+
+    /** @param yes whether the first INVALID ends the series */
+    public RunSeries failFast(boolean yes) {
+        endsSeries = run -> yes && run.exitCode() == Verdict.INVALID.exitCode();
+        endedBy = "by --fail-fast";
+        return this;
+    }
+
+    /** Ends the series as Maelstrom's {@code --test-count} does. */
+    public RunSeries untilOneIsNotValid() {
+        endsSeries = run -> run.verdict() != Verdict.VALID;
+        endedBy = "after a run that was not valid";
+        return this;
+    }
+
+    /**
+     * Performs what a command line asks for, and returns the exit code. A single run has the directory to itself.
+     *
+     * @param out null: a new directory in {@code runs}
+     */
+    public static int run(List<? extends Part> runs, @Nullable Path out, Optional<Duration> budget, boolean failFast, PrintWriter terminal) {
+        if (runs.size() == 1) {
+            Judgement judgement = runs.get(0).perform(directory(runs.get(0).name(), out), terminal);
+            return Baseline.recordedIn(judgement).exitCode(judgement);
+        }
+        Path parent = out != null ? out : Path.of("runs", stamp());
+        return new RunSeries(runs, name -> Destination.fresh(parent, name), budget, terminal).failFast(failFast).perform().conclude().exitCode();
+    }
+
+    /** @throws ScenarioException if they are too many for a series */
+    public static List<Long> seeds(SeedRange range) {
+        if (range.exceeds(Suite.RUNS_MAX)) {
+            throw new ScenarioException("--seeds " + range + " are more than " + Suite.RUNS_MAX + " runs");
+        }
+        return LongStream.rangeClosed(range.first(), range.last()).boxed().toList();
+    }
+
+    /** @param out null: a new directory in {@code runs}, called after the time and the run */
+    public static Path directory(String name, @Nullable Path out) {
+        return out != null ? Destination.empty(out) : Destination.fresh(Path.of("runs"), stamp() + "-" + name);
+    }
+
+    /** Returns the time of day as the names of directories have it. */
+    public static String stamp() {
+        return LocalDateTime.now(ZoneId.systemDefault()).format(STAMP);
+    }
+
+    /** Performs those that fit into the budget. */
+    public RunSeries perform() {
+        for (int i = 0; i < runs.size(); i++) {
+            Part run = runs.get(i);
+            if (!ended.isEmpty() && endsSeries.test(ended.get(ended.size() - 1))) {
+                skipped++;
+            } else if (fits(run)) {
+                terminal.printf(Locale.ROOT, "%nrun %d of %d: %s; the last ends at about %s%n", i + 1, runs.size(), run.name(), CLOCK.format(LocalDateTime.now().plus(left(i))));
+                ended.add(perform(run, place.apply(run.name())));
+                foreseen = foreseen.plus(run.length());
+            }
+        }
+        return this;
+    }
+
+    private Duration spent() {
+        return Duration.ofNanos(System.nanoTime() - startNanos);
+    }
+
+    private boolean fits(Part run) {
+        return budget.isEmpty() || spent().plus(run.length()).compareTo(budget.get()) <= 0;
+    }
+
+    /** What the runs from {@code next} on take, if they keep to their plan as well as those before; no more than the budget leaves. */
+    private Duration left(int next) {
+        Duration planned = runs.subList(next, runs.size()).stream().map(Part::length).reduce(Duration.ZERO, Duration::plus);
+        double factor = foreseen.isZero() ? 1 : (double) spent().toMillis() / foreseen.toMillis();
+        Duration left = Duration.ofMillis(Math.round(planned.toMillis() * factor));
+        return budget.map(all -> all.minus(spent())).filter(rest -> rest.compareTo(left) < 0).orElse(left);
+    }
+
+    private Ended perform(Part run, Path directory) {
+        try {
+            Judgement judgement = run.perform(directory, terminal);
+            boolean attached = judgement.run().containsKey("attached");
+            if ((attached && !judgement.harnessFailures().isEmpty()) || mayHaveLeftCommand(judgement, directory)) {
+                endAfterFault(attached);
+            }
+            baseline = Baseline.recordedIn(judgement);
+            findings.put(String.valueOf(directory.getFileName()), RunFindings.of(judgement));
+            return new Ended(judgement.failed() ? null : judgement.verdict(), baseline.exitCode(judgement), directory, judgement.checks().stream()
+                    .filter(check -> check.verdict() == judgement.verdict() && check.verdict() != Verdict.VALID).map(CheckResult::check).collect(Collectors.joining(", ")));
+        } catch (ScenarioException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            terminal.println("minos: " + FailureLog.complaint(e));
+            if (run instanceof ReportedExperiment experiment && experiment.run() instanceof AttachedRun attached
+                    && !attached.plan().scenario().faults().isEmpty()) {
+                endAfterFault(true);
+            }
+            return new Ended(null, ExitCodes.HARNESS_FAILED, directory, "");
+        }
+    }
+
+    private void endAfterFault(boolean attached) {
+        endsSeries = any -> true;
+        endedBy = "because " + (attached ? "the existing cluster" : "this machine") + " may still have a fault";
+    }
+
+    private static boolean mayHaveLeftCommand(Judgement judgement, Path directory) {
+        return judgement.verdict() != Verdict.VALID
+                && judgement.faults().stream().anyMatch(fault -> fault.kind().equals(FaultKind.COMMAND.text()))
+                && Files.exists(Reports.history(directory))
+                && EventIndex.of(HistoryReader.read(Reports.history(directory))).faults().stream()
+                        .anyMatch(fault -> fault.has(FaultTrait.RUNS_COMMAND) && fault.warning().isPresent());
+    }
+
+    /** The exit code: an INVALID counts before a failure of ours, since it stands whatever became of the others. */
+    public int exitCode() {
+        if (ended.stream().anyMatch(run -> run.exitCode() == Verdict.INVALID.exitCode())) {
+            return Verdict.INVALID.exitCode();
+        }
+        return ended.stream().mapToInt(Ended::exitCode).max().orElse(Verdict.UNKNOWN.exitCode());
+    }
+
+    /** Returns whether Minos failed in one of the runs. */
+    public boolean hasFailed() {
+        return ended.stream().anyMatch(run -> run.verdict() == null);
+    }
+
+    public RunSeries conclude() {
+        Map<Verdict, Integer> counts = new EnumMap<>(Verdict.class);
+        ended.stream().filter(run -> run.verdict() != null).forEach(run -> counts.merge(run.verdict(), 1, Integer::sum));
+        terminal.println();
+        for (Ended run : ended) {
+            terminal.printf(Locale.ROOT, "%-8s %s%s%n", run.verdict() == null ? "FAILED" : run.verdict(), run.directory(), run.checks().isEmpty() ? "" : "  " + run.checks());
+        }
+        terminal.println();
+        TriageText.console(Triage.of(findings, baseline)).forEach(line -> terminal.println(PlainText.line(line)));
+        terminal.printf(Locale.ROOT, "%s: %d valid, %d invalid, %d unknown", Quantity.of(ended.size(), "run"),
+                counts.getOrDefault(Verdict.VALID, 0), counts.getOrDefault(Verdict.INVALID, 0), counts.getOrDefault(Verdict.UNKNOWN, 0));
+        long failed = ended.stream().filter(run -> run.verdict() == null).count();
+        int late = runs.size() - ended.size() - skipped;
+        terminal.println((failed == 0 ? "" : ", " + failed + " failed") + (late == 0 ? "" : "; " + late + " did not fit into the budget")
+                + (skipped == 0 ? "" : "; " + skipped + " skipped " + endedBy));
+        return this;
+    }
+}

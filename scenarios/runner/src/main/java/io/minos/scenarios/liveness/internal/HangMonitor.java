@@ -1,0 +1,211 @@
+package io.minos.scenarios.liveness.internal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.events.RecordedFault;
+import io.minos.checker.internal.facts.ServiceErrors;
+import io.minos.checker.internal.liveness.LivenessNotes;
+import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.internal.members.StuckMembers;
+import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.scenarios.cluster.ManagedCluster;
+import io.minos.scenarios.cluster.internal.RunningNode;
+import io.minos.scenarios.cluster.internal.StackDump;
+import io.minos.scenarios.store.internal.Diagnostics;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Follows a run's history, and takes the stack dumps of nodes that hang. Thread-safe. */
+public final class HangMonitor implements AutoCloseable {
+
+    private static final String DIRECTORY = "stacks";
+    /** This is less than any check allows, since the next fault may end the hang. */
+    private static final Duration SUSPECT_AFTER = Duration.ofSeconds(2);
+    private static final int EARLY_DUMPS_PER_NODE = 2;
+    private static final Duration CLOSE_WITHIN = Duration.ofSeconds(10);
+    /** A member that keeps up is only behind by what is in flight. */
+    private static final long LAG_MIN = 500;
+    private static final int WRITE_ATTEMPTS = 5;
+
+    private record Requests(String node, String f) {}
+
+    private final ManagedCluster cluster;
+    private final HistoryWriter recorder;
+    private final Path directory;
+    private final Diagnostics profile;
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(Daemons.named("stack-dumps"));
+    private final Map<String, Integer> dumps = new ConcurrentHashMap<>();
+    private volatile @Nullable String reasonAtEnd;
+    // The recorder's lock guards the remaining fields, since it is held while an event is observed.
+    private final EventIndex events = new EventIndex();
+    private final Map<Requests, Long> failingSinceNanos = new HashMap<>();
+    private final Map<String, Integer> earlyDumps = new HashMap<>();
+    private final Set<String> suspects = new HashSet<>();
+    private long successNanos;
+    private boolean hasFault;
+    private boolean closed;
+
+    /** The cluster serves, and its load begins now. */
+    public HangMonitor(ManagedCluster cluster, HistoryWriter recorder, Path directory) {
+        this.cluster = cluster;
+        this.recorder = recorder;
+        this.directory = directory;
+        profile = Diagnostics.of(cluster.profile().map(StoreProfile::ofCopy).orElse(StoreProfile.EMPTY));
+        recorder.tell(this::observe);
+        cluster.capabilities().get(StuckMembers.class).diagnoseBy(this::isStuck);
+    }
+
+    ManagedCluster cluster() {
+        return cluster;
+    }
+
+    Diagnostics profile() {
+        return profile;
+    }
+
+    /** Returns the faults that have reached a node so far. */
+    List<RecordedFault> faults() {
+        synchronized (recorder) {
+            return events.faults().stream().filter(fault -> !fault.targets().isEmpty()).toList();
+        }
+    }
+
+    void record(String f, ObjectNode value) {
+        synchronized (recorder) {
+            if (!closed) LivenessNotes.record(recorder, f, value);
+        }
+    }
+
+    private void observe(Event event) {
+        String node = event.node();
+        if (event.process().equals(Event.NEMESIS) || event.f().equals(F.NODE_STATE)) {
+            events.observe(event);
+            hasFault = events.allHealedNanos() == Long.MAX_VALUE;
+            failingSinceNanos.clear();
+            suspects.clear();
+        } else if (node != null && !hasFault && event.type() != Event.Type.INVOKE) {
+            var requests = new Requests(node, event.f());
+            if (!ServiceErrors.isOutage(event.error())) {
+                // A node answers these by itself, so they do not show that the others of their name work.
+                if (!failingSinceNanos.isEmpty() && !isSerializable(event)) failingSinceNanos.remove(requests);
+                if (event.type() == Event.Type.OK) successNanos = event.timeNanos();
+            } else {
+                long since = failingSinceNanos.computeIfAbsent(requests, first -> event.timeNanos());
+                // If nothing succeeds, the machine may be overloaded, and a dump would add to that.
+                if (successNanos - since > SUSPECT_AFTER.toNanos()) suspect(requests);
+            }
+        }
+    }
+
+    private static boolean isSerializable(Event event) {
+        JsonNode value = event.value();
+        return value != null && value.findPath("serializable").asBoolean();
+    }
+
+    private void suspect(Requests failing) {
+        if (!thread.isShutdown() && suspects.add(failing.node())
+                && earlyDumps.merge(failing.node(), 1, Integer::sum) <= EARLY_DUMPS_PER_NODE) {
+            thread.execute(() -> dump(failing.node()::equals, "its " + failing.f() + " requests kept failing", false));
+        }
+    }
+
+    /** A member is stuck if only the fault that started it was in force, the others serve, and it is far behind. */
+    boolean isStuck(String node, Duration waited) {
+        long from = recorder.timeNanos() - RecoveryCheck.BOUND.toNanos();
+        Capabilities nodes = cluster.capabilities();
+        List<RecordedFault> recent = faults().stream().filter(fault -> fault.healedNanos() > from).toList();
+        if (waited.compareTo(RecoveryCheck.BOUND) < 0 || nodes.pid(node).isEmpty() || recent.size() != 1
+                || !recent.get(0).has(FaultTrait.CRASHES, FaultTrait.CHANGES_MEMBERS, FaultTrait.DAMAGES_FILES)
+                || nodes.names().stream().anyMatch(other -> nodes.pid(other).isEmpty())) {
+            return false;
+        }
+        boolean answers = nodes.nodes().answers(node, CLOSE_WITHIN);
+        long lag = answers ? cluster.state().lags().getOrDefault(node, 0L) : 0;
+        if ((answers && lag < LAG_MIN) || IntStream.range(0, WRITE_ATTEMPTS).noneMatch(attempt -> cluster.nodes()
+                .stream().anyMatch(other -> !other.equals(node) && nodes.writes().takesWrites(other)))) {
+            return false;
+        }
+        ObjectNode note = JsonNodeFactory.instance.objectNode().put("node", node)
+                .put("waitedMillis", RecoveryCheck.BOUND.toMillis());
+        record(LivenessNotes.STUCK_MEMBER, answers ? note.put("lag", lag) : note);
+        dumpAtEnd(node + " never caught up");
+        return true;
+    }
+
+    /** Returns whether a member is stuck, which no further fault should disturb. */
+    public boolean hasStuckMember() {
+        return !cluster.capabilities().get(StuckMembers.class).isEmpty();
+    }
+
+    /** Has {@link #beforeStop} dump all nodes, since one node may hang because of another. The first reason counts. */
+    public void dumpAtEnd(String reason) {
+        if (reasonAtEnd == null) reasonAtEnd = reason;
+    }
+
+    /** Takes the dumps that had to wait until no request is left. */
+    public void beforeStop() {
+        String reason = reasonAtEnd;
+        if (reason != null) dump(node -> true, reason, true);
+    }
+
+    /** Dumps the nodes side by side, so that none has reacted to the end of another. */
+    void dump(Predicate<String> nodes, String reason, boolean mayDisturb) {
+        cluster.runningNodes().stream().filter(node -> nodes.test(node.name()))
+                .map(node -> CompletableFuture.runAsync(() -> write(node, reason, mayDisturb),
+                        task -> Daemons.start("stack-dump-" + node.name(), task)))
+                .toList().forEach(CompletableFuture::join);
+    }
+
+    private void write(RunningNode node, String reason, boolean mayDisturb) {
+        String file = DIRECTORY + "/" + node.name() + "-" + dumps.merge(node.name(), 1, Integer::sum) + ".txt";
+        ObjectNode note = JsonNodeFactory.instance.objectNode().put("node", node.name()).put("reason", reason);
+        String stacks = StackDump.of(node, profile.stacks(), mayDisturb);
+        try {
+            Files.createDirectories(directory.resolve(DIRECTORY));
+            Files.writeString(directory.resolve(file), stacks);
+            note.put("file", file);
+        } catch (IOException e) {
+            note.put("error", e.toString());
+        }
+        record(LivenessNotes.STACK_DUMP, note);
+    }
+
+    /** Waits for a dump that is under way, and records nothing afterwards. */
+    @Override
+    public void close() {
+        synchronized (recorder) {
+            thread.shutdownNow();
+        }
+        try {
+            thread.awaitTermination(CLOSE_WITHIN.toSeconds(), TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        synchronized (recorder) {
+            closed = true;
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package io.minos.scenarios.scenario.internal;
+
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.composer.Composer;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.ScalarEvent;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.Parser;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.ReaderException;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.resolver.Resolver;
+
+/**
+ * Parses YAML as it arrives from a chat, a wiki or an editor: in a Markdown fence, with no-break spaces, or with any
+ * line ends. Lines and columns stay those of the original text.
+ */
+public final class YamlSource {
+    public static final int DEPTH_MAX = 50;
+    public static final int VALUES_MAX = 100_000;
+    private static final Pattern ODD_SPACE = Pattern.compile("[\\u00a0\\u2000-\\u200a\\u202f\\u205f\\u3000]");
+    private static final Pattern OPENING_FENCE = Pattern.compile("\\A\\s*+(`{3,}+[\\w -]*+|~{3,}+[\\w -]*+)\\n");
+    private static final Pattern FENCE = Pattern.compile("^(```|~~~)", Pattern.MULTILINE);
+
+    private final String file;
+    private final Function<String, RuntimeException> failure;
+    private final String original;
+    /** Has the same length as {@link #original}. */
+    private final String text;
+
+    private YamlSource(String file, String yaml, Function<String, RuntimeException> failure) {
+        this.failure = failure;
+        this.file = file;
+        this.original = unfenced(yaml.replace("\r\n", "\n").replace('\r', '\n'));
+        this.text = ODD_SPACE.matcher(original).replaceAll(" ");
+    }
+
+    /**
+     * Returns the text's one document, in which an alias is the node of its anchor; empty if it has no content.
+     *
+     * @param failure makes the exception for a text that is not YAML, or exceeds a limit
+     */
+    public static Optional<Node> parse(String file, String yaml, Function<String, RuntimeException> failure) {
+        return new YamlSource(file, yaml, failure).document();
+    }
+
+    /** Returns {@code line 5, column 12}. */
+    public static String place(Mark mark) {
+        return "line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1);
+    }
+
+    private static String unfenced(String yaml) {
+        Matcher opening = OPENING_FENCE.matcher(yaml);
+        if (!opening.find()) {
+            return yaml;
+        }
+        String body = (yaml.substring(0, opening.start(1)) + yaml.substring(opening.end(1))).stripTrailing();
+        int lastLine = body.lastIndexOf('\n') + 1;
+        return body.substring(lastLine).strip().matches("`{3,}|~{3,}") ? body.substring(0, lastLine) : body;
+    }
+
+    private Optional<Node> document() {
+        Events events = new Events();
+        try {
+            Composer composer = new Composer(events, new Resolver(), options());
+            List<Node> documents = new ArrayList<>();
+            while (composer.checkNode()) {
+                Node document = composer.getNode();
+                if (!document.getTag().equals(Tag.NULL)) {
+                    documents.add(document);
+                }
+            }
+            if (documents.size() > 1) {
+                throw refusal(documents.get(1).getStartMark(), "a second YAML document begins; a file may have only one");
+            }
+            return documents.stream().findFirst();
+        } catch (MarkedYAMLException e) {
+            throw notYaml(e);
+        } catch (ReaderException e) {
+            throw failure.apply(file + " line " + lineOf(text.indexOf(e.getCodePoint()))
+                    + ": is not YAML: it has the control character U+%04X".formatted(e.getCodePoint()));
+        } catch (YAMLException e) {
+            throw failure.apply(file + ": is not YAML: " + e.getMessage());
+        }
+    }
+
+    /** {@link Events} has the limits, because it can say where they are exceeded. */
+    private static LoaderOptions options() {
+        LoaderOptions options = new LoaderOptions();
+        options.setMaxAliasesForCollections(Integer.MAX_VALUE);
+        options.setNestingDepthLimit(Integer.MAX_VALUE);
+        return options;
+    }
+
+    private RuntimeException notYaml(MarkedYAMLException e) {
+        Mark mark = e.getProblemMark();
+        Matcher fence = FENCE.matcher(text);
+        if (fence.find()) {
+            return failure.apply(file + " line " + lineOf(fence.start())
+                    + ": is not YAML: it has a Markdown fence with text outside it; keep only what is inside the fence");
+        }
+        String line = text.lines().skip(mark.getLine()).findFirst().orElse("");
+        String why;
+        if (line.substring(0, line.length() - line.stripLeading().length()).contains("\t") || e.getProblem().contains("(TAB)")) {
+            why = "the line has a tab where YAML allows only spaces";
+        } else if (e.getProblem().startsWith("found undefined alias")) {
+            // The word is not repeated: it may be a password that begins with a star.
+            why = "no &anchor of this name comes before the *alias; put the value in quotes if it is a text";
+        } else {
+            why = (e.getContext() == null ? "" : e.getContext() + ", ") + e.getProblem().strip();
+        }
+        return refusal(mark, "is not YAML: " + why);
+    }
+
+    private long lineOf(int offset) {
+        return text.chars().limit(Math.max(0, offset)).filter(c -> c == '\n').count() + 1;
+    }
+
+    private RuntimeException refusal(Mark mark, String why) {
+        return failure.apply(file + " " + place(mark) + ": " + why);
+    }
+
+    /** The parser's events, within the limits, and with quoted strings as they were written. */
+    private final class Events implements Parser {
+        private final Parser parser = parser(text);
+        private final int @Nullable [] codePoints = text.equals(original) ? null : original.codePoints().toArray();
+        private int depth;
+        private int values;
+
+        private static Parser parser(String yaml) {
+            return new ParserImpl(new StreamReader(new StringReader(yaml)), options());
+        }
+
+        @Override
+        public boolean checkEvent(Event.ID choice) {
+            return parser.checkEvent(choice);
+        }
+
+        @Override
+        public Event peekEvent() {
+            return parser.peekEvent();
+        }
+
+        @Override
+        public Event getEvent() {
+            Event event = parser.getEvent();
+            if (event.is(Event.ID.MappingEnd) || event.is(Event.ID.SequenceEnd)) {
+                depth--;
+                return event;
+            }
+            if ((event.is(Event.ID.MappingStart) || event.is(Event.ID.SequenceStart)) && ++depth > DEPTH_MAX) {
+                throw refusal(event.getStartMark(), "is nested more than " + DEPTH_MAX + " levels deep");
+            }
+            if (++values > VALUES_MAX) {
+                throw refusal(event.getStartMark(), "has more than " + VALUES_MAX + " values");
+            }
+            return event instanceof ScalarEvent scalar ? asWritten(scalar) : event;
+        }
+
+        private Event asWritten(ScalarEvent scalar) {
+            ScalarStyle style = scalar.getScalarStyle();
+            if (codePoints == null || (style != ScalarStyle.SINGLE_QUOTED && style != ScalarStyle.DOUBLE_QUOTED)) {
+                return scalar;
+            }
+            int from = scalar.getStartMark().getIndex();
+            String written = new String(codePoints, from, scalar.getEndMark().getIndex() - from);
+            Parser again = parser(written.substring(written.indexOf(style.getChar())));
+            while (!again.checkEvent(Event.ID.Scalar)) {
+                again.getEvent();
+            }
+            return new ScalarEvent(scalar.getAnchor(), scalar.getTag(), scalar.getImplicit(),
+                    ((ScalarEvent) again.getEvent()).getValue(), scalar.getStartMark(), scalar.getEndMark(), style);
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.minos.scenarios.shrink.internal;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.minos.checker.history.Quantity;
+import io.minos.reports.FileProblem;
+import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.YamlText;
+import io.minos.scenarios.scenario.internal.ConfiguredFile;
+import io.minos.scenarios.shrink.RepeatRate;
+import io.minos.scenarios.shrink.SavedScenario;
+import io.minos.scenarios.shrink.ShrinkResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Writes the regression scenario for a shrunk finding. It edits the scenario's text, because a scenario cannot be read
+ * while it names the directories of another machine.
+ */
+public final class RegressionFile {
+    private static final int NAME_LENGTH_MAX = 60;
+    private static final Pattern ABSOLUTE_PATH = Pattern.compile("(?<=[\\s\"'=:])(/|%2F)(?!dev/|proc/)\\w[^\\s\"']*");
+
+    /** What the user chooses instead of what follows from the finding. */
+    public record Choices(Optional<String> name, Optional<String> target, Optional<Integer> repeat) {}
+
+    private final Path shrunk;
+    private final JsonNode result;
+    private final Checkout checkout;
+
+    /**
+     * Reads the result of a shrink.
+     *
+     * @param shrunk the directory that a shrink or a hunt has written
+     * @param root the top of the user's repository
+     */
+    public RegressionFile(Path shrunk, Path root) {
+        this.shrunk = shrunk;
+        this.checkout = new Checkout(root.toAbsolutePath().normalize());
+        Path file = shrunk.resolve(ShrinkResult.FILE);
+        if (!Files.isRegularFile(file)) {
+            throw new ScenarioException(shrunk + " has no " + ShrinkResult.FILE
+                    + "; give the result of 'minos shrink', or a directory in a hunt's findings");
+        }
+        this.result = tree(new ObjectMapper(), file);
+    }
+
+    private static JsonNode tree(ObjectMapper format, Path file) {
+        try {
+            return format.readTree(ScenarioFile.text(file));
+        } catch (JsonProcessingException e) {
+            throw new ScenarioException(file + " is damaged; shrink the run again");
+        }
+    }
+
+    /** Writes a new file into the directory, and returns what to tell the user. */
+    public List<String> write(Path directory, Choices choices) {
+        if (!result.path("repeated").asBoolean() && choices.repeat().isEmpty()) {
+            throw new ScenarioException("the finding in " + shrunk + " never recurred, so its scenario may test"
+                    + " nothing; shrink it for longer, or give --repeat");
+        }
+        String finding = PlainText.line(result.path("finding").asText(result.path("fingerprint").asText()));
+        String name = choices.name().orElseGet(() -> nameOf(finding));
+        if (!name.matches("[A-Za-z0-9-]{1,200}")) {
+            throw new ScenarioException("--name must consist of 1 to 200 letters, digits and dashes");
+        }
+        var rate = new RepeatRate(result.at("/repeatRate/failed").asInt(), result.at("/repeatRate/runs").asInt());
+        int repeat = choices.repeat().orElseGet(() -> Repeats.needed(rate));
+        String odds = rate.runs() == 0 ? "Its repeat rate was not measured; a longer shrink may lower repeat."
+                : String.format(Locale.ROOT, "It failed in %s, so repeat: %d catches the bug in about %d%% of jobs.",
+                        rate.text(), repeat, Math.min(99, Math.round(100 * (1 - Repeats.miss(rate, repeat)))));
+        var head = new YamlText();
+        head.field("name", name);
+        head.field("description", "regression test for " + finding);
+        head.comment(odds);
+        head.field("repeat", repeat);
+        Path file = directory.resolve(name + ".yaml");
+        String body = portableText(directory.toAbsolutePath().normalize(), choices.target());
+        Scenario scenario = ScenarioFile.parse(file.toString(), head + body);
+        create(file, head + body);
+        List<String> lines = new ArrayList<>(List.of("Wrote " + file + ": " + Quantity.of(repeat, "run") + " of about "
+                + scenario.expectedRunTime().toSeconds() + " s on " + scenario.cluster().target() + ".", odds));
+        ABSOLUTE_PATH.matcher(body).results().map(path -> path.group().replace("%2F", "/")).distinct()
+                .forEach(path -> lines.add("It names " + path + ", which another machine may not have."));
+        return lines;
+    }
+
+    private static String nameOf(String finding) {
+        String name = finding.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+        return name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX)).replaceAll("^-|-$", "");
+    }
+
+    private String portableText(Path directory, Optional<String> chosenTarget) {
+        Path file = shrunk.resolve(SavedScenario.FILE);
+        JsonNode scenario = tree(new YAMLMapper(), file);
+        String text = ScenarioFile.text(file).replaceAll("(?m)^(#|name:|description:).*\\R", "");
+        String before = scenario.at("/cluster/target").asText();
+        String target = chosenTarget.orElseGet(() -> checkout.target(before));
+        text = replaced(text, "{target: ", before, target);
+        for (String place : Set.copyOf(scenario.path("workloads").findValuesAsText("directory"))) {
+            Path here = besideStore(Path.of(place), before, target).or(() -> checkout.find(Path.of(place)))
+                    .orElseThrow(() -> new ScenarioException("a workload of the finding needs " + place
+                            + ", which is no part of this checkout; run this at the top of your repository"));
+            text = replaced(text, "directory: ", place,
+                    "./" + directory.relativize(checkout.root().resolve(here).normalize()));
+        }
+        return text;
+    }
+
+    /** A directory at or below that of the store's file has moved with that file. */
+    private static Optional<Path> besideStore(Path place, String targetBefore, String target) {
+        return ConfiguredFile.ofTarget(targetBefore).map(store -> store.path().getParent()).filter(place::startsWith)
+                .flatMap(home -> ConfiguredFile.ofTarget(target)
+                        .map(store -> store.path().resolveSibling(home.relativize(place))));
+    }
+
+    private String replaced(String text, String field, String before, String after) {
+        if (!text.contains(field + YamlText.quoted(before))) {
+            throw new ScenarioException(shrunk.resolve(SavedScenario.FILE)
+                    + " is not as Minos wrote it; undo the change, and edit the regression instead");
+        }
+        return text.replace(field + YamlText.quoted(before), field + YamlText.quoted(after));
+    }
+
+    private static void create(Path file, String text) {
+        if (Files.exists(file)) {
+            throw new ScenarioException(file + " exists; delete it, or give another --name");
+        }
+        try {
+            if (!Files.isDirectory(file.resolveSibling(""))) {
+                Files.createDirectories(file.resolveSibling(""));
+            }
+            Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
+        } catch (IOException e) {
+            throw new ScenarioException("nothing can be written to " + FileProblem.in(e).orElse(file.toString()));
+        }
+    }
+}

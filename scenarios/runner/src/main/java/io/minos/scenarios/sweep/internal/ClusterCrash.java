@@ -1,0 +1,32 @@
+package io.minos.scenarios.sweep.internal;
+
+import io.minos.nemesis.internal.crash.CrashState;
+import io.minos.nemesis.internal.crash.CrashedDisk;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The files of all nodes after a crash at one moment of the recorded run.
+ *
+ * @param point the kind of moment, without numbers and nodes, such as "after the rename of *.tmp to db"
+ * @param moment the same with the node and the real names
+ * @param nanos by {@link System#nanoTime}
+ * @param powerless the nodes that lose power; the others are only killed
+ */
+record ClusterCrash(String point, String moment, long nanos, List<String> powerless, Map<String, CrashedDisk> disks) {
+    /** Returns a phrase such as "power cut of n2 (prefix)". */
+    String fault() {
+        return powerless.isEmpty() ? "kill" : "power cut of " + String.join(", ", powerless) + " ("
+                + disk(powerless.get(0)).state().text() + ")";
+    }
+
+    /** Returns whether a node may have to repair a file, since it has kept only a part of its unsynced changes. */
+    boolean isPartial() {
+        return disks.values().stream().anyMatch(disk -> disk.state() != CrashState.NOTHING && !disk.dropped().isEmpty());
+    }
+
+    CrashedDisk disk(String node) {
+        return Objects.requireNonNull(disks.get(node));
+    }
+}

@@ -1,0 +1,263 @@
+package io.minos.scenarios.sweep.internal;
+
+import io.minos.checker.history.History;
+import io.minos.checker.history.HistoryReader;
+import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.crash.CrashState;
+import io.minos.nemesis.internal.crash.DiskJournal;
+import io.minos.nemesis.internal.crash.OutsideFiles;
+import io.minos.nemesis.internal.crash.RecordedDisk;
+import io.minos.nemesis.internal.crash.RecordedDisks;
+import io.minos.reports.Headline;
+import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.scenarios.cluster.ManagedCluster;
+import io.minos.scenarios.console.internal.Conclusion;
+import io.minos.scenarios.console.internal.ProgressLine;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.runner.Faults;
+import io.minos.scenarios.runner.Options;
+import io.minos.scenarios.runner.Run;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Records one run of a cluster, and then restarts the same cluster on crash states from that run. */
+public final class RecoverySweep {
+    /** The directory of the recorded run, in the sweep's. */
+    public static final String RECORDING = "recording";
+    public static final int STATES_MAX = 10_000;
+    /** An earlier crash leaves the checks nothing to judge. */
+    private static final int OPERATIONS_MIN = 30;
+    private static final String STATES = "states";
+    private static final String NOT_SWEPT = "No crash state was tried, because the recorded run has a violation of its"
+            + " own. Another seed or other workloads may avoid it.";
+    private static final String SAVED_LOGS = "recording-logs";
+
+    /**
+     * @param time no state is begun after it; the recording does not count
+     * @param posix whether only the sync of a directory saves its entries
+     */
+    public record Limits(Duration time, int states, boolean failFast, boolean posix) {}
+
+    private final Plan plan;
+    private final Options options;
+    private final Limits limits;
+    private final Baseline baseline;
+    private final Path directory;
+    private final PrintWriter terminal;
+    private List<RecordedDisk> disks = List.of();
+    private long originNanos;
+    private Optional<SweepResult> ended = Optional.empty();
+
+    /** @param options of the recorded run, whose directory is {@link #RECORDING} in the sweep's */
+    public RecoverySweep(Plan plan, Options options, Limits limits, Baseline baseline, PrintWriter terminal) {
+        this.plan = plan;
+        this.options = options;
+        this.limits = limits;
+        this.baseline = baseline;
+        this.terminal = terminal;
+        directory = options.directory().resolveSibling("");
+    }
+
+    /**
+     * Returns the verdict without the findings that the baseline accepts.
+     *
+     * @param cluster has recorded disks and is not started yet
+     */
+    public Verdict perform(ManagedCluster cluster) throws IOException, InterruptedException {
+        disks = cluster.capabilities().get(RecordedDisks.class).all();
+        disks.forEach(RecordedDisk::beginJournal);
+        Judgement recorded = record(cluster);
+        cluster.stopRecording();
+        cluster.killAll();
+        if (recorded.verdict() == Verdict.INVALID) {
+            Judgement unswept = baseline.recordIn(SweepCheck.add(recorded, Verdict.UNKNOWN, NOT_SWEPT, 0));
+            Run.report(options.directory(), unswept, RunLogs.in(options.directory()));
+            return baseline.verdict(unswept);
+        }
+        List<DiskJournal> journals = new ArrayList<>();
+        for (RecordedDisk disk : disks) {
+            journals.add(disk.endJournal());
+        }
+        History history = HistoryReader.read(Reports.history(options.directory()));
+        Path nodes = options.directory().resolve(RunLogs.NODES);
+        var trial = new RecoveryTrial(cluster, options, history, originNanos, nodes);
+        trial.copyLogs(directory.resolve(SAVED_LOGS));
+        trial.deleteLogs();
+        try {
+            return sweep(trial, journals, history, recorded);
+        } finally {
+            trial.deleteLogs();
+            for (String node : RunLogs.in(directory.resolve(SAVED_LOGS)).keySet()) {
+                Files.move(directory.resolve(SAVED_LOGS).resolve(RunLogs.NODES).resolve(node + RunLogs.SUFFIX),
+                        nodes.resolve(node + RunLogs.SUFFIX), StandardCopyOption.REPLACE_EXISTING);
+            }
+            FileTrees.delete(directory.resolve(SAVED_LOGS));
+        }
+    }
+
+    /** Prints the findings of a sweep that has been performed. */
+    public void conclude() throws IOException {
+        if (ended.isPresent()) {
+            ended.get().lines(directory).forEach(this::print);
+            return;
+        }
+        Conclusion.print(terminal, JudgementFile.read(options.directory().resolve(Reports.RESULT)),
+                options.directory());
+        print(NOT_SWEPT);
+    }
+
+    /**
+     * Turns a sweep whose cluster is closed into one run directory, which campaigns, hunts and gates can read. The run
+     * is the first state with a violation, or else the recorded run with the sweep's verdict.
+     */
+    public Judgement moveTo(Path run) throws IOException {
+        try (Stream<Path> entries = Files.list(
+                directory.resolve(ended.flatMap(SweepResult::example).orElse(RECORDING)))) {
+            for (Path entry : entries.toList()) {
+                Files.move(entry, run.resolve(entry.getFileName()));
+            }
+        }
+        FileTrees.delete(directory);
+        Judgement moved = JudgementFile.read(run.resolve(Reports.RESULT));
+        Judgement judgement = ended.map(result -> result.addedTo(moved)).orElse(moved);
+        Run.report(run, judgement, RunLogs.in(run));
+        return judgement;
+    }
+
+    private Judgement record(ManagedCluster cluster) throws IOException, InterruptedException {
+        var progress = ProgressLine.withNotices(terminal);
+        try (var printer = ProgressLine.printer(progress::line, terminal)) {
+            return new Run(plan, options, cluster, (recorder, random) -> {
+                originNanos = ((HistoryWriter) recorder).originNanos();
+                return Faults.of(cluster.nemesis(recorder, random));
+            }, progress).perform();
+        }
+    }
+
+    private long nanosOf(Phase phase, History history) {
+        return originNanos + history.events().get((int) history.phaseIndex(phase.text()).orElseThrow()).timeNanos();
+    }
+
+    private boolean cutsPower() {
+        return plan.scenario().promises().covers(FaultKind.POWER_CUT.text());
+    }
+
+    private Verdict sweep(RecoveryTrial trial, List<DiskJournal> journals, History history, Judgement recorded)
+            throws IOException, InterruptedException {
+        long fromNanos = originNanos + history.operations().stream()
+                .filter(operation -> operation.ofLoad() && operation.ok()).limit(OPERATIONS_MIN)
+                .mapToLong(operation -> operation.completedNanos()).max()
+                .orElseGet(() -> nanosOf(Phase.LOAD, history) - originNanos);
+        long toNanos = nanosOf(Phase.HEAL, history);
+        var points = new CrashPoints(journals, fromNanos, toNanos,
+                cutsPower() ? List.of(CrashState.values()) : List.of(CrashState.EVERYTHING), limits.posix(),
+                options.seed());
+        List<String> doubts = new ArrayList<>();
+        if (points.count() == 0) {
+            doubts.add("Minos saw no node change a file in its data directory during the load.");
+            outside(OutsideFiles::changed).ifPresent(doubts::add);
+        } else if (recorded.verdict() != Verdict.VALID) {
+            doubts.add("The recorded run is " + Headline.of(recorded).line());
+        }
+        var result = new SweepResult(options.command(), points.count(), notes(journals, toNanos), doubts, baseline);
+        print("The recorded run has " + Quantity.of(points.count(), "crash point") + ".");
+        long endNanos = System.nanoTime() + limits.time().toNanos();
+        while (result.size() < limits.states() && System.nanoTime() - endNanos < 0
+                && !result.isInexact() && !(limits.failFast() && result.hasNewFinding())) {
+            Optional<ClusterCrash> crash = points.next();
+            if (crash.isEmpty()) {
+                break;
+            }
+            boolean hadFinding = result.verdict() == Verdict.INVALID;
+            tryState(trial, crash.get(), journals, result);
+            if (!hadFinding && result.verdict() == Verdict.INVALID) {
+                // A file that the first start left unsynced would fail every state, and hide all other bugs.
+                journals.forEach(journal -> journal.writeBackAt(nanosOf(Phase.LOAD, history)));
+            }
+        }
+        if (result.outcome() != Verdict.INVALID && !result.isInexact() && points.next().isPresent()) {
+            result.note("States are left. Each point has up to eight kinds, and a bug may show in only one of them.");
+        }
+        result.write(directory, true);
+        ended = Optional.of(result);
+        return result.outcome();
+    }
+
+    private void tryState(RecoveryTrial trial, ClusterCrash crash, List<DiskJournal> journals, SweepResult result)
+            throws IOException, InterruptedException {
+        String name = STATES + "/" + (result.size() + 1);
+        disks.forEach(disk -> disk.outside().watchReads());
+        Judgement judgement = baseline.recordIn(SweepCheck.withoutLoad(trial.perform(crash, directory.resolve(name))));
+        if (judgement.failed()) {
+            throw new IOException(String.join(" ", judgement.harnessFailures()));
+        }
+        // A state without the unsynced writes to a mapping is harder than a kill, so only its pass counts.
+        Optional<String> inexact = notRebuilt(journals)
+                .or(() -> mapped(journals).filter(any -> judgement.verdict() == Verdict.INVALID));
+        SweepResult.State state = result.add(crash, judgement, inexact, name);
+        if (state.directory().isEmpty()) {
+            FileTrees.delete(directory.resolve(name));
+        } else {
+            trial.keep(crash, judgement, inexact.isEmpty(), directory.resolve(name));
+        }
+        print(state.line());
+        result.write(directory, false);
+    }
+
+    /** Returns why the state that was just tried is one that no crash leaves. */
+    private Optional<String> notRebuilt(List<DiskJournal> journals) {
+        return journals.stream().flatMap(one -> one.unseen().stream()).findFirst()
+                .map(file -> "Minos could not see how " + (file.isEmpty() ? "the data directory" : file)
+                        + " changed, so it cannot rebuild the files of a crash.")
+                .or(() -> outside(OutsideFiles::neededForRecovery));
+    }
+
+    private Optional<String> outside(Function<OutsideFiles, Optional<Path>> selected) {
+        return disks.stream().flatMap(disk -> selected.apply(disk.outside()).stream()).findFirst()
+                .map(file -> "The store keeps " + file + " outside its data directory, where Minos cannot rebuild it;"
+                        + " move it into {data}.");
+    }
+
+    /** Returns why a state may lack changes that no crash within the guarantees would lose. */
+    private Optional<String> mapped(List<DiskJournal> journals) {
+        return journals.stream().flatMap(one -> one.mapped().stream().filter(any -> !cutsPower()))
+                .findFirst().map(file -> "Minos could not see when " + file
+                        + " changed, so a state that fails is UNKNOWN and not INVALID.");
+    }
+
+    private List<String> notes(List<DiskJournal> journals, long nanos) {
+        List<String> notes = new ArrayList<>(mapped(journals).stream().toList());
+        List<String> saved = journals.stream().flatMap(one -> one.savedWithoutDirectorySync(nanos).stream())
+                .map(CrashPoints::withoutNumbers).distinct().limit(3).toList();
+        if (!cutsPower()) {
+            notes.add("The store's guarantees do not cover power cuts, so every state keeps all that was written.");
+        } else if (!limits.posix() && !saved.isEmpty()) {
+            notes.add("No sync of the directory followed the " + String.join(", the ", saved) + ". On ext4 and XFS"
+                    + " a later sync saves such changes too; --posix tests without that.");
+        }
+        return notes;
+    }
+
+    private void print(String line) {
+        ProgressLine.clear();
+        terminal.println(line.replaceAll("\\p{Cntrl}", "?"));
+    }
+}

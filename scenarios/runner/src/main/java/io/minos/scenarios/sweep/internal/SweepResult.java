@@ -1,0 +1,244 @@
+package io.minos.scenarios.sweep.internal;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.Headline;
+import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.RunFinding;
+import io.minos.reports.internal.finding.RunFindings;
+import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageJson;
+import io.minos.reports.internal.finding.TriageText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The states that a sweep has tried and its findings, for the console and for {@code sweep.json}. */
+final class SweepResult {
+    static final String FILE = "sweep.json";
+    private static final String STATE = "state ";
+    private static final int FORMAT_VERSION = 1;
+    private static final int KEPT_PER_FINDING = 3;
+    private static final int UNKNOWN_ONE_IN = 5;
+
+    /** @param directory relative to the sweep's; empty if the state's files were not kept */
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    record State(int number, String point, String moment, String fault, Verdict verdict, String reason,
+            String directory) {
+        String line() {
+            return String.format(Locale.ROOT, "%5d  %-8s %s %s", number, verdict, fault, moment);
+        }
+    }
+
+    /** A finding as {@code sweep.json} has it. */
+    record Group(String id, List<String> symptoms, boolean known, List<Integer> states) {}
+
+    private final String command;
+    private final int points;
+    private final List<String> notes;
+    private final List<String> doubts;
+    private final List<State> states = new ArrayList<>();
+    private final Baseline baseline;
+    private final Map<String, List<RunFinding>> findings = new LinkedHashMap<>();
+    /** The pairs of a finding and the cause of one of its symptoms that have occurred. */
+    private final Set<List<String>> causes = new HashSet<>();
+    /** The numbers of the undecided states, by the check that could not decide. */
+    private final Map<String, List<Integer>> undecided = new LinkedHashMap<>();
+    private final long startNanos = System.nanoTime();
+    private boolean isInexact;
+
+    /** @param doubts why the sweep cannot pass, whatever its states show */
+    SweepResult(String command, int points, List<String> notes, List<String> doubts, Baseline baseline) {
+        this.baseline = baseline;
+        this.command = command;
+        this.points = points;
+        this.notes = new ArrayList<>(notes);
+        this.doubts = new ArrayList<>(doubts);
+    }
+
+    void note(String sentence) {
+        notes.add(sentence);
+    }
+
+    int size() {
+        return states.size();
+    }
+
+    /** Returns whether a state could not be rebuilt, so that further states would prove nothing either. */
+    boolean isInexact() {
+        return isInexact;
+    }
+
+    /** @param inexact why the state may be one that no crash leaves, so that it proves nothing */
+    State add(ClusterCrash crash, Judgement judgement, Optional<String> inexact, String directory) {
+        List<CheckResult> objections = RecoveryTrial.objections(judgement);
+        Verdict verdict = inexact.isPresent() ? Verdict.UNKNOWN
+                : objections.isEmpty() ? Verdict.VALID : judgement.verdict();
+        String name = STATE + (size() + 1);
+        String reason = "";
+        boolean kept = false;
+        Optional<String> undecidedBy = Optional.empty();
+        if (verdict == Verdict.INVALID) {
+            reason = Headline.of(judgement).sentence();
+            List<RunFinding> own = RunFindings.of(judgement);
+            // 'minos accept' reads the states that are kept, so each consequence needs one.
+            kept = causes.addAll(own.stream().flatMap(finding -> finding.symptoms().stream()
+                    .map(sign -> List.of(finding.id(), sign.cause()))).toList());
+            findings.put(name, own);
+            if (kept) {
+                noteExt4(crash);
+            }
+            kept |= triage().all().stream()
+                    .anyMatch(item -> item.runs().size() <= KEPT_PER_FINDING && item.runs().contains(name));
+            if (baseline.verdict(judgement) == Verdict.UNKNOWN) {
+                reason = RunFindings.doubt(judgement).orElse(reason);
+                undecidedBy = Optional.of(objections.get(objections.size() - 1).check());
+            }
+        } else if (inexact.isPresent()) {
+            isInexact = true;
+            reason = inexact.get();
+            doubts.add(reason);
+            undecidedBy = Optional.of(SweepCheck.NAME);
+        } else if (verdict == Verdict.UNKNOWN) {
+            reason = objections.get(0).check() + ": " + objections.get(0).reason();
+            undecidedBy = Optional.of(objections.get(0).check());
+        }
+        if (undecidedBy.isPresent()) {
+            List<Integer> alike = undecided.computeIfAbsent(undecidedBy.get(), check -> new ArrayList<>());
+            alike.add(size() + 1);
+            kept |= alike.size() <= KEPT_PER_FINDING;
+        }
+        states.add(new State(size() + 1, crash.point(), crash.moment(), crash.fault(), verdict, reason,
+                kept ? directory : ""));
+        return states.get(size() - 1);
+    }
+
+    private void noteExt4(ClusterCrash crash) {
+        List<String> kept = crash.disks().values().stream().flatMap(disk -> disk.keptByExt4().stream()).toList();
+        int dropped = crash.disks().values().stream().mapToInt(disk -> disk.dropped().size()).sum();
+        if (!kept.isEmpty()) {
+            note("State " + (size() + 1) + " drops " + Quantity.of(dropped, "change") + ", and ext4 may keep "
+                    + kept.size() + " by default, such as " + kept.get(0) + ".");
+        }
+    }
+
+    /** A sweep has few of a scenario's workloads and faults, so it calls no entry of the baseline unused. */
+    private Triage triage() {
+        Triage triage = Triage.of(findings, baseline);
+        return new Triage(baseline, triage.fresh(), triage.known(), List.of());
+    }
+
+    private static List<Integer> numbers(Triage.Item item) {
+        return item.runs().stream().map(name -> Integer.valueOf(name.substring(STATE.length()))).toList();
+    }
+
+    private State first(List<Integer> numbers) {
+        return states.get(numbers.get(0) - 1);
+    }
+
+    /** Returns the directory of the first state with a finding, preferably a new one. */
+    Optional<String> example() {
+        return triage().all().stream().findFirst().map(item -> first(numbers(item)).directory());
+    }
+
+    boolean hasNewFinding() {
+        return !triage().fresh().isEmpty();
+    }
+
+    private int undecidedCount() {
+        return undecided.values().stream().mapToInt(List::size).sum();
+    }
+
+    Verdict verdict() {
+        return findings.isEmpty() ? outcome() : Verdict.INVALID;
+    }
+
+    /** Returns the verdict without the findings that the baseline accepts. */
+    Verdict outcome() {
+        if (!findings.values().stream().flatMap(List::stream).allMatch(baseline::accepts)) {
+            return Verdict.INVALID;
+        }
+        return isInDoubt() ? Verdict.UNKNOWN : Verdict.VALID;
+    }
+
+    private boolean isInDoubt() {
+        return states.isEmpty() || !doubts.isEmpty() || undecidedCount() * UNKNOWN_ONE_IN > size();
+    }
+
+    String sentence() {
+        long seconds = Math.max(1, Duration.ofNanos(System.nanoTime() - startNanos).toSeconds());
+        return String.format(Locale.ROOT, "%sThe cluster recovered from %,d of %s, at %,d of %s, in %,d s.%s",
+                findings.isEmpty() ? "" : triage().sentence() + " ",
+                states.stream().filter(state -> state.verdict() == Verdict.VALID).count(),
+                Quantity.of(size(), "crash state"), states.stream().map(State::point).distinct().count(),
+                Quantity.of(points, "point"), seconds,
+                undecided.isEmpty() ? "" : " " + undecidedCount() + " stayed undecided.")
+                + doubts.stream().map(" "::concat).collect(Collectors.joining());
+    }
+
+    /**
+     * Returns the judgement of the one run that stands for a sweep that fails fast. If that run is a state, accepting
+     * its findings later must not make a pass of a sweep that ended early or had further findings.
+     */
+    Judgement addedTo(Judgement run) {
+        if (findings.isEmpty()) {
+            return SweepCheck.add(run, verdict(), sentence(), size());
+        }
+        boolean showsAll = baseline.given() || triage().all().size() == RunFindings.of(run).size();
+        return showsAll && !hasNewFinding() && !isInDoubt() ? run : SweepCheck.add(run, Verdict.UNKNOWN,
+                (hasNewFinding() ? "The sweep ended at this state. " : "This is one state of a sweep. ") + sentence(),
+                size());
+    }
+
+    List<String> lines(Path directory) {
+        Triage triage = triage();
+        List<String> lines = new ArrayList<>(List.of(""));
+        triage.fresh().forEach(item ->
+                lines.addAll(lines(item.id(), numbers(item), item.finding().summary(), directory)));
+        undecided.values().forEach(alike -> lines.addAll(lines("UNKNOWN", alike, first(alike).reason(), directory)));
+        notes.forEach(note -> lines.add("note: " + note));
+        lines.addAll(TriageText.console(triage));
+        lines.add(verdict() + ": " + sentence() + (outcome() == verdict() ? ""
+                : " The baseline accepts every finding, and the exit code is " + outcome().exitCode() + "."));
+        return lines;
+    }
+
+    private List<String> lines(String what, List<Integer> numbers, String reason, Path directory) {
+        State first = first(numbers);
+        Path report = directory.resolve(first.directory()).resolve(Reports.HTML);
+        return List.of(what + " in " + Quantity.of(numbers.size(), "state") + ", first with a " + first.fault() + " "
+                + first.moment() + ":", "  " + reason,
+                Files.exists(report) ? "  report " + report : "  files " + report.getParent(), "");
+    }
+
+    /** A sweep that has not finished is no pass. */
+    void write(Path directory, boolean finished) throws IOException {
+        Verdict best = finished ? Verdict.VALID : Verdict.UNKNOWN;
+        Triage triage = triage();
+        List<Group> groups = triage.all().stream().map(item -> new Group(item.id(), item.finding().fingerprints(),
+                triage.known().contains(item), numbers(item))).toList();
+        var json = new ObjectMapper();
+        ObjectNode all = json.createObjectNode().put("formatVersion", FORMAT_VERSION)
+                .putPOJO("verdict", verdict().and(best)).put("exitCode", outcome().and(best).exitCode())
+                .putPOJO("triage", TriageJson.of(triage))
+                .put("reason", sentence()).put("finished", finished).put("command", command).put("points", points)
+                .putPOJO("notes", notes).putPOJO("findings", groups).putPOJO("states", states);
+        Reports.replace(directory.resolve(FILE), json.writerWithDefaultPrettyPrinter().writeValueAsString(all) + "\n");
+    }
+}

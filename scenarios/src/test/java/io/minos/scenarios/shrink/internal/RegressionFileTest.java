@@ -1,0 +1,78 @@
+package io.minos.scenarios.shrink.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.minos.scenarios.cli.internal.CommandLineEnvironment;
+import io.minos.scenarios.launch.internal.RunRequest;
+import io.minos.scenarios.shrink.RepeatRate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RegressionFileTest {
+    private static final RegressionFile.Choices DEFAULTS =
+            new RegressionFile.Choices(Optional.empty(), Optional.empty(), Optional.empty());
+
+    @TempDir
+    private Path root;
+
+    private RegressionFile finding(boolean repeated, String target, String workload) throws IOException {
+        Path shrunk = Files.createDirectories(root.resolve("shrunk"));
+        Files.writeString(shrunk.resolve("shrink.json"), """
+                {"finding": "crash: ../no\\nspace", "repeated": %s, "repeatRate": {"failed": 5, "runs": 10}}
+                """.formatted(repeated));
+        Files.writeString(shrunk.resolve("scenario.yaml"), """
+                name: hunt
+                cluster: {target: "%s", nodes: 3}
+                workloads: [%s]
+                seed: 7
+                """.formatted(target, workload));
+        return new RegressionFile(shrunk, root);
+    }
+
+    @Test
+    void a_finding_of_another_checkout_gets_the_paths_of_this_one() throws IOException {
+        Files.createFile(root.resolve("kv.yaml"));
+        RegressionFile finding = finding(true, "program:/builds/kv/kv.yaml?level=weak",
+                "{kind: stock, writes: [add], reads: [get], model: [sh, model.sh], directory: \"/builds/kv\"}");
+
+        finding.write(root.resolve("ci/regressions"), DEFAULTS);
+
+        assertThat(root.resolve("ci/regressions/crash-no-space.yaml")).content().doesNotContain("/builds")
+                .contains("repeat: 6\n", "seed: 7\n", "\"program:kv.yaml?level=weak\"", "directory: \"./../..\"");
+        assertThatThrownBy(() -> finding.write(root.resolve("ci/regressions"), DEFAULTS))
+                .hasMessageEndingWith("exists; delete it, or give another --name");
+    }
+
+    @Test
+    void a_binary_must_be_in_the_checkout() throws IOException {
+        RegressionFile finding = finding(true, "etcd:/builds/kv/bin/store", "{kind: set}");
+        assertThatThrownBy(() -> finding.write(root, DEFAULTS)).hasMessageEndingWith("name the store with --target");
+
+        Files.createFile(Files.createDirectory(root.resolve("bin")).resolve("store"));
+        finding.write(root, DEFAULTS);
+
+        var request = new RunRequest(CommandLineEnvironment.INSTANCE);
+        String file = root.resolve("crash-no-space.yaml").toString();
+        assertThat(request.scenario(file).cluster().target()).isEqualTo("etcd:./bin/store");
+        assertThat(request.defaultSeeds(file)).hasSize(6).containsOnly(7L);
+    }
+
+    @Test
+    void a_finding_that_never_recurred_is_refused() {
+        assertThatThrownBy(() -> finding(false, "etcd:./store", "{kind: set}").write(root, DEFAULTS))
+                .hasMessageContaining("never recurred");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 10, 2", "1, 1, 5", "8, 10, 3", "2, 10, 18", "0, 10, 20"})
+    void a_rarer_bug_or_a_smaller_sample_needs_more_runs(int failed, int runs, int needed) {
+        assertThat(Repeats.needed(new RepeatRate(failed, runs))).isEqualTo(needed);
+    }
+}
