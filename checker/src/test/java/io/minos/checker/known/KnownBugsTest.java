@@ -236,8 +236,7 @@ class KnownBugsTest {
                 .map(BugDescription::bug).toList()) {
             if (bug.link().isEmpty()) continue; // OwnFindingsTest finds its page.
             String store = Stream.of("etcd", "redis").filter(bug.link()::contains).findFirst().orElse("zookeeper");
-            List<String> lines = Files.readAllLines(
-                    Path.of("../scenarios/stores/src/main/resources/io/minos/scenarios/store", store, "README.md"));
+            List<String> lines = Files.readAllLines(Path.of("../docs/stores", store + ".md"));
             assertThat(lines).as(bug.name()).anyMatch(line -> line.startsWith("| [") && line.contains("(" + bug.link() + ") | " + bug.what() + " | " + String.join(", ", bug.mendedIn())));
         }
     }

@@ -9,6 +9,7 @@ import io.minos.scenarios.policy.PolicyFile;
 import io.minos.scenarios.scenario.Abort;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.sim.search.MutantSearch;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.StringTokenizer;
@@ -36,10 +37,12 @@ class ReadmeTest {
 
         assertThat(readme.lines().count()).isLessThanOrEqualTo(TWO_SCREENS);
         assertThat(Manual.pages().stream().filter(page -> page.startsWith(DOCS))).isNotEmpty().allSatisfy(page -> {
-            // A folder of the manual has a README of its own, which lists its other pages.
-            Path index = page.resolveSibling("README.md");
+            // A folder's pages are listed by its README, or else by the page that has the folder's name.
+            Path own = page.resolveSibling("README.md");
+            Path index = Files.exists(Manual.ROOT.resolve(own)) ? own : Path.of(page.getParent() + ".md");
             boolean inFolder = !page.getParent().equals(DOCS) && !page.equals(index);
-            assertThat(inFolder ? Manual.text(index) : readme).contains("(" + (inFolder ? page.getFileName() : page) + ")");
+            assertThat(inFolder ? Manual.text(index) : readme)
+                    .contains("(" + (inFolder ? index.getParent().relativize(page) : page) + ")");
         });
     }
 
