@@ -15,6 +15,8 @@ import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.runner.internal.recovery.FinalState;
+import io.minos.scenarios.runner.internal.recovery.NodeRecovery;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.nio.file.Path;
@@ -86,7 +88,7 @@ class DeadClusterTest {
 
     private boolean recovers(Failing cluster) throws Exception {
         try (var history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
-            return new FinalPhase(Duration.ofSeconds(1), cluster, history, new ProcessIds(), List.of()).awaitRecovery();
+            return new NodeRecovery(Duration.ofSeconds(1), cluster, history, new ProcessIds()).awaitRecovery();
         }
     }
 
@@ -141,7 +143,7 @@ class DeadClusterTest {
             }
         };
         try (var history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
-            new FinalPhase(Duration.ofSeconds(1), cluster, history, new ProcessIds(), List.of("r/", "s/"))
+            new FinalState(cluster, new NodeRecovery(Duration.ofSeconds(1), cluster, history, new ProcessIds()), List.of("r/", "s/"))
                     .readFinalState(true);
         }
 

@@ -18,6 +18,9 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.fault.Operators;
+import io.minos.scenarios.runner.internal.schedule.FaultSchedule;
+import io.minos.scenarios.runner.internal.schedule.RunClock;
+import io.minos.scenarios.runner.internal.schedule.ScheduleEvents;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -135,8 +138,8 @@ final class EventMomentsTest {
 
     /** Repeats the step until a node is killed or the time is over, and returns the faults that never came. */
     private List<FaultSpec> play(String yaml, Duration time, Step step) throws IOException, InterruptedException {
-        FaultSchedule schedule =
-                new FaultSchedule(faults(yaml), Faults.of(nemesis), ClusterState.UNKNOWN, time, new Progress(), RunClock.SYSTEM);
+        FaultSchedule schedule = new FaultSchedule(faults(yaml), time, Faults.of(nemesis), RunClock.SYSTEM,
+                ScheduleEvents.of(ClusterState.UNKNOWN, () -> 0, Faults.of(nemesis)), text -> {});
         long endNanos = System.nanoTime() + time.toNanos();
         while (kill().isEmpty() && System.nanoTime() < endNanos) {
             step.run();

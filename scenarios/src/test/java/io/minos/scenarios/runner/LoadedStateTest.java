@@ -2,6 +2,7 @@ package io.minos.scenarios.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.scenarios.runner.internal.schedule.LoadedState;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

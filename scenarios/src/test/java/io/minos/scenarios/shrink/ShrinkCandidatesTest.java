@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.ApiWorkload;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -106,7 +107,7 @@ class ShrinkCandidatesTest {
     void every_built_in_scenario_reads_back_equal_without_its_defaults() {
         for (String name : Catalogue.names()) {
             Scenario scenario = Catalogue.scenario(name);
-            assertThat(ScenarioFile.parse(name, SavedScenario.text(scenario))).isEqualTo(scenario);
+            assertThat(ScenarioFile.parse(name, ScenarioCopy.text(scenario))).isEqualTo(scenario);
         }
     }
 }

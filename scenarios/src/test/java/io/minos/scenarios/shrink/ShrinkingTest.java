@@ -12,6 +12,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.reports.Reports;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
@@ -39,7 +40,7 @@ class ShrinkingTest {
     private Path original(String value, String scenario) throws IOException {
         Path run = temporary.resolve("run");
         LostWriteRun.write(run, true, value, "");
-        Files.writeString(run.resolve(SavedScenario.FILE), scenario);
+        Files.writeString(run.resolve(ScenarioCopy.FILE), scenario);
         return run;
     }
 
@@ -70,7 +71,7 @@ class ShrinkingTest {
     @Test
     void a_run_shows_its_faults_on_the_clock_of_the_scenario_and_the_workloads_involved() throws IOException {
         Path run = original("e1", LostWriteRun.SCENARIO);
-        Observation observed = FailingRun.of(run, ScenarioFile.read(run.resolve(SavedScenario.FILE)),
+        Observation observed = FailingRun.of(run, ScenarioFile.read(run.resolve(ScenarioCopy.FILE)),
                 Shrinking.judgement(run), LostWriteRun.LOST).orElseThrow().observation();
         assertThat(observed.injections()).extracting(each -> each.kind() + " " + each.at() + " " + each.end())
                 .containsExactly("PAUSE PT1S PT2S", "PARTITION PT10S PT14S");
@@ -238,7 +239,7 @@ class ShrinkingTest {
     void a_crash_is_not_shrunk_to_another_crash() throws IOException {
         Path run = temporary.resolve("run");
         LostWriteRun.crashing(run, "lease 7 is missing", "open " + run + "/wal/12.log: no such file");
-        Files.writeString(run.resolve(SavedScenario.FILE), LostWriteRun.SCENARIO);
+        Files.writeString(run.resolve(ScenarioCopy.FILE), LostWriteRun.SCENARIO);
         Symptom symptom = Symptom.of(Fingerprint.of("node-logs/none/panic"), "n1 logged: panic: open /any/wal/3.log: no such file");
 
         // Every run has the first panic, and only a kill causes the second.
@@ -276,17 +277,17 @@ class ShrinkingTest {
 
     @Test
     void a_scenario_with_a_password_is_not_saved_in_the_directory_of_its_run() throws IOException {
-        SavedScenario.write(temporary,
+        ScenarioCopy.write(temporary,
                 ScenarioFile.parse("f", LostWriteRun.SCENARIO.replace("etcd", "redis, flags: {requirepass: x}")), 1);
-        assertThat(temporary.resolve(SavedScenario.FILE)).doesNotExist();
-        SavedScenario.write(temporary, ScenarioFile.parse("f", LostWriteRun.SCENARIO), 1);
-        assertThat(ScenarioFile.read(temporary.resolve(SavedScenario.FILE)).seed()).hasValue(1);
+        assertThat(temporary.resolve(ScenarioCopy.FILE)).doesNotExist();
+        ScenarioCopy.write(temporary, ScenarioFile.parse("f", LostWriteRun.SCENARIO), 1);
+        assertThat(ScenarioFile.read(temporary.resolve(ScenarioCopy.FILE)).seed()).hasValue(1);
     }
 
     @Test
     void a_run_that_outlasts_the_time_limit_is_abandoned_and_the_result_says_so() throws IOException {
         Path run = original("e1", LostWriteRun.SCENARIO);
-        Scenario scenario = ScenarioFile.read(run.resolve(SavedScenario.FILE));
+        Scenario scenario = ScenarioFile.read(run.resolve(ScenarioCopy.FILE));
         FailingRun failing = FailingRun.ofFinding(run, scenario, Shrinking.judgement(run), "lost-write").orElseThrow();
         ScenarioRunner hangs = (file, directory, failFast) -> {
             try {

@@ -32,6 +32,11 @@ public interface ClusterLifecycle extends Closeable {
     /** Starts it, and returns when every node serves. Node states go to the recorder until {@link #stop} returns. */
     void start(Recorder recorder, ProcessIds ids) throws IOException;
 
+    /** Returns the capability of this type, if the cluster has it. */
+    default <T> Optional<T> capability(Class<T> type) {
+        return Optional.empty();
+    }
+
     /** Sets who is told why {@link #start} is still waiting for a node, from some seconds on. */
     default void explainSlowStart(Consumer<String> to) {}
 

@@ -43,6 +43,8 @@ import io.minos.nemesis.internal.trigger.MomentSources;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
+import io.minos.scenarios.cluster.internal.CommandAccess;
+import io.minos.scenarios.cluster.internal.NodeInspection;
 import io.minos.scenarios.cluster.internal.RunningNode;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.logs.RunLogs;
@@ -80,7 +82,7 @@ import org.jspecify.annotations.Nullable;
  * A cluster that Minos starts: the capabilities of a place, stacked with those of a store. Thread-safe.
  * {@link #close} stops everything that it started, and so does the end of the JVM.
  */
-public class ManagedCluster implements SystemUnderTest {
+public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandAccess {
 
     private static final Duration ANSWER_WITHIN = Duration.ofMillis(700);
     private static final Duration FIRST_READ_WITHIN = Duration.ofSeconds(5);
@@ -163,6 +165,8 @@ public class ManagedCluster implements SystemUnderTest {
         var nodes = new PlacedNodes(spec, roster, store, placement);
         return Capabilities.of(nodes)
                 .with(DataFiles.class, nodes)
+                .with(NodeInspection.class, this)
+                .with(CommandAccess.class, this)
                 .with(Processes.class, processes)
                 .with(StuckMembers.class, processes.stuckMembers())
                 .with(Restarts.class, new PlannedRestarts(roster, store, processes::launch))
@@ -188,8 +192,14 @@ public class ManagedCluster implements SystemUnderTest {
     }
 
     /** Returns what faults can do to this cluster. */
+    @Override
     public Capabilities capabilities() {
         return capabilities;
+    }
+
+    @Override
+    public <T> Optional<T> capability(Class<T> type) {
+        return capabilities.find(type);
     }
 
     /** Creates the nemesis of this cluster. */
@@ -231,6 +241,7 @@ public class ManagedCluster implements SystemUnderTest {
     }
 
     /** Returns the nodes that run now, for a look at their stacks and resources. The type is internal. */
+    @Override
     public List<RunningNode> runningNodes() {
         return roster.alive().flatMap(member -> member.process().pid().stream().mapToObj(pid ->
                 new RunningNode(member.place(), placement.machine(member.name()), pid, placement.data(member.name()),
@@ -364,6 +375,7 @@ public class ManagedCluster implements SystemUnderTest {
     }
 
     /** Returns where clients reach the node, on the way that faults can hit. */
+    @Override
     public InetSocketAddress entrance(String node) {
         return placement.entrance(node);
     }
@@ -421,6 +433,7 @@ public class ManagedCluster implements SystemUnderTest {
     }
 
     /** Starts each node that is not running. */
+    @Override
     public void restartDeadNodes() throws IOException {
         IOException failure = null;
         for (String node : roster.names()) {

@@ -3,10 +3,9 @@ package io.minos.scenarios.runner;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
-import io.minos.checker.history.Recorder;
-import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.load.AbortWatch;
 import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.runner.internal.schedule.FaultSchedule;
 import io.minos.scenarios.scenario.Abort;
 import java.time.Duration;
 import java.util.List;
@@ -21,22 +20,15 @@ final class Brake {
     private static final long DEAD_NANOS = Duration.ofSeconds(2).toNanos();
     private static final long LOOK_NANOS = Duration.ofMillis(100).toNanos();
 
-    private final ClusterLifecycle cluster;
-    private final Progress progress;
-    private final Recorder recorder;
+    private final RunContext run;
     private final FaultSchedule schedule;
-    private final FaultNotices notices;
     private final AbortWatch watch;
     private boolean pulled;
     private long lookedNanos = System.nanoTime();
     private long aliveNanos = lookedNanos;
 
-    Brake(Abort condition, ClusterLifecycle cluster, Progress progress, Recorder recorder, FaultSchedule schedule,
-            FaultNotices notices) {
-        this.notices = notices;
-        this.cluster = cluster;
-        this.progress = progress;
-        this.recorder = recorder;
+    Brake(Abort condition, RunContext run, FaultSchedule schedule) {
+        this.run = run;
         this.schedule = schedule;
         this.watch = new AbortWatch(condition, System.nanoTime());
         GracePeriod.accept();
@@ -44,14 +36,14 @@ final class Brake {
 
     /** Whether the load has to end; to be asked many times a second. */
     boolean isPulled() {
-        Optional<String> reason = pulled ? Optional.empty() : progress.tooFar(watch).or(this::died).or(this::healFailed)
+        Optional<String> reason = pulled ? Optional.empty() : run.progress.tooFar(watch).or(this::died).or(this::healFailed)
                 .or(() -> GracePeriod.hasBegun() ? Optional.of("Minos was interrupted") : Optional.empty());
         reason.ifPresent(this::pull);
         return pulled;
     }
 
     private Optional<String> healFailed() {
-        return notices.hasFailedCommand() ? Optional.of("a heal command failed, or its fault still shows")
+        return run.notices.hasFailedCommand() ? Optional.of("a heal command failed, or its fault still shows")
                 : Optional.empty();
     }
 
@@ -61,8 +53,8 @@ final class Brake {
             return Optional.empty();
         }
         lookedNanos = now;
-        List<String> crashed = cluster.nodes().stream().filter(cluster::isCrashed).toList();
-        if (crashed.size() <= cluster.nodes().size() / 2 || schedule.hasFault()) {
+        List<String> crashed = run.cluster.nodes().stream().filter(run.cluster::isCrashed).toList();
+        if (crashed.size() <= run.cluster.nodes().size() / 2 || schedule.hasFault()) {
             aliveNanos = now;
         }
         return now - aliveNanos < DEAD_NANOS ? Optional.empty()
@@ -72,7 +64,7 @@ final class Brake {
     private void pull(String reason) {
         pulled = true;
         schedule.abort();
-        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.ABORT, JsonNodeFactory.instance.objectNode().put("reason", reason), null, null);
-        progress.remark("aborted: " + reason);
+        run.recorder.record(Event.RUNNER, null, Event.Type.INFO, F.ABORT, JsonNodeFactory.instance.objectNode().put("reason", reason), null, null);
+        run.progress.remark("aborted: " + reason);
     }
 }

@@ -8,11 +8,14 @@ import io.minos.checker.internal.assertion.TestCommandsCheck;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.assertion.TestTemplate;
 import io.minos.nemesis.fault.ClusterState;
-import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.cluster.internal.CommandAccess;
 import io.minos.scenarios.composer.internal.CommandLauncher;
 import io.minos.scenarios.composer.internal.TestComposer;
+import io.minos.scenarios.runner.internal.recovery.FinalState;
+import io.minos.scenarios.runner.internal.recovery.NodeRecovery;
+import io.minos.scenarios.runner.internal.schedule.LoadedState;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.Workload;
@@ -32,13 +35,14 @@ final class CommandLoad implements TimedLoad {
     private static final long POLL_MILLIS = 100;
 
     private final TestComposer commands;
-    private final ManagedCluster system;
+    private final SystemUnderTest system;
+    private final CommandAccess access;
     /** Null if the commands are alone. They may then model the whole store, so Minos writes nothing meanwhile. */
     private final @Nullable TimedLoad others;
-    private final FinalPhase finals;
+    private final NodeRecovery recovery;
 
-    private record Of(TestCommandsWorkload workload, Scenario scenario, ManagedCluster cluster, Path directory)
-            implements Source {
+    private record Of(TestCommandsWorkload workload, Scenario scenario, SystemUnderTest cluster, CommandAccess access,
+            Path directory) implements Source {
         @Override
         public void describe(ObjectNode facts) {
             new GeneratedLoad.Of(scenario, cluster).describe(facts);
@@ -48,7 +52,7 @@ final class CommandLoad implements TimedLoad {
         @Override
         public TimedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress)
                 throws IOException {
-            var launcher = new CommandLauncher(workload, directory, cluster, recorder, ids, type -> {
+            var launcher = new CommandLauncher(workload, directory, access, recorder, ids, type -> {
                 if (type == Event.Type.INVOKE) {
                     progress.invoked(1);
                 } else {
@@ -58,17 +62,18 @@ final class CommandLoad implements TimedLoad {
             var commands = new TestComposer(workload, launcher, scenario.rate(), random.split());
             List<Workload> rest = scenario.workloads().stream().filter(one -> !one.definition().equals(workload))
                     .toList();
-            return new CommandLoad(commands, cluster, rest.isEmpty() ? null
+            return new CommandLoad(commands, this, rest.isEmpty() ? null
                     : new GeneratedLoad.Of(scenario.with(rest), cluster).open(recorder, ids, random, progress),
-                    new FinalPhase(scenario.timeout(), cluster, recorder, ids, List.of()));
+                    new NodeRecovery(scenario.timeout(), cluster, recorder, ids));
         }
     }
 
-    private CommandLoad(TestComposer commands, ManagedCluster system, @Nullable TimedLoad others, FinalPhase finals) {
+    private CommandLoad(TestComposer commands, Of source, @Nullable TimedLoad others, NodeRecovery recovery) {
         this.commands = commands;
-        this.system = system;
+        this.system = source.cluster();
+        this.access = source.access();
         this.others = others;
-        this.finals = finals;
+        this.recovery = recovery;
     }
 
     /** Returns the load of a scenario, with its test commands if it has any. */
@@ -76,10 +81,9 @@ final class CommandLoad implements TimedLoad {
         Optional<TestCommandsWorkload> workload = TestCommandsWorkload.in(scenario.definitions());
         if (workload.isEmpty()) {
             return new GeneratedLoad.Of(scenario, system);
-        } else if (system instanceof ManagedCluster cluster) {
-            return new Of(workload.get(), scenario, cluster, directory);
         }
-        throw new ScenarioException(scenario.name() + ": test commands need nodes that Minos starts");
+        return new Of(workload.get(), scenario, system, system.capability(CommandAccess.class).orElseThrow(() ->
+                new ScenarioException(scenario.name() + ": test commands need nodes that Minos starts")), directory);
     }
 
     @Override
@@ -97,7 +101,7 @@ final class CommandLoad implements TimedLoad {
     @Override
     public ClusterState state() {
         return others != null ? others.state()
-                : new LoadedState(system, Optional::empty, finals::pollReads, System::nanoTime);
+                : new LoadedState(system, Optional::empty, recovery::pollReads, System::nanoTime);
     }
 
     @Override
@@ -132,14 +136,14 @@ final class CommandLoad implements TimedLoad {
             commands.resume();
             commands.runLast();
         }
-        return finals.awaitRecovery();
+        return recovery.awaitRecovery();
     }
 
     /** Restarts dead nodes until all answer reads. The usual recovery would leave requests in the store's log. */
     private boolean awaitReads() throws InterruptedException {
         long deadline = System.nanoTime() + READS_WITHIN.toNanos();
         while (System.nanoTime() - deadline < 0) {
-            if (restartDeadNodes() && finals.pollReads()) {
+            if (restartDeadNodes() && recovery.pollReads()) {
                 return true;
             }
             Thread.sleep(POLL_MILLIS);
@@ -149,7 +153,7 @@ final class CommandLoad implements TimedLoad {
 
     private boolean restartDeadNodes() {
         try {
-            system.restartDeadNodes();
+            access.restartDeadNodes();
             return true;
         } catch (IOException e) {
             return false; // The checks of the recovery and of the logs report a node that never starts.
@@ -166,12 +170,12 @@ final class CommandLoad implements TimedLoad {
 
     @Override
     public void alsoReadBack(List<Action> responses) {
-        (others != null ? others : finals).alsoReadBack(responses);
+        if (others != null) others.alsoReadBack(responses);
     }
 
     @Override
     public void readFinalState(boolean recovered) throws InterruptedException {
-        (others != null ? others : finals).readFinalState(recovered);
+        (others != null ? others : new FinalState(system, recovery, List.of())).readFinalState(recovered);
         if (others != null && recovered) {
             commands.runLast();
         }

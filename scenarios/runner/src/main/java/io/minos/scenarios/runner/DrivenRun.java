@@ -5,16 +5,20 @@ import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.runner.internal.recovery.FinalState;
+import io.minos.scenarios.runner.internal.recovery.NodeRecovery;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 
-/** A run whose requests and faults are the caller's own: the {@link Runner} does everything before and after them. */
+/** A run whose requests and faults are the caller's own: the other phases are those of any {@link Run}. */
 public final class DrivenRun implements Closeable {
     private final SystemUnderTest system;
-    private final Runner runner;
+    private final RunContext run;
 
     /**
      * Returns when every node serves.
@@ -25,22 +29,22 @@ public final class DrivenRun implements Closeable {
      */
     public DrivenRun(Path directory, SystemUnderTest system, ObjectNode facts) throws IOException {
         this.system = system;
-        runner = new Runner(directory, system, facts, new Progress());
+        run = new RunContext(directory, system, facts, new Progress());
         try {
-            runner.setUp();
+            SetupPhase.perform(run);
         } catch (IOException | RuntimeException | Error e) {
-            runner.recorder().close();
+            run.recorder.close();
             throw e;
         }
     }
 
     /** For all that clients do and are told. Open until {@link #end}. */
     public HistoryWriter recorder() {
-        return runner.recorder();
+        return run.recorder;
     }
 
     public ProcessIds ids() {
-        return runner.ids();
+        return run.ids;
     }
 
     /**
@@ -51,14 +55,22 @@ public final class DrivenRun implements Closeable {
      * @param prefixes of all keys that were written
      */
     public Judgement end(Runnable heal, Duration timeout, Collection<String> prefixes, Duration timePerCheck) throws IOException, InterruptedException {
-        runner.heal(heal::run);
-        runner.recoverAndRead(new FinalPhase(timeout, system, recorder(), ids(), prefixes), false);
-        return runner.judge(timePerCheck, false);
+        try {
+            run.phases.enter(Phase.HEAL);
+        } finally {
+            heal.run();
+        }
+        if (run.canRecover()) {
+            var reads = new FinalState(system, new NodeRecovery(timeout, system, run.recorder, run.ids), prefixes);
+            ReadBackPhase.perform(run.phases, reads, RecoveryPhase.perform(run.phases, reads, false));
+        }
+        TeardownPhase.perform(run);
+        return ReportPhase.perform(run, JudgePhase.perform(run, timePerCheck, List.of()), false);
     }
 
     /** Closes the system too, whatever state it is in. */
     @Override
     public void close() throws IOException {
-        runner.abandon();
+        run.abandon();
     }
 }

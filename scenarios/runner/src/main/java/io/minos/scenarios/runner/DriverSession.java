@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
  */
 public final class DriverSession implements Closeable {
     private final Progress progress = new Progress();
-    private final Runner runner;
+    private final RunContext run;
     private final GeneratedLoad load;
 
     /**
@@ -26,13 +26,13 @@ public final class DriverSession implements Closeable {
      */
     public DriverSession(Scenario scenario, SystemUnderTest system, Path directory, long seed) throws IOException {
         var random = new SplittableRandom(seed);
-        runner = new Runner(directory, system, JsonNodeFactory.instance.objectNode(), progress);
+        run = new RunContext(directory, system, JsonNodeFactory.instance.objectNode(), progress);
         try {
-            runner.setUp();
-            load = new GeneratedLoad.Of(scenario, system).open(runner.recorder(), runner.ids(), random, progress);
+            SetupPhase.perform(run);
+            load = new GeneratedLoad.Of(scenario, system).open(run.recorder, run.ids, random, progress);
             load.connect(random.split());
         } catch (IOException | RuntimeException e) {
-            runner.close();
+            run.close();
             throw e;
         }
     }
@@ -53,7 +53,7 @@ public final class DriverSession implements Closeable {
     /** Stops the clients and the cluster. */
     @Override
     public void close() throws IOException {
-        try (runner) {
+        try (run) {
             load.close();
         }
     }

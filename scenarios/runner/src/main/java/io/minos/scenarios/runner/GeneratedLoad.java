@@ -13,8 +13,14 @@ import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.etcd.internal.run.EtcdFinalRequests;
+import io.minos.scenarios.etcd.internal.run.RunningInformers;
 import io.minos.scenarios.liveness.internal.LeakRounds;
+import io.minos.scenarios.liveness.internal.LivenessClients;
 import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.runner.internal.recovery.FinalState;
+import io.minos.scenarios.runner.internal.recovery.NodeRecovery;
+import io.minos.scenarios.runner.internal.schedule.LoadedState;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
@@ -24,13 +30,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** The workloads of a scenario against a store: its clients, its watchers and its final reads. */
-final class GeneratedLoad implements TimedLoad {
+final class GeneratedLoad implements TimedLoad, LivenessClients {
     /** @param isLast whether nothing follows on this cluster, so that requests which corrupt it may be sent at the end */
     record Of(Scenario scenario, SystemUnderTest system, boolean isLast) implements Source {
         Of(Scenario scenario, SystemUnderTest system) {
@@ -66,7 +73,9 @@ final class GeneratedLoad implements TimedLoad {
     private final Recorder recorder;
     private final ProcessIds ids;
     private final Progress progress;
-    private final FinalPhase finals;
+    private final NodeRecovery recovery;
+    private final FinalState finals;
+    private final EtcdFinalRequests apiRequests;
     private final Watchers watchers;
     private final RunningInformers informers;
     private @Nullable Load clients;
@@ -83,7 +92,9 @@ final class GeneratedLoad implements TimedLoad {
         Map<String, ?> facts = system.facts();
         withoutCorruption = KnownBugTriggers.of(system.profile(), String.valueOf(facts.get("target")),
                 String.valueOf(facts.get("targetVersion"))).withoutCorruption(scenario);
-        finals = new FinalPhase(scenario.timeout(), system, recorder, ids, scenario.writtenPrefixes());
+        recovery = new NodeRecovery(scenario.timeout(), system, recorder, ids);
+        finals = new FinalState(system, recovery, scenario.writtenPrefixes());
+        apiRequests = new EtcdFinalRequests(system, recovery);
         informers = new RunningInformers(scenario.informers(), system, recorder, ids, random.split());
         watchers = new Watchers(scenario.workloads(Workload.Watch.class).findFirst(), scenario.writtenPrefixes(),
                 scenario.keySpaces(), system, recorder, ids, random);
@@ -101,7 +112,7 @@ final class GeneratedLoad implements TimedLoad {
 
     @Override
     public ClusterState state() {
-        return new LoadedState(system, clients()::leaseEnds, finals::pollRecovery, System::nanoTime);
+        return new LoadedState(system, clients()::leaseEnds, recovery::pollRecovery, System::nanoTime);
     }
 
     @Override
@@ -123,15 +134,20 @@ final class GeneratedLoad implements TimedLoad {
         rateRecorded = true;
     }
 
-    /** As {@link FinalPhase#awaitService}. */
-    boolean awaitService(List<String> nodes, Duration within) throws InterruptedException {
-        return finals.awaitService(nodes, within);
+    @Override
+    public Optional<LivenessClients> liveness() {
+        return Optional.of(this);
     }
 
-    /** Ends a round whose faults are healed, and returns whether another one is needed. */
-    boolean endRound(LeakRounds rounds) throws InterruptedException {
-        finals.helpOut();
-        if (!finals.awaitService(system.nodes(), RecoveryCheck.BOUND.dividedBy(2))) {
+    @Override
+    public boolean awaitService(List<String> nodes, Duration within) throws InterruptedException {
+        return recovery.awaitService(nodes, within);
+    }
+
+    @Override
+    public boolean endRound(LeakRounds rounds) throws InterruptedException {
+        recovery.helpOut();
+        if (!recovery.awaitService(system.nodes(), RecoveryCheck.BOUND.dividedBy(2))) {
             return false;
         }
         clients().hangUp();
@@ -150,8 +166,8 @@ final class GeneratedLoad implements TimedLoad {
 
     @Override
     public boolean awaitRecovery() throws InterruptedException {
-        boolean recovered = finals.awaitRecovery();
-        finals.audit(clients()::audits);
+        boolean recovered = recovery.awaitRecovery();
+        apiRequests.audit(clients()::audits);
         return recovered;
     }
 
@@ -171,7 +187,7 @@ final class GeneratedLoad implements TimedLoad {
         disconnect();
         for (WorkloadDefinition workload : scenario.definitions()) {
             if (workload instanceof EtcdWorkload own && own.service().isPresent()) {
-                finals.awaitNoLeader(own.service().get(), workload.leases());
+                apiRequests.awaitNoLeader(own.service().get(), workload.leases());
             } else if (!workload.leases().isZero()) {
                 finals.awaitLeasesEnd(workload.prefix(), workload.leases());
             }
@@ -181,15 +197,8 @@ final class GeneratedLoad implements TimedLoad {
         for (FinalOperations operations : ofOwnWorkloads) {
             finals.perform(operations);
         }
-        finals.readKeySpaces(scenario.keySpaces());
-        if (recovered) {
-            if (scenario.comparesHashes()) {
-                finals.endMaintenance();
-            }
-            finals.changeMembers();
-            finals.list();
-        }
-        if (!finals.hasLostQuorum()) {
+        apiRequests.afterFinalReads(scenario, recovered);
+        if (!recovery.hasLostQuorum()) {
             watchers.awaitRevision(finals::lastRevision);
         }
         if (recovered && isLast && !withoutCorruption.equals(scenario)) {
@@ -208,7 +217,7 @@ final class GeneratedLoad implements TimedLoad {
             load.workUntil(System.nanoTime() + HELD_BACK_WITHIN.toNanos(), () -> load.sent() >= HELD_BACK_REQUESTS);
             load.finish();
         }
-        finals.readKeySpaces(alone.keySpaces());
+        apiRequests.readKeySpaces(alone.keySpaces());
     }
 
     private void disconnect() {
@@ -221,7 +230,7 @@ final class GeneratedLoad implements TimedLoad {
     @Override
     public void close() {
         try (watchers; informers) {
-            finals.hangUp();
+            recovery.client().hangUp();
             disconnect();
         }
     }

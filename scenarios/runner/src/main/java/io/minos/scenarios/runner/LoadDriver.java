@@ -3,7 +3,7 @@ package io.minos.scenarios.runner;
 import io.minos.checker.history.Action;
 import java.util.List;
 
-/** The clients' part in the phases that follow the heal. The {@link Runner} calls it from one thread. */
+/** The clients' part in the phases that follow the heal. A run calls it from one thread. */
 public interface LoadDriver {
     /** Sends requests until the nodes serve again or it is too late, and returns whether they serve. */
     boolean awaitRecovery() throws InterruptedException;

@@ -7,16 +7,17 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.LongRunReports;
-import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.runner.internal.RunEvent;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
+import io.minos.scenarios.runner.internal.schedule.RunClock;
 import io.minos.scenarios.segment.Handover;
 import io.minos.scenarios.segment.LogSlices;
 import io.minos.scenarios.segment.SegmentJudge;
-import io.minos.scenarios.shrink.SavedScenario;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
@@ -172,27 +173,26 @@ public final class LongRun {
         long seed = number == 1 ? options.seed() : seeds.nextInt(SEED_BOUND);
         var own = new Options(plan.scenario(), seed, options.command(), directory, false, options.failFast(),
                 options.timePerCheck(), options.written());
-        var run = new Run(plan, own, cluster, new GeneratedLoad.Of(plan.scenario(), cluster, number == segments),
-                (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress);
-        run.endLoadWhen(() -> options.failFast() && violated);
-        ObjectNode facts = run.facts().put(SegmentEnd.SEGMENT, number).put(SegmentEnd.SEGMENTS, segments);
+        var loads = new GeneratedLoad.Of(plan.scenario(), cluster, number == segments);
+        ObjectNode facts = RunEvent.of(plan, own, cluster, loads)
+                .put(SegmentEnd.SEGMENT, number).put(SegmentEnd.SEGMENTS, segments);
         boolean goesOn = false;
-        try (var runner = new Runner(directory, cluster, facts, progress, assertions)) {
-            SavedScenario.write(directory, plan.scenario(), seed);
-            boolean whole;
+        try (var run = new RunContext(directory, cluster, facts, progress, assertions)) {
+            ScenarioCopy.write(directory, plan.scenario(), seed);
+            LoadPhase.Result played;
             try {
-                whole = run.record(runner, number == 1 ? () -> start(runner, facts) : () -> takeOver(runner));
+                if (number == 1) start(run, facts);
+                else SetupPhase.takeOver(run, cluster, handover);
+                played = play(run, loads, new SplittableRandom(seed));
             } catch (IOException failure) {
-                if (judge != null) {
-                    throw failure;
-                }
-                runner.close();
-                return failedToStart(facts, failure);
+                if (judge != null || !JudgePhase.showsCrashAtStart(run, options.timePerCheck())) throw failure;
+                judge = newJudge(facts);
+                return false;
             } catch (RuntimeException failure) {
-                failedSegment = runner.endAfter(failure) ? number : 0;
+                failedSegment = TeardownPhase.afterFailure(run, failure) ? number : 0;
                 throw failure;
             }
-            goesOn = end(runner, number, whole, run.hasFoundViolation());
+            goesOn = end(run, number, played.whole(), played.foundViolation());
             return goesOn;
         } finally {
             if (Files.isDirectory(options.directory().resolve(RunLogs.NODES))) {
@@ -201,8 +201,28 @@ public final class LongRun {
         }
     }
 
-    private void start(Runner runner, ObjectNode facts) throws IOException {
-        runner.setUp();
+    /** A segment is whole only if every node recovered too. */
+    private LoadPhase.Result play(RunContext run, TimedLoad.Source loads, SplittableRandom random)
+            throws IOException, InterruptedException {
+        try (TimedLoad load = loads.open(run.recorder, run.ids, random.split(), progress)) {
+            var loadPhase = new LoadPhase(plan.scenario(), options.failFast(), RunClock.SYSTEM,
+                    () -> options.failFast() && violated);
+            var healPhase = new HealPhase(run, plan.scenario(), Faults.of(cluster.nemesis(run.recorder, random.split())));
+            LoadPhase.Result loaded;
+            try {
+                loaded = loadPhase.perform(run, load, healPhase, random.split());
+            } finally {
+                healPhase.perform();
+            }
+            if (!run.canRecover()) return new LoadPhase.Result(false, loaded.foundViolation());
+            boolean recovered = RecoveryPhase.perform(run.phases, load, loadPhase.resumesAfter(loaded));
+            ReadBackPhase.perform(run.phases, load, recovered);
+            return new LoadPhase.Result(loaded.whole() && recovered, loaded.foundViolation());
+        }
+    }
+
+    private void start(RunContext run, ObjectNode facts) throws IOException {
+        SetupPhase.perform(run);
         judge = newJudge(facts);
         byte[] noise = new byte[RESERVE_BYTES];
         new SplittableRandom(0).nextBytes(noise); // A file system may compress zeros.
@@ -215,26 +235,8 @@ public final class LongRun {
         return new SegmentJudge(options.directory(), facts, new Judge(Runnable::run, options.timePerCheck()).growing(), console);
     }
 
-    private void takeOver(Runner runner) {
-        runner.takeOver((recorder, ids) -> {
-            cluster.continueIn(recorder, ids);
-            handover.open(recorder, ids);
-        });
-    }
-
-    /** If a node panicked, that is a verdict on the store and not a failure of Minos. */
-    private boolean failedToStart(ObjectNode facts, IOException failure) throws IOException {
-        Path first = LongRunReports.segment(options.directory(), 1);
-        if (Run.judge(first, Reports.history(first), cluster.logs(), new Judge(Runnable::run, options.timePerCheck()))
-                .verdict() != Verdict.INVALID) {
-            throw failure;
-        }
-        judge = newJudge(facts);
-        return false;
-    }
-
-    private boolean end(Runner runner, int number, boolean whole, boolean foundInLoad) throws IOException, InterruptedException {
-        runner.endRequests();
+    private boolean end(RunContext run, int number, boolean whole, boolean foundInLoad) throws IOException, InterruptedException {
+        TeardownPhase.endRequests(run);
         progress.phase("judging");
         awaitCheck(); // Only one history is in memory at a time, however slow the checks are.
         progress.phase("handover");
@@ -247,13 +249,13 @@ public final class LongRun {
                     : !whole ? Optional.of("the load of segment " + number + " was aborted, or a node did not recover from it")
                     : handover.clear(number);
         }
-        new SegmentEnd(kept, seen, usage, liveHeapBytes(), problem.orElse("")).recordIn(runner.recorder());
+        new SegmentEnd(kept, seen, usage, liveHeapBytes(), problem.orElse("")).recordIn(run.recorder);
         if (number == segments || problem.isPresent()) {
-            runner.stopAndReadLogs();
+            TeardownPhase.stopAndReadLogs(run);
             return false;
         }
         cluster.stopRecording();
-        runner.leaveRunning();
+        run.leaveRunning();
         return true;
     }
 

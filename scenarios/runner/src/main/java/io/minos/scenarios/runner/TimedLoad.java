@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Recorder;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.liveness.internal.LivenessClients;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -33,6 +35,11 @@ public interface TimedLoad extends LoadDriver, AutoCloseable {
      * @param isOver ends the call early; it is asked many times a second
      */
     void workUntil(long endNanos, BooleanSupplier isOver) throws InterruptedException;
+
+    /** Returns the load's part in the majority heal and in the rounds that look for leaks. It is not for users. */
+    default Optional<LivenessClients> liveness() {
+        return Optional.empty();
+    }
 
     /** Sends no more requests, and returns when each has completed or timed out. */
     void drain() throws InterruptedException;

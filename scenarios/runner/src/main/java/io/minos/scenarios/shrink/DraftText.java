@@ -2,7 +2,7 @@ package io.minos.scenarios.shrink;
 
 import io.minos.reports.Summary;
 import io.minos.reports.plot.Markup;
-import io.minos.scenarios.scenario.Passwords;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -12,15 +12,11 @@ final class DraftText {
     /** A tracker makes mentions, references, links, formulas and emoji of these, whatever is escaped. */
     private static final Pattern ACTIVE =
             Pattern.compile("[@&$]|#\\d|://|www\\.|:\\w+:|GH-\\d|^\\s*(?:[-+=]|\\d+[.)](?!\\d))");
-    /** {@code password: x} of YAML and JSON, and {@code requirepass x} of configuration files. */
-    private static final Pattern SECRET_SETTING = Pattern.compile(
-            "(?i)((?:pass(?:word|wd|phrase)|requirepass|masterauth|secret|token)\"?: ++|(?:password|secret|token)\":"
-                    + "|(?:requirepass|masterauth) ++)(?!\\*\\*\\*)(?:\"(?:\\\\.|[^\"\\\\\\n])*+\"|'[^'\\n]*+'|[^\\s,}\"']++)");
 
     private DraftText() {}
 
     static String masked(String text) {
-        return SECRET_SETTING.matcher(Passwords.masked(text)).replaceAll("$1***");
+        return ScenarioCopy.masked(text);
     }
 
     static String code(String text) {

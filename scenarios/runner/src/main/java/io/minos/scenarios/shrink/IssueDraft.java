@@ -19,6 +19,7 @@ import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.text.Demand;
 import io.minos.reports.text.Sighting;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -302,7 +303,7 @@ final class IssueDraft {
                 .orElse("");
         add("## How to reproduce", "Save this as `scenario.yaml`"
                 + (run.scenario().cluster().target().contains(":") ? ", and adjust the path in `target`:" : ":"),
-                DraftText.block("yaml", SavedScenario.text(run.scenario())));
+                DraftText.block("yaml", ScenarioCopy.text(run.scenario())));
         description().ifPresent(text -> add("`target` names this file, whose `cluster` says how the nodes are started."
                         + " It is shown as it was during shrinking, and any workloads and faults in it are not used:",
                 DraftText.block("yaml", text)));

@@ -10,6 +10,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.process.internal.ShutdownHook;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -111,7 +112,7 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
             // The report names the file that was run, so that file has to stay.
             Path file = purpose == Purpose.MEASUREMENT ? result().scenario() : run.resolveSibling(begun + ".yaml");
             if (purpose != Purpose.MEASUREMENT) {
-                Reports.replace(file, SavedScenario.text(scenario));
+                Reports.replace(file, ScenarioCopy.text(scenario));
             }
             Attempt<FailingRun> attempt;
             var deadline = new RunDeadline(timeLeft());
@@ -198,7 +199,7 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
         try {
             Files.createDirectories(directory);
             Reports.replace(result.scenario(), "# Violates " + result.fingerprint().toString().replaceAll("\\R", " ")
-                    + "\n" + SavedScenario.text(state.scenario()));
+                    + "\n" + ScenarioCopy.text(state.scenario()));
             for (String page : List.of(Reports.HTML, Reports.TIMELINE)) {
                 copy(state.failure().directory().resolve(page), directory.resolve(page));
             }

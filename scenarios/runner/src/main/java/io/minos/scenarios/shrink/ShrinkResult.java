@@ -4,6 +4,7 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.reports.Reports;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -25,7 +26,7 @@ public record ShrinkResult(Fingerprint fingerprint, ScenarioSize before, Scenari
     public static final String FILE = "shrink.json";
 
     public Path scenario() {
-        return directory.resolve(SavedScenario.FILE);
+        return directory.resolve(ScenarioCopy.FILE);
     }
 
     public Path report() {

@@ -10,6 +10,7 @@ import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -54,7 +55,7 @@ public final class Shrinking {
      * @throws ScenarioException if the directory has no such violation or no scenario, or its run cannot be repeated
      */
     public static Shrinking of(Path run, Symptom symptom) {
-        return of(run, symptom, ScenarioFile.read(run.resolve(SavedScenario.FILE)));
+        return of(run, symptom, ScenarioFile.read(run.resolve(ScenarioCopy.FILE)));
     }
 
     /** As {@link #of(Path, Symptom)}, for a run whose scenario is known from elsewhere. */
@@ -72,7 +73,7 @@ public final class Shrinking {
      * @throws ScenarioException if the directory has no such finding or no scenario, or its run cannot be repeated
      */
     public static Shrinking ofFinding(Path run, String id) {
-        return ofFinding(run, id, ScenarioFile.read(run.resolve(SavedScenario.FILE)));
+        return ofFinding(run, id, ScenarioFile.read(run.resolve(ScenarioCopy.FILE)));
     }
 
     /** As {@link #ofFinding(Path, String)}, for a run whose scenario is known from elsewhere. */
@@ -137,7 +138,7 @@ public final class Shrinking {
     private static Scenario focused(Scenario scenario, Judgement judgement, boolean isOutage, List<String> checks) {
         long seed = judgement.run().get("seed") instanceof Number number
                 ? number.longValue() : scenario.seed().orElse(0);
-        return ScenarioReductions.changed(SavedScenario.portable(scenario, seed),
+        return ScenarioReductions.changed(ScenarioCopy.portable(scenario, seed),
                 Map.of("description", "", "limits", isOutage ? scenario.limits() : Map.of(), "checks", checks));
     }
 

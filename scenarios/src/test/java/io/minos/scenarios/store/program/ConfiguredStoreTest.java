@@ -11,6 +11,7 @@ import io.minos.scenarios.launch.internal.RunEnvironment;
 import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.process.Question;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
@@ -18,7 +19,6 @@ import io.minos.scenarios.scenario.ScenarioContent;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
-import io.minos.scenarios.shrink.SavedScenario;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
@@ -92,8 +92,8 @@ class ConfiguredStoreTest {
     @Test
     void a_value_stays_a_value_in_commands_and_in_the_saved_scenario() throws IOException {
         String value = "a 'b\" $(echo c); d: [e] #&f=%?";
-        SavedScenario.write(directory, with("tag=" + value, "cache=9").scenario(file("")), 1);
-        Scenario saved = ScenarioFile.read(directory.resolve(SavedScenario.FILE));
+        ScenarioCopy.write(directory, with("tag=" + value, "cache=9").scenario(file("")), 1);
+        Scenario saved = ScenarioFile.read(directory.resolve(ScenarioCopy.FILE));
         Programs programs = ScenarioFile.programs(ConfiguredFile.ofTarget(saved.cluster().target()).orElseThrow());
 
         assertThat(programs.name()).isEqualTo("kv");

@@ -1,4 +1,4 @@
-/** Reads the stacks and the resources of running nodes. */
+/** What only a cluster that Minos starts can offer, such as the stacks and the resources of its nodes. */
 @NullMarked
 package io.minos.scenarios.cluster.internal;
 

@@ -11,8 +11,8 @@ import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
-import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.cluster.internal.CommandAccess;
 import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.TiedProcess;
@@ -54,16 +54,16 @@ public final class CommandLauncher implements AutoCloseable {
     private volatile boolean killed;
 
     /** Creates the working directory. The type of each event that it records goes to {@code progress}. */
-    public CommandLauncher(TestCommandsWorkload workload, Path run, ManagedCluster cluster, Recorder recorder,
+    public CommandLauncher(TestCommandsWorkload workload, Path run, CommandAccess cluster, Recorder recorder,
             ProcessIds ids, Consumer<Event.Type> progress) throws IOException {
         this.workload = workload;
         this.run = run.toAbsolutePath();
         this.recorder = recorder;
         this.ids = ids;
         this.progress = progress;
-        List<InetSocketAddress> addresses = cluster.nodes().stream().map(cluster::entrance).toList();
+        List<InetSocketAddress> addresses = cluster.capabilities().names().stream().map(cluster::entrance).toList();
         List<String> data = new ArrayList<>();
-        for (String node : cluster.nodes()) {
+        for (String node : cluster.capabilities().names()) {
             data.add(cluster.capabilities().get(DataFiles.class).data(node).toAbsolutePath().toString());
         }
         Map<String, String> values = Map.of(

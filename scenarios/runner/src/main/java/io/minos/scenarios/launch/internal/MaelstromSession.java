@@ -14,8 +14,8 @@ import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.maelstrom.cluster.MaelstromScenario;
 import io.minos.scenarios.maelstrom.run.NodeLogFollower;
 import io.minos.scenarios.runner.Options;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.shrink.SavedScenario;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,9 +81,9 @@ public record MaelstromSession(RunEnvironment environment, MaelstromScenario sce
 
     private Judgement run(Options options, PrintWriter terminal) throws Exception {
         if (file.isPresent()) {
-            SavedScenario.write(options.directory(), file.get());
+            ScenarioCopy.write(options.directory(), file.get());
         } else {
-            SavedScenario.write(options.directory(), options.scenario(), seed);
+            ScenarioCopy.write(options.directory(), options.scenario(), seed);
         }
         var progress = ProgressLine.withNotices(terminal);
         List<String> followed = logging.stderr() ? scenario.program().names() : List.of();

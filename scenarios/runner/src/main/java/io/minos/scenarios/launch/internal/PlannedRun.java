@@ -13,9 +13,9 @@ import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.LongRun;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Run;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.shrink.SavedScenario;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.sweep.internal.RecoverySweep;
 import java.io.IOException;
@@ -79,7 +79,7 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
     /** A full disk must not turn a violation into a failure of Minos. */
     private void saveScenario(Path directory, Judgement judgement, PrintWriter terminal) throws IOException {
         try {
-            SavedScenario.write(directory, plan.scenario(), seed);
+            ScenarioCopy.write(directory, plan.scenario(), seed);
         } catch (IOException e) {
             if (judgement.verdict() != Verdict.INVALID) {
                 throw e;

@@ -11,9 +11,9 @@ import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.Options;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.shrink.SavedScenario;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.ProgramProfile;
 import io.minos.scenarios.sweep.internal.RecoverySweep;
@@ -66,7 +66,7 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
             plan.differences().forEach(terminal::println);
         }
         try (var interruption = new Interruption(terminal, () -> "the states so far are in " + directory)) {
-            SavedScenario.write(Files.createDirectories(recording), plan.scenario(), seed);
+            ScenarioCopy.write(Files.createDirectories(recording), plan.scenario(), seed);
             return perform(RootlessRun.inherited(spec),
                     new RecoverySweep(plan, options, limits, environment.baseline(), terminal), options, terminal);
         } catch (ScenarioException e) {

@@ -16,7 +16,7 @@ import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.internal.members.StuckMembers;
 import io.minos.nemesis.internal.threads.Daemons;
-import io.minos.scenarios.cluster.ManagedCluster;
+import io.minos.scenarios.cluster.internal.NodeInspection;
 import io.minos.scenarios.cluster.internal.RunningNode;
 import io.minos.scenarios.cluster.internal.StackDump;
 import io.minos.scenarios.store.internal.Diagnostics;
@@ -52,7 +52,7 @@ public final class HangMonitor implements AutoCloseable {
 
     private record Requests(String node, String f) {}
 
-    private final ManagedCluster cluster;
+    private final NodeInspection cluster;
     private final HistoryWriter recorder;
     private final Path directory;
     private final Diagnostics profile;
@@ -69,7 +69,7 @@ public final class HangMonitor implements AutoCloseable {
     private boolean closed;
 
     /** The cluster serves, and its load begins now. */
-    public HangMonitor(ManagedCluster cluster, HistoryWriter recorder, Path directory) {
+    public HangMonitor(NodeInspection cluster, HistoryWriter recorder, Path directory) {
         this.cluster = cluster;
         this.recorder = recorder;
         this.directory = directory;
@@ -78,7 +78,7 @@ public final class HangMonitor implements AutoCloseable {
         cluster.capabilities().get(StuckMembers.class).diagnoseBy(this::isStuck);
     }
 
-    ManagedCluster cluster() {
+    NodeInspection cluster() {
         return cluster;
     }
 
@@ -144,7 +144,7 @@ public final class HangMonitor implements AutoCloseable {
         }
         boolean answers = nodes.nodes().answers(node, CLOSE_WITHIN);
         long lag = answers ? cluster.state().lags().getOrDefault(node, 0L) : 0;
-        if ((answers && lag < LAG_MIN) || IntStream.range(0, WRITE_ATTEMPTS).noneMatch(attempt -> cluster.nodes()
+        if ((answers && lag < LAG_MIN) || IntStream.range(0, WRITE_ATTEMPTS).noneMatch(attempt -> nodes.names()
                 .stream().anyMatch(other -> !other.equals(node) && nodes.writes().takesWrites(other)))) {
             return false;
         }

@@ -8,11 +8,11 @@ import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.liveness.LivenessNotes;
 import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
-import io.minos.scenarios.cluster.ManagedCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +29,6 @@ import java.util.stream.Stream;
  * taken away only after all healed ones have served.
  */
 public final class MajorityHeal {
-
     /** If all nodes are healed, the recovery that follows continues the wait. */
     private static final Duration ALL_SERVE_WITHIN = Duration.ofSeconds(20);
 
@@ -43,29 +42,24 @@ public final class MajorityHeal {
         }
     }
 
-    /** Writes and reads at each of the nodes until all have served, and returns false if the time ran out. */
-    public interface ServiceProbe {
-        boolean await(List<String> nodes, Duration within) throws InterruptedException;
-    }
-
     private final HangMonitor monitor;
-    private final ManagedCluster cluster;
+    private final Capabilities cluster;
     private final Guarantees guarantees;
-    private final ServiceProbe probe;
+    private final LivenessClients clients;
     private final Predicate<FaultSpec> inject;
 
     /** @param inject injects a fault that lasts until the full heal, and returns false if it has no target */
-    public MajorityHeal(HangMonitor monitor, Guarantees guarantees, ServiceProbe probe, Predicate<FaultSpec> inject) {
+    public MajorityHeal(HangMonitor monitor, Guarantees guarantees, LivenessClients clients, Predicate<FaultSpec> inject) {
         this.monitor = monitor;
-        this.cluster = monitor.cluster();
+        this.cluster = monitor.cluster().capabilities();
         this.guarantees = guarantees;
-        this.probe = probe;
+        this.clients = clients;
         this.inject = inject;
     }
 
     /** Performs both steps, and returns whether a bare majority serves now. The caller heals the rest. */
     public boolean perform(List<OpenFault> open) throws InterruptedException {
-        List<String> nodes = cluster.nodes();
+        List<String> nodes = cluster.names();
         String stale = mostStale(monitor.faults());
         List<OpenFault> kept = missedMemberChange() ? List.of() : kept(open, stale, (nodes.size() - 1) / 2);
         // A node that is started waits for the others, so their links and processes are healed first.
@@ -77,7 +71,7 @@ public final class MajorityHeal {
         Optional<String> obstacle = obstacle().or(() -> startDead(healed));
         if (obstacle.isPresent()) {
             skip(obstacle.get());
-        } else if (kept.isEmpty() && !probe.await(healed, ALL_SERVE_WITHIN)) {
+        } else if (kept.isEmpty() && !clients.awaitService(healed, ALL_SERVE_WITHIN)) {
             skip("not all nodes served within " + ALL_SERVE_WITHIN.toSeconds() + " s");
         } else if (kept.isEmpty() || requireProgress(healed)) {
             return reduceToBareMajority(healed, stale);
@@ -140,7 +134,7 @@ public final class MajorityHeal {
     private Optional<String> startDead(List<String> nodes) {
         for (String node : nodes) {
             try {
-                if (isDead(node)) cluster.capabilities().processes().start(node);
+                if (isDead(node)) cluster.processes().start(node);
             } catch (IOException e) {
                 if (isDead(node)) return Optional.of(node + " does not start");
             }
@@ -149,14 +143,14 @@ public final class MajorityHeal {
     }
 
     private boolean isDead(String node) {
-        return cluster.capabilities().pid(node).isEmpty();
+        return cluster.pid(node).isEmpty();
     }
 
     private boolean reduceToBareMajority(List<String> serving, String stale) throws InterruptedException {
-        String leader = cluster.capabilities().leader().orElse("");
+        String leader = cluster.leader().orElse("");
         List<String> surplus = serving.stream().filter(node -> !node.equals(stale))
                 .sorted(Comparator.comparing(node -> !node.equals(leader)))
-                .limit(serving.size() - (cluster.nodes().size() / 2 + 1L)).toList();
+                .limit(serving.size() - (cluster.names().size() / 2 + 1L)).toList();
         if (surplus.isEmpty()) return true;
         Optional<FaultSpec> outage = Stream.of(FaultKind.PAUSE, FaultKind.KILL)
                 .filter(kind -> guarantees.covers(kind.text())).findFirst()
@@ -173,7 +167,7 @@ public final class MajorityHeal {
         ObjectNode note = JsonNodeFactory.instance.objectNode();
         nodes.forEach(note.putArray("nodes")::add);
         monitor.record(LivenessNotes.MAJORITY, note);
-        boolean served = probe.await(nodes, RecoveryCheck.BOUND);
+        boolean served = clients.awaitService(nodes, RecoveryCheck.BOUND);
         if (!served && nodes.stream().noneMatch(this::isDead)) {
             monitor.dump(nodes::contains, "the majority " + String.join(", ", nodes) + " did not serve", true);
             startDead(nodes);

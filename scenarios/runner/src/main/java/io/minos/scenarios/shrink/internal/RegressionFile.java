@@ -7,13 +7,13 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.minos.checker.history.Quantity;
 import io.minos.reports.FileProblem;
 import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.shrink.RepeatRate;
-import io.minos.scenarios.shrink.SavedScenario;
 import io.minos.scenarios.shrink.ShrinkResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,7 +104,7 @@ public final class RegressionFile {
     }
 
     private String portableText(Path directory, Optional<String> chosenTarget) {
-        Path file = shrunk.resolve(SavedScenario.FILE);
+        Path file = shrunk.resolve(ScenarioCopy.FILE);
         JsonNode scenario = tree(new YAMLMapper(), file);
         String text = ScenarioFile.text(file).replaceAll("(?m)^(#|name:|description:).*\\R", "");
         String before = scenario.at("/cluster/target").asText();
@@ -129,7 +129,7 @@ public final class RegressionFile {
 
     private String replaced(String text, String field, String before, String after) {
         if (!text.contains(field + YamlText.quoted(before))) {
-            throw new ScenarioException(shrunk.resolve(SavedScenario.FILE)
+            throw new ScenarioException(shrunk.resolve(ScenarioCopy.FILE)
                     + " is not as Minos wrote it; undo the change, and edit the regression instead");
         }
         return text.replace(field + YamlText.quoted(before), field + YamlText.quoted(after));

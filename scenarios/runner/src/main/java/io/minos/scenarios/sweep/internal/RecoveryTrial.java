@@ -23,7 +23,7 @@ import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Run;
-import io.minos.scenarios.shrink.SavedScenario;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -147,7 +147,7 @@ final class RecoveryTrial {
         if (exact) {
             Run.report(directory, judgement, RunLogs.in(directory));
             if (options.scenario().sweep().isZero()) { // Otherwise the run that sweeps saves its scenario.
-                SavedScenario.write(directory, options.scenario().withSweep(Duration.ofMinutes(1)), options.seed());
+                ScenarioCopy.write(directory, options.scenario().withSweep(Duration.ofMinutes(1)), options.seed());
             }
         } else {
             Files.delete(Reports.history(directory));

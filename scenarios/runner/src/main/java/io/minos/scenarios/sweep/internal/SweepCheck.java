@@ -10,7 +10,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
-import io.minos.scenarios.shrink.SavedScenario;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ public final class SweepCheck {
         try {
             stored = JudgementFile.read(run.resolve(Reports.RESULT));
         } catch (HarnessFailure missingOrDamaged) {
-            Path scenario = run.resolve(SavedScenario.FILE);
+            Path scenario = run.resolve(ScenarioCopy.FILE);
             boolean sweeps = Files.exists(scenario) && Files.readString(scenario).contains("\n" + NAME + ": ");
             return sweeps ? add(rechecked, Verdict.UNKNOWN, "the sweep's result is lost; repeat the run", 0)
                     : rechecked;

@@ -17,13 +17,13 @@ import io.minos.scenarios.launch.internal.RunSeries;
 import io.minos.scenarios.launch.internal.ShrinkRuns;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Template;
-import io.minos.scenarios.shrink.SavedScenario;
 import io.minos.scenarios.shrink.ScenarioSize;
 import io.minos.scenarios.shrink.ShrinkResult;
 import io.minos.scenarios.shrink.Shrinking;
@@ -188,12 +188,12 @@ public final class ShrinkRunCommand extends StoreCommand {
 
     /** A run that has no scenario in its directory may still name it in its command, with a digest to check it by. */
     private Scenario scenario(Judgement judgement) {
-        Path file = run.resolve(SavedScenario.FILE);
+        Path file = run.resolve(ScenarioCopy.FILE);
         if (Files.exists(file)) {
             return ScenarioFile.read(file);
         }
         var provenance = new Provenance(judgement.run());
-        String refusal = run + " has no " + SavedScenario.FILE + ", and ";
+        String refusal = run + " has no " + ScenarioCopy.FILE + ", and ";
         String remedy = "; repeat the run with this version of Minos, and shrink that";
         var command = new RunCommand();
         Scenario scenario;

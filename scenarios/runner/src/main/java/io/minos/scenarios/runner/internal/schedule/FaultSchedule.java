@@ -1,15 +1,15 @@
-package io.minos.scenarios.runner;
+package io.minos.scenarios.runner.internal.schedule;
 
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
-import io.minos.nemesis.fault.MomentSensor;
-import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.liveness.internal.MajorityHeal;
+import io.minos.scenarios.runner.Faults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * thread, except those that wait for an event: each of these has its own, since it must come within milliseconds, also
  * while the fault that causes the event is still being injected.
  */
-final class FaultSchedule {
+public final class FaultSchedule {
     private static final Duration POLL = Duration.ofMillis(50);
     /** A thread with a sensor spends its time waiting for that, and rests only while its fault is not due. */
     private static final Duration POLL_WITH_SENSOR = Duration.ofMillis(10);
@@ -36,13 +36,13 @@ final class FaultSchedule {
 
         Lane(List<FaultSpec> specs, Faults all, ClusterState state, Duration load) {
             faults = new StoppableFaults(all);
-            rounds = new FaultRounds(specs, faults, state, load, clock::nanos, progress::invocations, this::show);
+            rounds = new FaultRounds(specs, faults, state, load, clock::nanos, events.operations(), this::show);
             through = specs.isEmpty();
         }
 
         private void show(String text) {
             shown = text;
-            progress.faults(lanes.stream().map(lane -> lane.shown).filter(one -> !one.isEmpty())
+            display.accept(lanes.stream().map(lane -> lane.shown).filter(one -> !one.isEmpty())
                     .collect(Collectors.joining(", ")));
         }
 
@@ -65,7 +65,8 @@ final class FaultSchedule {
     }
 
     private final RunClock clock;
-    private final Progress progress;
+    private final ScheduleEvents events;
+    private final Consumer<String> display;
     private final Lane timed;
     private final List<Lane> lanes = new ArrayList<>();
     private final List<Thread> eventThreads = new ArrayList<>();
@@ -78,34 +79,39 @@ final class FaultSchedule {
     /**
      * The load begins now.
      *
-     * @param state for faults that wait for a moment
      * @param load how long it is, as the scenario says
+     * @param display takes a few words on the faults in force, whenever they change
      */
-    FaultSchedule(List<FaultSpec> specs, Faults faults, ClusterState state, Duration load, Progress progress, RunClock clock) {
+    public FaultSchedule(List<FaultSpec> specs, Duration load, Faults faults, RunClock clock, ScheduleEvents events,
+            Consumer<String> display) {
         this.clock = clock;
         observedNanos = clock.nanos();
-        this.progress = progress;
+        this.events = events;
+        this.display = display;
         List<FaultSpec> others = new ArrayList<>();
         for (FaultSpec spec : specs) {
-            spec.trigger().event().flatMap(faults::sensor)
+            spec.trigger().event().flatMap(events.sensors())
                     .ifPresentOrElse(sensor -> addLane(spec, sensor, faults, load), () -> others.add(spec));
         }
-        timed = new Lane(others, faults, state, load);
+        timed = new Lane(others, faults, events.state(), load);
         lanes.add(timed);
         eventThreads.forEach(Thread::start);
-        thread = Daemons.start("nemesis", this::work);
+        thread = clock.newThread("nemesis", this::work);
+        thread.start();
     }
 
-    private void addLane(FaultSpec spec, MomentSensor sensor, Faults faults, Duration load) {
+    private void addLane(FaultSpec spec, ScheduleEvents.Sensor sensor, Faults faults, Duration load) {
         Lane lane = new Lane(List.of(spec), faults, new ClusterState() {
             @Override
             public Optional<Moment.Seen> await(Moment.OnEvent moment) {
-                return sensor.await(POLL);
+                return sensor.await().apply(POLL);
             }
         }, load);
-        Thread own = Daemons.named("nemesis-" + spec.kind().text()).newThread(() -> {
-            try (sensor) {
+        Thread own = clock.newThread("nemesis-" + spec.kind().text(), () -> {
+            try {
                 lane.work(POLL_WITH_SENSOR, () -> {});
+            } finally {
+                sensor.close().run();
             }
         });
         lanes.add(lane);
@@ -113,23 +119,23 @@ final class FaultSchedule {
     }
 
     /** Whether the load may end without cutting a fault short: each has had its turn, or will not have one. */
-    boolean isThrough() {
+    public boolean isThrough() {
         return lanes.stream().allMatch(lane -> lane.through) || !thread.isAlive();
     }
 
     /** Returns whether a fault is being injected, is in force or is being healed. */
-    boolean hasFault() {
+    public boolean hasFault() {
         return lanes.stream().anyMatch(lane -> lane.inForce || lane.faults.isInjecting());
     }
 
     /** Heals everything now, whatever is under way, and injects nothing more. */
-    void abort() {
+    public void abort() {
         ended = true;
         lanes.forEach(lane -> lane.faults.stop());
     }
 
     /** The load is over: heals everything, and returns, when that is done, the faults that were never injected. */
-    List<FaultSpec> end() throws InterruptedException {
+    public List<FaultSpec> end() throws InterruptedException {
         try {
             awaitThreads();
         } finally {
@@ -141,7 +147,7 @@ final class FaultSchedule {
     }
 
     /** Injects nothing more, and returns the faults in force, which stay so until {@link #end}. */
-    List<MajorityHeal.OpenFault> freeze() throws InterruptedException {
+    public List<MajorityHeal.OpenFault> freeze() throws InterruptedException {
         callerHeals = true;
         awaitThreads();
         return lanes.stream().flatMap(lane -> lane.rounds.open()).toList();
@@ -174,9 +180,9 @@ final class FaultSchedule {
     }
 
     private void healAll() {
-        progress.faults("healing");
+        display.accept("healing");
         timed.faults.healAll();
-        progress.faults("");
+        display.accept("");
     }
 
     private void observe() {

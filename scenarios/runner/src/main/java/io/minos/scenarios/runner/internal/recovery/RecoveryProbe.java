@@ -1,4 +1,4 @@
-package io.minos.scenarios.runner;
+package io.minos.scenarios.runner.internal.recovery;
 
 import java.util.Collection;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package io.minos.scenarios.runner;
+package io.minos.scenarios.runner.internal.schedule;
 
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.nemesis.fault.ClusterState;
@@ -10,6 +10,7 @@ import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.liveness.internal.MajorityHeal;
+import io.minos.scenarios.runner.Faults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

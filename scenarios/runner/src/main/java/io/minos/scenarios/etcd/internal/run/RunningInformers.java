@@ -1,4 +1,4 @@
-package io.minos.scenarios.runner;
+package io.minos.scenarios.etcd.internal.run;
 
 import io.minos.checker.history.Recorder;
 import io.minos.client.operation.RecordedStore;
@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the {@link Informers} of the workload {@code kubernetes} against a real cluster, on one thread. */
-final class RunningInformers implements Informers.Driver, AutoCloseable {
+public final class RunningInformers implements Informers.Driver, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration END_WITHIN = Duration.ofSeconds(30);
 
@@ -33,7 +33,7 @@ final class RunningInformers implements Informers.Driver, AutoCloseable {
     private final Informers informers;
     private volatile @Nullable RuntimeException failure;
 
-    RunningInformers(int count, SystemUnderTest system, Recorder recorder, ProcessIds ids, RandomGenerator random) {
+    public RunningInformers(int count, SystemUnderTest system, Recorder recorder, ProcessIds ids, RandomGenerator random) {
         this.system = system;
         this.recorder = recorder;
         this.ids = ids;

@@ -1,4 +1,4 @@
-package io.minos.scenarios.runner;
+package io.minos.scenarios.runner.internal.schedule;
 
 import java.util.function.LongSupplier;
 

@@ -1,4 +1,4 @@
-package io.minos.scenarios.runner;
+package io.minos.scenarios.runner.internal.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
+import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;

@@ -1,4 +1,4 @@
-package io.minos.scenarios.runner;
+package io.minos.scenarios.runner.internal.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

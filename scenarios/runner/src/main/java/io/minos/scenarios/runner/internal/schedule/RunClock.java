@@ -1,9 +1,10 @@
-package io.minos.scenarios.runner;
+package io.minos.scenarios.runner.internal.schedule;
 
+import io.minos.nemesis.internal.threads.Daemons;
 import java.util.concurrent.TimeUnit;
 
 /** The time by which a run ends its load and schedules its faults. Tests give a run a virtual one. */
-interface RunClock {
+public interface RunClock {
     RunClock SYSTEM = new RunClock() {
         @Override
         public long nanos() {
@@ -19,4 +20,9 @@ interface RunClock {
     long nanos();
 
     void sleepUntil(long nanos) throws InterruptedException;
+
+    /** Creates a thread that goes by this clock. A virtual clock advances only while all such threads sleep. */
+    default Thread newThread(String name, Runnable task) {
+        return Daemons.named(name).newThread(task);
+    }
 }

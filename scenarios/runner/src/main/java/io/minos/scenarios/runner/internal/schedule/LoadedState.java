@@ -1,4 +1,4 @@
-package io.minos.scenarios.runner;
+package io.minos.scenarios.runner.internal.schedule;
 
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.scenarios.cluster.SystemUnderTest;
@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** What a cluster under load is at, as its nodes and its clients tell. For one thread. */
-final class LoadedState implements ClusterState {
+public final class LoadedState implements ClusterState {
     private static final long LONG_AGO_NANOS = Duration.ofDays(1).toNanos();
 
     private final SystemUnderTest system;
@@ -23,7 +23,7 @@ final class LoadedState implements ClusterState {
     private long electedAfterNanos;
     private long lookedNanos;
 
-    LoadedState(SystemUnderTest system, Supplier<Optional<Duration>> leaseEnds, BooleanSupplier recovered,
+    public LoadedState(SystemUnderTest system, Supplier<Optional<Duration>> leaseEnds, BooleanSupplier recovered,
             LongSupplier nanos) {
         this.system = system;
         this.leaseEnds = leaseEnds;

@@ -1,7 +1,8 @@
-package io.minos.scenarios.runner;
+package io.minos.scenarios.runner.internal.schedule;
 
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.scenarios.runner.Faults;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,0 +1,18 @@
+package io.minos.scenarios.cluster.internal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.fault.ClusterState;
+import java.util.List;
+import java.util.Optional;
+
+/** The capability to look into the nodes' processes, which the search for hangs and leaks needs. */
+public interface NodeInspection {
+    List<RunningNode> runningNodes();
+
+    ClusterState state();
+
+    Optional<JsonNode> profile();
+
+    Capabilities capabilities();
+}

@@ -1,0 +1,80 @@
+package io.minos.scenarios.runner;
+
+import io.minos.nemesis.fault.FaultJournal;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.liveness.internal.MajorityHeal;
+import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.plan.Place;
+import io.minos.scenarios.process.internal.ShutdownHook;
+import io.minos.scenarios.runner.internal.schedule.FaultSchedule;
+import io.minos.scenarios.scenario.Scenario;
+import org.jspecify.annotations.Nullable;
+
+/** Heals the faults that the load has left in force. An experiment then prints the state of each fault. */
+final class HealPhase {
+    private final RunContext run;
+    private final Scenario scenario;
+    private final Faults faults;
+    private final @Nullable ShutdownHook atShutdown;
+    private @Nullable FaultSchedule schedule;
+
+    /** From now on, a shutdown of the JVM heals an experiment too. */
+    HealPhase(RunContext run, Scenario scenario, Faults faults) {
+        this.run = run;
+        this.scenario = scenario;
+        this.faults = faults;
+        atShutdown = !isExperiment() ? null : new ShutdownHook("fault-states", () -> {
+            try {
+                faults.healAtExit();
+            } finally {
+                run.notices.printStates();
+            }
+        });
+    }
+
+    /** Returns whether a fault of this run can do harm that outlasts the run, or a person has stated a hypothesis. */
+    private boolean isExperiment() {
+        return !scenario.faults().isEmpty() && (Place.of(scenario.cluster()).isAttached()
+                || scenario.faultKinds().contains(FaultKind.COMMAND) || !scenario.experiment().hypothesis().isEmpty());
+    }
+
+    Faults faults() {
+        return faults;
+    }
+
+    /** Names the schedule that the next heal ends. */
+    void follow(FaultSchedule begun) {
+        schedule = begun;
+    }
+
+    /** Must be called however the load has ended. */
+    void perform() throws InterruptedException {
+        try {
+            healAll(Phase.HEAL);
+        } finally {
+            if (atShutdown != null && atShutdown.cancel()) run.notices.printStates();
+        }
+    }
+
+    void healAll(Phase phase) throws InterruptedException {
+        FaultSchedule open = schedule;
+        schedule = null;
+        try {
+            run.phases.enter(phase);
+        } finally { // The faults are healed even if the history can no longer be written.
+            if (open != null) faults.missed(open.end()).forEach(new FaultJournal(run.recorder)::missed);
+        }
+    }
+
+    /** Heals a bare majority, and resumes the load if that serves. */
+    void healMajority(TimedLoad load) throws InterruptedException {
+        if (schedule == null || run.phases.hangs().isEmpty() || load.liveness().isEmpty()) return;
+        run.phases.enter(Phase.MAJORITY);
+        var majority = new MajorityHeal(run.phases.hangs().get(), scenario.promises(), load.liveness().get(),
+                fault -> faults.hasTarget(fault) && !faults.inject(fault).targets().isEmpty());
+        if (majority.perform(schedule.freeze())) {
+            run.phases.enter(Phase.OVERTIME);
+            load.resume();
+        }
+    }
+}

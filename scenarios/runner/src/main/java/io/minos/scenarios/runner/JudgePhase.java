@@ -1,0 +1,75 @@
+package io.minos.scenarios.runner;
+
+import io.minos.checker.history.Event;
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.History;
+import io.minos.checker.history.HistoryReader;
+import io.minos.checker.interop.Recording;
+import io.minos.checker.judge.Judge;
+import io.minos.checker.registry.CheckContext;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.reports.Reports;
+import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.maelstrom.run.MaelstromHistory;
+import io.minos.scenarios.maelstrom.run.MaelstromJudge;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Reads a history back from its file, and runs the checks. */
+final class JudgePhase {
+    private JudgePhase() {}
+
+    record Result(Judgement judgement, List<Event> events) {}
+
+    /** The cluster must be stopped. The workloads' own models and checkers take part. */
+    static Result perform(RunContext run, Duration timePerCheck, List<WorkloadDefinition> workloads)
+            throws IOException {
+        run.closeHistory();
+        run.progress.phase("judging");
+        return perform(run.directory, run.cluster.logs(), timePerCheck, workloads);
+    }
+
+    static Result perform(Path directory, Map<String, Supplier<Stream<String>>> logs, Duration timePerCheck,
+            List<WorkloadDefinition> workloads) {
+        ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+        try {
+            History history = history(directory, Reports.history(directory));
+            var judge = new Judge(threads, timePerCheck).growing().withWorkloads(workloads);
+            return new Result(judge(directory, history, logs, judge), history.events());
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    /** Closes a run that did not start. If a node panicked, that is a verdict on the store and no failure of Minos. */
+    static boolean showsCrashAtStart(RunContext run, Duration timePerCheck) throws IOException {
+        run.close();
+        return judge(run.directory, history(run.directory, Reports.history(run.directory)), run.cluster.logs(),
+                new Judge(Runnable::run, timePerCheck)).verdict() == Verdict.INVALID;
+    }
+
+    static History history(Path directory, Path file) {
+        HistoryReader.run(file).filter(run -> run.has(Recording.RECORDED_AS) && !MaelstromHistory.isDescribedBy(run)).ifPresent(run -> {
+            throw new HarnessFailure(directory + " has a history that another tool recorded: check it again with " + run.path("command").asText());
+        });
+        return HistoryReader.read(file);
+    }
+
+    static Judgement judge(Path directory, History history, Map<String, Supplier<Stream<String>>> logs, Judge judge) {
+        if (MaelstromHistory.isDescribedBy(history.run())) {
+            return MaelstromJudge.judge(history.events(), judge);
+        }
+        boolean expectsLogs = !logs.isEmpty() || Files.isDirectory(directory.resolve(RunLogs.NODES));
+        return judge.judgeRun(history, expectsLogs ? CheckContext.expectingLogs(history, logs) : CheckContext.withLogs(logs));
+    }
+}

@@ -1,0 +1,91 @@
+package io.minos.scenarios.runner;
+
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.reports.Reports;
+import io.minos.scenarios.liveness.internal.HangMonitor;
+import io.minos.scenarios.liveness.internal.LeakRounds;
+import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.runner.internal.schedule.FaultSchedule;
+import io.minos.scenarios.runner.internal.schedule.RunClock;
+import io.minos.scenarios.runner.internal.schedule.ScheduleEvents;
+import io.minos.scenarios.scenario.Scenario;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Runs the load while the schedule injects the faults. A search for leaks plays several such rounds.
+ *
+ * @param endsLoad is a further reason to end the load early, and is asked again and again
+ */
+record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSupplier endsLoad) {
+    /** How much longer than planned a load may be at most, if it is not twice as long. */
+    private static final Duration OVERTIME = Duration.ofMinutes(5);
+
+    /** @param whole whether the load ran to its end, without an abort or a violation */
+    record Result(boolean whole, boolean foundViolation) {}
+
+    /** Leaves the last round's faults to the heal phase. */
+    Result perform(RunContext run, TimedLoad load, HealPhase heal, RandomGenerator random)
+            throws InterruptedException {
+        Optional<LeakRounds> leaks = run.phases.hangs().filter(any -> scenario.leaks() && load.liveness().isPresent())
+                .map(monitor -> new LeakRounds(monitor, run.progress::because));
+        if (scenario.experiment().isBounded()) heal.faults().keepTo(scenario.experiment().nodesMax());
+        load.connect(random);
+        Result result = playRound(run, load, heal, scenario.faults(), LoadEvidence.isAwaited());
+        if (result.whole() && scenario.majorityFirst()) heal.healMajority(load);
+        while (leaks.isPresent()) {
+            heal.healAll(Phase.IDLE);
+            if (!result.whole() || run.notices.hasFailedCommand() || !load.liveness().get().endRound(leaks.get())) {
+                break;
+            }
+            run.phases.enter(Phase.LOAD);
+            result = playRound(run, load, heal, leaks.get().repeated(scenario.faults()), false);
+        }
+        return result;
+    }
+
+    /** Returns whether the load runs again after the recovery, to show that the healed cluster works. */
+    boolean resumesAfter(Result result) {
+        return result.whole() && (!scenario.faults().isEmpty() || scenario.majorityFirst());
+    }
+
+    private Result playRound(RunContext run, TimedLoad load, HealPhase heal, List<FaultSpec> specs,
+            boolean awaitsEvidence) throws InterruptedException {
+        var schedule = new FaultSchedule(specs, scenario.duration(), heal.faults(), clock,
+                ScheduleEvents.of(load.state(), run.progress::invocations, heal.faults()), run.progress::faults);
+        heal.follow(schedule);
+        Path history = run.directory.resolve(Reports.HISTORY);
+        var evidence = new LoadEvidence(scenario, history, run.progress);
+        try (FailFast failFast = failsFast ? new FailFast(history, scenario.definitions()) : null) {
+            var brake = new Brake(scenario.experiment().abort(), run, schedule);
+            var stopped = new AtomicBoolean();
+            BooleanSupplier isOver = () -> {
+                stopped.compareAndSet(false, brake.isPulled() || endsLoad.getAsBoolean()
+                        || run.phases.hangs().filter(HangMonitor::hasStuckMember).isPresent()
+                        || (failFast != null && failFast.hasFoundViolation()));
+                return stopped.get();
+            };
+            long end = clock.nanos() + scenario.duration().toNanos();
+            load.workUntil(end, isOver);
+            if (!isOver.getAsBoolean() && !schedule.isThrough()) {
+                run.phases.enter(Phase.OVERTIME);
+                run.progress.because("the load is longer than planned, so that every fault has its turn");
+                load.workUntil(end + Math.max(scenario.duration().toNanos(), OVERTIME.toNanos()),
+                        () -> isOver.getAsBoolean() || schedule.isThrough());
+            }
+            if (awaitsEvidence) {
+                load.workUntil(clock.nanos() + LoadEvidence.WITHIN.toNanos(),
+                        () -> isOver.getAsBoolean() || evidence.suffices());
+            }
+            load.drain();
+            var result = new Result(!stopped.get(), failFast != null && failFast.hasFoundViolation());
+            if (failFast != null) failFast.recordIn(run.recorder, stopped.get());
+            return result;
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.minos.scenarios.runner;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.history.Recorder;
+import io.minos.scenarios.liveness.internal.HangMonitor;
+import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.workload.internal.AnsweredProbes;
+import java.util.List;
+import java.util.Optional;
+
+/** Records the phases of a history, and keeps what one phase notes for a later one. */
+final class PhaseLog {
+    private final Recorder recorder;
+    private final Progress progress;
+    private final AnsweredProbes probes = new AnsweredProbes();
+    private Optional<HangMonitor> hangs = Optional.empty();
+
+    PhaseLog(Recorder recorder, Progress progress) {
+        this.recorder = recorder;
+        this.progress = progress;
+        if (recorder instanceof HistoryWriter writer) writer.tell(probes::observe);
+    }
+
+    void enter(Phase phase) {
+        progress.phase(phase.text());
+        phase.record(recorder);
+    }
+
+    List<Action> answeredProbes() {
+        return probes.responses();
+    }
+
+    void watchForHangs(HangMonitor monitor) {
+        hangs = Optional.of(monitor);
+    }
+
+    /** Is present once the load has begun on nodes that Minos has started. */
+    Optional<HangMonitor> hangs() {
+        return hangs;
+    }
+}

@@ -1,0 +1,45 @@
+package io.minos.scenarios.runner;
+
+import io.minos.checker.history.Event;
+import io.minos.checker.history.HistoryReader;
+import io.minos.checker.interop.Recording;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.ForeignHistory;
+import io.minos.reports.Reports;
+import io.minos.scenarios.composer.internal.CommandLauncher;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.maelstrom.run.MaelstromHistory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Writes the reports, and keeps the nodes' data unless the run is VALID. */
+final class ReportPhase {
+    private ReportPhase() {}
+
+    /** @param keepData whether the data is kept after a VALID too */
+    static Judgement perform(RunContext run, JudgePhase.Result judged, boolean keepData) throws IOException {
+        report(run.directory, judged.judgement(), run.cluster.logs(), judged.events());
+        if (keepData || judged.judgement().verdict() != Verdict.VALID) {
+            run.cluster.keepData();
+        } else {
+            FileTrees.delete(run.directory.resolve(CommandLauncher.WORK));
+        }
+        return judged.judgement();
+    }
+
+    static void report(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs,
+            List<Event> events) throws IOException {
+        Path file = Reports.history(directory);
+        if (HistoryReader.run(file).filter(MaelstromHistory::isDescribedBy).isPresent()) {
+            Recording recording = MaelstromHistory.of(file.toString(), events.isEmpty() ? HistoryReader.read(file).events() : events).recording();
+            Reports.write(directory, judgement, new ForeignHistory(recording));
+        } else {
+            Reports.write(directory, judgement, logs, events);
+        }
+    }
+}

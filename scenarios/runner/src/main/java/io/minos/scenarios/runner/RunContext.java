@@ -1,0 +1,120 @@
+package io.minos.scenarios.runner;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.HistoryWriter;
+import io.minos.reports.Reports;
+import io.minos.scenarios.assertion.internal.AssertionCollector;
+import io.minos.scenarios.cluster.ClusterLifecycle;
+import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.liveness.internal.HangMonitor;
+import io.minos.scenarios.process.internal.GracePeriod;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** What the phases of one run share: its directory, its cluster and its open history. */
+final class RunContext implements Closeable {
+    final Path directory;
+    final ClusterLifecycle cluster;
+    final Progress progress;
+    final HistoryWriter recorder;
+    final FaultNotices notices;
+    final PhaseLog phases;
+    final ProcessIds ids = new ProcessIds();
+    private final AssertionCollector assertions;
+    private final boolean ownsAssertions;
+    private @Nullable StatusProbe probe;
+    private boolean stopped;
+    private boolean recording = true;
+
+    /**
+     * @param cluster not started yet; the caller closes it
+     * @param facts the run event
+     */
+    RunContext(Path directory, ClusterLifecycle cluster, ObjectNode facts, Progress progress) throws IOException {
+        this(directory, cluster, facts, progress, null);
+    }
+
+    /** @param shared the collector of a long run, whose processes outlive this segment; null for any other run */
+    RunContext(Path directory, ClusterLifecycle cluster, ObjectNode facts, Progress progress,
+            @Nullable AssertionCollector shared) throws IOException {
+        this.directory = directory;
+        this.cluster = cluster;
+        this.progress = progress;
+        Files.createDirectories(directory);
+        recorder = HistoryWriter.create(directory.resolve(Reports.HISTORY), facts);
+        notices = new FaultNotices(progress::notice);
+        recorder.tell(notices::observe);
+        phases = new PhaseLog(recorder, progress);
+        ownsAssertions = shared == null;
+        assertions = shared == null ? AssertionCollector.open(directory) : shared;
+        assertions.recordIn(recorder);
+    }
+
+    void startProbe() {
+        probe = new StatusProbe(cluster, recorder, progress);
+    }
+
+    boolean hasBegunLoad() {
+        return probe != null;
+    }
+
+    boolean isRecording() {
+        return recording;
+    }
+
+    /** Returns false if Minos is being shut down, or if nothing can recover before a person has healed a fault. */
+    boolean canRecover() {
+        return !notices.needsPerson() && !GracePeriod.hasBegun();
+    }
+
+    /** Makes {@link #close} leave the cluster running, for the next segment. */
+    void leaveRunning() {
+        stopped = true;
+    }
+
+    void stopCluster() throws IOException {
+        if (!stopped) {
+            stopped = true;
+            cluster.stop();
+        }
+    }
+
+    void closeHistory() throws IOException {
+        recording = false;
+        phases.hangs().ifPresent(HangMonitor::close);
+        try (recorder; var owned = ownsAssertions ? assertions : null) {
+            assertions.stopRecording();
+        }
+    }
+
+    void stopProbe() {
+        if (probe != null) {
+            probe.close();
+        }
+    }
+
+    /** Closes the cluster without stopping it gracefully, since faults may be in force, and closes the history. */
+    void abandon() throws IOException {
+        stopProbe();
+        stopped = true;
+        try {
+            cluster.close();
+        } finally {
+            closeHistory();
+        }
+    }
+
+    /** Stops the cluster, whatever state it is in, and closes the history. May be called again. */
+    @Override
+    public void close() throws IOException {
+        stopProbe();
+        try {
+            stopCluster();
+        } finally {
+            closeHistory();
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.minos.scenarios.runner;
+
+import io.minos.scenarios.cluster.ManagedCluster;
+import io.minos.scenarios.cluster.internal.NodeInspection;
+import io.minos.scenarios.liveness.internal.HangMonitor;
+import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.segment.Handover;
+import java.io.IOException;
+
+/** Takes a cluster to the beginning of the load. */
+final class SetupPhase {
+    private SetupPhase() {}
+
+    static void perform(RunContext run) throws IOException {
+        run.phases.enter(Phase.SETUP);
+        run.cluster.explainSlowStart(run.progress::because);
+        run.cluster.start(run.recorder, run.ids);
+        beginLoad(run);
+    }
+
+    /** Continues on a cluster that an earlier segment has left running. */
+    static void takeOver(RunContext run, ManagedCluster cluster, Handover handover) {
+        run.phases.enter(Phase.SETUP);
+        cluster.continueIn(run.recorder, run.ids);
+        handover.open(run.recorder, run.ids);
+        beginLoad(run);
+    }
+
+    private static void beginLoad(RunContext run) {
+        run.cluster.requestCounter().ifPresent(requests -> {
+            requests.reset();
+            run.recorder.tell(requests::observe);
+        });
+        run.cluster.capability(NodeInspection.class)
+                .ifPresent(nodes -> run.phases.watchForHangs(new HangMonitor(nodes, run.recorder, run.directory)));
+        run.startProbe();
+        run.phases.enter(Phase.LOAD);
+    }
+}

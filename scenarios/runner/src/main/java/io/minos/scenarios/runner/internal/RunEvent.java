@@ -1,0 +1,78 @@
+package io.minos.scenarios.runner.internal;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.internal.revision.Compactions;
+import io.minos.checker.registry.CheckSelection;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.cluster.ClusterLifecycle;
+import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.installation.Version;
+import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.runner.Options;
+import io.minos.scenarios.runner.TimedLoad;
+import io.minos.scenarios.scenario.Rate;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioContent;
+import io.minos.scenarios.scenario.Upgrades;
+import io.minos.scenarios.store.StoreProgram;
+import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** The first line of a history, which tells the judge and the reports what was run. */
+public final class RunEvent {
+    /** In this process. The first run of a JVM measures a slower client. */
+    private static final AtomicBoolean DRIVEN = new AtomicBoolean();
+
+    private RunEvent() {}
+
+    public static ObjectNode of(Plan plan, Options options, ClusterLifecycle system, TimedLoad.Source loads) {
+        Scenario scenario = plan.scenario();
+        ObjectNode facts = JsonNodeFactory.instance.objectNode()
+                .put("seed", options.seed())
+                .put("scenario", scenario.name())
+                .put(Provenance.SCENARIO_SHA256,
+                        Sha256.ofText(ScenarioContent.of(options.written(), scenario.with(plan.asked().workloads()))))
+                .put("command", options.command());
+        system.facts().forEach(facts::put);
+        system.nodes().forEach(facts.putArray("nodes")::add);
+        facts.put("version", Version.MINOS);
+        facts.put("java", Runtime.version().toString());
+        loads.describe(facts);
+        plan.describeIn(facts);
+        facts.set("rate", Rate.json(scenario.rate()));
+        facts.put("concurrency", scenario.concurrency());
+        facts.put("driver", DRIVEN.getAndSet(true) ? "warm" : "cold");
+        facts.put("durationMillis", scenario.duration().toMillis());
+        if (scenario.duration().compareTo(options.written().duration()) < 0) {
+            facts.put(Provenance.SCENARIO_DURATION, options.written().duration().toMillis());
+        }
+        scenario.tellJudge(facts);
+        if (scenario.cluster().compactsItself()) {
+            facts.put(Compactions.COMPACTS_ITSELF, true);
+        }
+        Upgrades.versions(scenario).forEach(version -> facts.withArray("upgradedTo").add(version));
+        if (scenario.faultKinds().contains(FaultKind.UPGRADE)) {
+            recordFinalProgram(scenario, facts);
+        }
+        scenario.checks().forEach(facts.putArray(CheckSelection.NAMED)::add);
+        scenario.faults().forEach(fault -> facts.withArray(CheckSelection.PLANNED_FAULTS).add(fault.kind().text()));
+        system.profile().ifPresent(copy -> facts.set(StoreProfile.FIELD, copy));
+        return facts.put("started", Instant.now().toString()); // last: the logs' timestamps are matched with the history's clock by it
+    }
+
+    /** Records which build the upgrades leave the cluster with when the load ends: a gate counts the run for it. */
+    private static void recordFinalProgram(Scenario scenario, ObjectNode facts) {
+        Set<String> targets = Upgrades.finalTargets(scenario);
+        if (targets.size() > 1) {
+            facts.put(Provenance.MIXED_VERSIONS, "true");
+            return;
+        }
+        StoreProgram program = Upgrades.program(targets.iterator().next());
+        facts.put(Provenance.FINAL_TARGET, program.name()).put(Provenance.FINAL_VERSION, program.version());
+        Sha256.ofFiles(program.files()).ifPresent(digest -> facts.put(Provenance.FINAL_SHA256, digest));
+    }
+}

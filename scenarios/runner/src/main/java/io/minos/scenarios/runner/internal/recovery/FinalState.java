@@ -1,0 +1,181 @@
+package io.minos.scenarios.runner.internal.recovery;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
+import io.minos.checker.history.Kv;
+import io.minos.checker.internal.revision.RevisionMonotonic;
+import io.minos.client.operation.Answer;
+import io.minos.client.operation.Operation;
+import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.load.FinalReads;
+import io.minos.scenarios.runner.LoadDriver;
+import io.minos.scenarios.workload.internal.FinalOperations;
+import io.minos.scenarios.workload.internal.RetryingClient;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** Reads everything back from every node. By itself it is the driver of a run that has no clients of Minos. */
+public final class FinalState implements LoadDriver {
+    /** Beyond what the check of convergence allows a member to be behind. */
+    public static final Duration ALIKE_WITHIN = Duration.ofSeconds(12);
+    /** On top of their time to live; longer than the check allows them. */
+    public static final Duration LEASES_END_WITHIN = Duration.ofSeconds(10);
+    public static final long LOOK_MILLIS = 250;
+    private static final long REREAD_MILLIS = 1_000;
+
+    private final SystemUnderTest system;
+    private final NodeRecovery recovery;
+    private final ProbeClient client;
+    private final boolean shared;
+    private final List<String> prefixes;
+    private final Map<String, Long> lastRevisions = new ConcurrentHashMap<>();
+    private boolean nodesDiffer;
+
+    /** @param prefixes of all keys that were written, besides those that the recovery writes */
+    public FinalState(SystemUnderTest system, NodeRecovery recovery, Collection<String> prefixes) {
+        this.system = system;
+        this.recovery = recovery;
+        this.client = recovery.client();
+        this.shared = system.facts().containsKey(RevisionMonotonic.SHARED);
+        this.prefixes = !system.answers(F.READ) ? List.of()
+                : Stream.concat(prefixes.stream(), Stream.of(SystemUnderTest.OWN_PREFIX)).toList();
+    }
+
+    @Override
+    public boolean awaitRecovery() throws InterruptedException {
+        return recovery.awaitRecovery();
+    }
+
+    /**
+     * Looks at the keys with this prefix until none hangs on a lease. Returns, without a complaint, when that took too long: the
+     * looks are in the history, and what they mean is for the checks to say.
+     *
+     * @param timeToLive of the leases
+     */
+    public void awaitLeasesEnd(String prefix, Duration timeToLive) throws InterruptedException {
+        long deadline = System.nanoTime() + timeToLive.plus(LEASES_END_WITHIN).toNanos();
+        List<String> nodes = system.nodes();
+        for (int look = 0; !recovery.hasLostQuorum() && System.nanoTime() < deadline; look++) {
+            Optional<Answer> answer = client.attempt(nodes.get(look % nodes.size()), Operation.request(new Action.Range(prefix)));
+            if (answer.isPresent() && answer.get().told() instanceof Action.Range range && range.kvs() != null && range.kvs().stream().allMatch(kv -> kv.lease() == 0)) {
+                return;
+            }
+            Thread.sleep(LOOK_MILLIS);
+        }
+    }
+
+    /** Reads everything from every node, and then again where the nodes' own states differ, until they agree or it is too late. */
+    @Override
+    public void readFinalState(boolean recovered) throws InterruptedException {
+        try {
+            long deadline = System.nanoTime() + ProbeClient.READ_WITHIN.toNanos();
+            readEverywhere(false, deadline);
+            awaitAgreement(readEverywhere(true, deadline));
+        } finally {
+            client.hangUp();
+        }
+    }
+
+    /**
+     * Returns the responses by prefix and node. The nodes that have recovered are read in turn, since the order is
+     * evidence. Those that are down are read meanwhile, so that their timeouts do not add up.
+     */
+    private Map<String, Map<String, Answer>> readEverywhere(boolean serializable, long deadline)
+            throws InterruptedException {
+        List<FinalReads.FinalRead> due = FinalReads.of(system.nodes(), prefixes).stream()
+                .filter(read -> read.operation().serializable() == serializable)
+                .filter(read -> !serializable || system.answers(read.operation())).toList();
+        Map<String, Map<String, Answer>> states = new ConcurrentSkipListMap<>();
+        BiConsumer<FinalReads.FinalRead, Answer> keep = (read, answer) -> states
+                .computeIfAbsent(read.operation().prefix(), absent -> new ConcurrentSkipListMap<>())
+                .put(read.node(), answer);
+        List<CompletableFuture<Void>> ofDownNodes = recovery.down().stream().map(node -> CompletableFuture.runAsync(
+                () -> readUntilSilent(due.stream().filter(read -> read.node().equals(node)).toList(), keep),
+                task -> Daemons.start("final-reads", task))).toList();
+        for (FinalReads.FinalRead read : due) {
+            if (!recovery.down().contains(read.node())) {
+                readUntil(deadline, read.node(), read.operation()).ifPresent(answer -> keep.accept(read, answer));
+            }
+        }
+        ofDownNodes.forEach(CompletableFuture::join);
+        return states;
+    }
+
+    private void readUntilSilent(List<FinalReads.FinalRead> ofNode, BiConsumer<FinalReads.FinalRead, Answer> keep) {
+        for (FinalReads.FinalRead read : ofNode) {
+            Optional<Answer> answer = readOnce(read.node(), read.operation());
+            if (answer.isEmpty()) {
+                return;
+            }
+            keep.accept(read, answer.get());
+        }
+    }
+
+    private void awaitAgreement(Map<String, Map<String, Answer>> states) throws InterruptedException {
+        long restMillis = ProbeClient.REST_MILLIS;
+        long alikeDeadline = System.nanoTime() + ALIKE_WITHIN.toNanos();
+        states.values().removeIf(this::agree);
+        for (boolean last = false; !states.isEmpty() && !last; states.values().removeIf(this::agree)) {
+            Thread.sleep(restMillis);
+            restMillis = Math.min(REREAD_MILLIS, 2 * restMillis);
+            last = System.nanoTime() > alikeDeadline;
+            states.forEach((prefix, byNode) -> byNode.replaceAll((node, before) -> readOnce(node, new Operation.FinalRead(prefix, true)).orElse(before)));
+        }
+        nodesDiffer = !states.isEmpty();
+    }
+
+    @Override
+    public boolean sawNodesDiffer() {
+        return nodesDiffer;
+    }
+
+    /** The revision of a cluster that others write to never comes to rest. */
+    private boolean agree(Map<String, Answer> byNode) {
+        return byNode.values().stream().map(answer -> List.of(new HashSet<>(kvs(answer.told())), shared ? 0L : answer.facts().revision())).distinct().count() <= 1;
+    }
+
+    private Optional<Answer> readUntil(long deadline, String node, Operation.FinalRead read) throws InterruptedException {
+        Optional<Answer> answer = readOnce(node, read);
+        while (answer.isEmpty() && System.nanoTime() < deadline) {
+            Thread.sleep(ProbeClient.REST_MILLIS);
+            answer = readOnce(node, read);
+        }
+        return answer;
+    }
+
+    private Optional<Answer> readOnce(String node, Operation.FinalRead read) {
+        Optional<Answer> answer = client.askDirectly(node, read);
+        answer.ifPresent(given -> kvs(given.told()).forEach(kv -> lastRevisions.merge(read.prefix(), kv.mod(), Math::max)));
+        return answer;
+    }
+
+    private static List<Kv> kvs(Action response) {
+        return response instanceof Action.Range range && range.kvs() != null ? range.kvs() : List.of();
+    }
+
+    /** The greatest revision at which a key that is still there was written. */
+    public long lastRevision(String prefix) {
+        return lastRevisions.getOrDefault(prefix, 0L);
+    }
+
+    /** Sends the final operations of a user's workload. */
+    public void perform(FinalOperations operations) throws InterruptedException {
+        List<String> nodes = system.nodes();
+        for (String node : nodes) {
+            Duration patience = recovery.down().contains(node) ? Duration.ZERO : ProbeClient.READ_WITHIN;
+            try (var retrying = new RetryingClient(() -> client.connect(node), client::nextProcess, patience)) {
+                operations.perform(retrying, nodes.indexOf(node), nodes.size());
+            }
+        }
+    }
+}

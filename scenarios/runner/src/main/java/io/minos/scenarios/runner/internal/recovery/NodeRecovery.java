@@ -1,0 +1,180 @@
+package io.minos.scenarios.runner.internal.recovery;
+
+import io.minos.checker.check.CrashLoop;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
+import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.client.operation.Operation;
+import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.cluster.SystemUnderTest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Waits until the nodes serve, and knows which of them never did. */
+public final class NodeRecovery {
+    private static final long POLL_MILLIS = 5;
+
+    private final SystemUnderTest system;
+    private final ProbeClient client;
+    private final RecoveryProbe recovery = new RecoveryProbe(this::serves);
+    private final RecoveryProbe reads = new RecoveryProbe(this::answersRead);
+    /** The nodes that have not served since the heal. Nothing waits for them a second time. */
+    private final Set<String> down = recovery.down();
+    /** How often each node had crashed when the recovery began. */
+    private final Map<String, Integer> crashesBefore = new HashMap<>();
+    private int written;
+
+    /** @param timeout of a request that goes by the way clients go */
+    public NodeRecovery(Duration timeout, SystemUnderTest system, Recorder recorder, ProcessIds ids) {
+        this.system = system;
+        client = new ProbeClient(timeout, system, recorder, ids, this::hasLostQuorum);
+    }
+
+    public ProbeClient client() {
+        return client;
+    }
+
+    public Set<String> down() {
+        return down;
+    }
+
+    /**
+     * Writes and reads through each node, by the way clients go, until that has succeeded everywhere or has failed for longer
+     * than the check {@code recovery} allows, which is less for nodes that exit whenever they are started.
+     *
+     * @return whether every node served
+     */
+    public boolean awaitRecovery() throws InterruptedException {
+        reads.settle();
+        recovery.begin(system.nodes());
+        down.forEach(node -> crashesBefore.put(node, system.crashesNanos(node).size()));
+        probe();
+        // The bound counts from the first attempt, and the last one has to begin after it.
+        long deadline = System.nanoTime() + RecoveryCheck.BOUND.toNanos();
+        while (collect() && System.nanoTime() - deadline < 0 && !cannotRecover()) {
+            probe();
+        }
+        recovery.settle().forEach(this::readBack);
+        if (!down.isEmpty() && !cannotRecover()) {
+            probe();
+            recovery.settle().forEach(this::readBack);
+        }
+        return down.isEmpty();
+    }
+
+    /** Writes and reads through these nodes until each has served or one has crashed. It starts no node. */
+    public boolean awaitService(List<String> nodes, Duration within) throws InterruptedException {
+        recovery.settle();
+        var probe = new RecoveryProbe(this::serves);
+        probe.begin(nodes);
+        probe.send();
+        probe.settle();
+        // The time counts from the first attempt, and the last one has to begin after it.
+        long deadline = System.nanoTime() + within.toNanos();
+        for (boolean last = false; !probe.down().isEmpty() && !last; probe.settle()) {
+            Thread.sleep(ProbeClient.REST_MILLIS);
+            last = System.nanoTime() - deadline > 0 || nodes.stream().anyMatch(system::isCrashed);
+            probe.send();
+        }
+        return probe.down().isEmpty();
+    }
+
+    /** Writes a key before a restart and reads it afterwards, and returns whether every node serves again. */
+    public boolean writeAcross(Runnable restart) throws InterruptedException {
+        String key = SystemUnderTest.OWN_PREFIX + "restart";
+        Optional<String> node = system.nodes().stream().findFirst().filter(any -> system.answers(F.READ));
+        node.ifPresent(one -> client.send(one, system::connect, ProbeClient.READ_TIMEOUT,
+                Operation.request(new Action.Write(key, "recovered-" + written++))).join());
+        restart.run();
+        boolean recovered = awaitRecovery();
+        node.ifPresent(one -> client.attempt(one, Operation.request(new Action.Read(key))));
+        return recovered;
+    }
+
+    /** Returns whether every node serves during the load, as {@link RecoveryProbe#pollRound} finds out. */
+    public boolean pollRecovery() {
+        return recovery.pollRound(system.nodes());
+    }
+
+    /** As {@link #pollRecovery}, but without writing anything. */
+    public boolean pollReads() {
+        return !system.answers(F.READ) || reads.pollRound(system.nodes());
+    }
+
+    private CompletableFuture<Boolean> answersRead(String node) {
+        return client.send(node,
+                Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + node)))
+                .thenApply(outcome -> outcome.success().isPresent());
+    }
+
+    /** Sends a write and a read together, so that the history shows for how long each of them has failed. */
+    private CompletableFuture<Boolean> serves(String node) {
+        String key = SystemUnderTest.OWN_PREFIX + node;
+        List<Operation> probes = !system.answers(F.READ) ? system.probes() : List.of(
+                Operation.request(new Action.Write(key, "recovered-" + written++)),
+                Operation.request(new Action.Read(key)));
+        return probes.stream()
+                .map(probe -> client.send(node, probe)
+                        .thenApply(outcome -> outcome.success().isPresent()))
+                .reduce(CompletableFuture.completedFuture(true),
+                        (one, other) -> one.thenCombine(other, Boolean::logicalAnd));
+    }
+
+    /** Restarts what is dead, and probes the nodes that are down. */
+    private void probe() {
+        helpOut();
+        recovery.send();
+    }
+
+    /**
+     * Takes the responses of one rest, so that a node that hangs does not delay the restarts of the others.
+     *
+     * @return whether a node is still down
+     */
+    private boolean collect() throws InterruptedException {
+        long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ProbeClient.REST_MILLIS);
+        while (!down.isEmpty() && System.nanoTime() - until < 0) {
+            Thread.sleep(POLL_MILLIS);
+            recovery.collect().forEach(this::readBack);
+        }
+        return !down.isEmpty();
+    }
+
+    private void readBack(String node) {
+        if (system.answers(F.READ)) {
+            client.attempt(node,
+                    Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + node)));
+        }
+    }
+
+    /** Returns whether all nodes that are still down, or a majority of the cluster, are in a crash loop. */
+    private boolean cannotRecover() {
+        return hasLostQuorum() || down.stream().allMatch(this::isInCrashLoop);
+    }
+
+    /** Returns whether a majority is dead for good, so that nothing is left to wait for. */
+    public boolean hasLostQuorum() {
+        return down.stream().filter(this::isInCrashLoop).count() > system.nodes().size() / 2;
+    }
+
+    private boolean isInCrashLoop(String node) {
+        List<Long> crashes = system.crashesNanos(node);
+        return CrashLoop.isShownBy(crashes.subList(crashesBefore.getOrDefault(node, crashes.size()), crashes.size()));
+    }
+
+    public void helpOut() {
+        try {
+            system.recover();
+        } catch (IOException e) {
+            // tried again until the deadline; the node's log and the missing final reads tell the rest
+        }
+    }
+}

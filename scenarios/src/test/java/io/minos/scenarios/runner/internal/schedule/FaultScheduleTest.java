@@ -1,0 +1,83 @@
+package io.minos.scenarios.runner.internal.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minos.nemesis.fault.ClusterState;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Moment;
+import io.minos.scenarios.runner.Faults;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioFile;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Timed faults and faults that wait for an event, each on its own thread, in virtual time. */
+@Timeout(60)
+class FaultScheduleTest implements Faults {
+    private final VirtualClock clock = new VirtualClock();
+    private final List<String> calls = new CopyOnWriteArrayList<>();
+
+    @Test
+    void an_event_triggers_its_fault_while_a_timed_fault_is_in_force() throws InterruptedException {
+        assertThat(play(Duration.ofSeconds(12))).isEmpty();
+        assertThat(calls).containsExactly("10 pause", "12 kill", "15 heal kill", "20 heal pause");
+    }
+
+    @Test
+    void a_fault_whose_event_never_comes_is_reported() throws InterruptedException {
+        assertThat(play(Duration.ofHours(1))).extracting(FaultSpec::kind).containsExactly(FaultKind.KILL);
+        assertThat(calls).containsExactly("10 pause", "20 heal pause");
+    }
+
+    private List<FaultSpec> play(Duration eventAt) throws InterruptedException {
+        Scenario scenario = ScenarioFile.parse("test", """
+                name: test
+                duration: 30s
+                workloads: [{kind: set}]
+                faults: [{kind: pause, target: n1, at: 10s, for: 10s}, {kind: kill, when: {logLine: snap}, for: 3s}]
+                """);
+        var sensor = new ScheduleEvents.Sensor(timeout -> Optional.of(new Moment.Seen(Optional.empty(), "snap"))
+                .filter(seen -> clock.nanos() >= eventAt.toNanos()), () -> {});
+        var schedule = new FaultSchedule(scenario.faults(), scenario.duration(), this, clock,
+                new ScheduleEvents(ClusterState.UNKNOWN, () -> 0, event -> Optional.of(sensor)), text -> {});
+        while (clock.nanos() < scenario.duration().toNanos()) clock.advance(Duration.ofMillis(100));
+        clock.release();
+        return schedule.end();
+    }
+
+    private void note(String call) {
+        calls.add(Duration.ofNanos(clock.nanos()).toSeconds() + " " + call);
+    }
+
+    @Override
+    public Injected inject(FaultSpec spec) {
+        note(spec.kind().text());
+        return new Injected() {
+            @Override
+            public String describe() {
+                return spec.kind().text();
+            }
+
+            @Override
+            public void heal() {
+                note("heal " + describe());
+            }
+        };
+    }
+
+    @Override
+    public boolean hasTarget(FaultSpec spec) {
+        return true;
+    }
+
+    @Override
+    public void observe() {}
+
+    @Override
+    public void healAll() {}
+}
