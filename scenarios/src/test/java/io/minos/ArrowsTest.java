@@ -4,6 +4,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyO
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -13,6 +14,10 @@ import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Ruling;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.cluster.ClusterLifecycle;
+import io.minos.scenarios.runner.LoadDriver;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +29,48 @@ class ArrowsTest {
             .withImportOption(location -> !location.contains(TESTS))
             .importPackages("io.minos.checker", "io.minos.client", "io.minos.nemesis", "io.minos.reports", "io.minos.scenarios", "io.minos.node",
                     "io.minos.sql");
+
+    /** The runner's rooms from the bottom up, with their packages. The longest name that fits a package counts. */
+    private static final List<Map.Entry<String, String>> ROOMS = List.of(
+            Map.entry("support", "files logs assertion maelstrom"),
+            Map.entry("scenario", "scenario catalogue plan generator workload etcd"),
+            Map.entry("clusters", "cluster attach store.program maelstrom.network etcd.internal.attach"),
+            Map.entry("one run", "runner load segment liveness composer etcd.internal.run maelstrom.workload"
+                    + " maelstrom.run maelstrom.cluster"),
+            Map.entry("many runs", "hunt draw sweep shrink suite policy baseline"),
+            Map.entry("launch", "launch console doctor BugHunt ScenarioRun"));
+
+    private static boolean isOfRunner(JavaClass type) {
+        return !type.getSimpleName().equals("package-info") && type.getSource()
+                .filter(source -> source.getUri().toString().matches(".*/(runner/target|scenarios-runner)/.*")).isPresent();
+    }
+
+    private static int room(JavaClass type) {
+        String name = type.getName().replace("io.minos.scenarios.", "").replaceFirst("\\$.*", "");
+        for (; !name.isEmpty(); name = name.replaceFirst("\\.?[^.]+$", "")) {
+            for (int room = 0; room < ROOMS.size(); room++) {
+                if (List.of(ROOMS.get(room).getValue().split(" ", -1)).contains(name)) return room;
+            }
+        }
+        throw new AssertionError(type.getName() + " is in no room; add its package to ROOMS");
+    }
+
+    @Test
+    void a_room_of_the_runner_uses_only_rooms_below_it() {
+        List<JavaClass> runner = MINOS.stream().filter(ArrowsTest::isOfRunner).toList();
+
+        assertThat(runner).hasSizeGreaterThan(300);
+        assertThat(runner.stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(use -> isOfRunner(use.getTargetClass()) && room(use.getTargetClass()) > room(use.getOriginClass())))
+                .isEmpty();
+    }
+
+    @Test
+    void no_cluster_and_no_load_is_asked_for_its_class() {
+        assertThat(MINOS.stream().flatMap(type -> type.getInstanceofChecks().stream())
+                .filter(check -> check.getRawType().isAssignableTo(ClusterLifecycle.class)
+                        || check.getRawType().isAssignableTo(LoadDriver.class))).as("ask for a capability").isEmpty();
+    }
 
     /** A forwarder may point in any direction, since nothing that is in use depends on it. */
     private static boolean isDeprecated(JavaClass type) {
@@ -69,6 +116,8 @@ class ArrowsTest {
                         resideInAPackage("io.minos.nemesis.fault"))
                 // These released types use the engine of excuses, which reads the Guarantees in their package.
                 .ignoreDependency(belongToAnyOf(Ruling.class, ExcusingCheck.class), resideInAPackage("..internal.excuse"))
+                // The parts of a run implement and take its released types.
+                .ignoreDependency(resideInAPackage("..runner.internal.."), resideInAPackage("io.minos.scenarios.runner"))
                 // only the deprecated Front.bind and Front.start
                 .ignoreDependency("io.minos.node.front.Front", "io.minos.node.front.port.ClientPort")
                 .check(MINOS);

@@ -13,6 +13,7 @@ import java.util.Objects;
 
 /** The rows of the coverage table, which are those of etcd's schema. */
 public final class CoverageRows {
+    public static final String NO_SUCH_ROW = "etcd's API has no such RPC, field or enum value";
     private static final Map<String, String> NOT_GENERATED = read("not-generated.txt");
     private static final Map<String, String> ALWAYS_REFUSED = read("always-refused.txt");
     private static final List<String> NAMES = ApiSchema.ETCD.names();

@@ -13,6 +13,7 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Store;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.reports.Reports;
+import io.minos.scenarios.runner.internal.schedule.StoppableFaults;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.nio.file.Path;
 import java.time.Duration;

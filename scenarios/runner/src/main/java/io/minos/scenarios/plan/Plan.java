@@ -16,7 +16,6 @@ import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.reports.Caveats;
 import io.minos.reports.runs.Provenance;
-import io.minos.scenarios.etcd.internal.EtcdPhrases;
 import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.KnownBugTriggers;
@@ -28,6 +27,7 @@ import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.SimpleStore;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.store.internal.StoreRequirements;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -380,7 +380,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         if (asked.workloads(Workload.Watch.class).anyMatch(watch -> watch.perStream() > 1)
                 && scenario.workloads(Workload.Watch.class).anyMatch(watch -> watch.perStream() == 1)) {
             sentences.add("Only whole prefixes are watched: the store does not support "
-                    + EtcdPhrases.OTHER_WATCHES + ".");
+                    + StoreRequirements.OF_FILTERED_WATCHES + ".");
         }
         if (!skippedChecks.isEmpty()) {
             sentences.add("Skipped checks: " + grouped(skippedChecks) + ".");

@@ -4,11 +4,11 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.OperatorAction;
-import io.minos.scenarios.etcd.internal.EtcdPhrases;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.store.ReplicatedProgram;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.internal.StoreRequirements;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +16,6 @@ import java.util.function.Predicate;
 
 /** What a store allows, wherever it runs. */
 public final class StoreOffer implements Offer {
-
     private final Set<Capability> capabilities;
     private final Predicate<String> operations;
     private final Optional<StoreProgram> installed;
@@ -75,21 +74,9 @@ public final class StoreOffer implements Offer {
         }
         boolean hidesLeader = capability == Capability.LEADER && !installed.map(StoreProgram::tellsLeader).orElse(true);
         if (hidesLeader || (Capability.ofStores().contains(capability) && !capabilities.contains(capability))) {
-            return Lack.byNature("needs " + describe(capability) + ", which the store does not have");
+            return Lack.byNature("needs " + StoreRequirements.of(capability) + ", which the store does not have");
         }
         return installed.flatMap(program -> program.missing(capability)).flatMap(Lack::withRemedy);
-    }
-
-    private static String describe(Capability capability) {
-        return switch (capability) {
-            case CLOCKS -> "a request that shows the node's wall clock";
-            case NAMES -> "a configuration that names its peers by host name";
-            case LEADER -> "a request that names the leader";
-            case MEMBERS -> EtcdPhrases.MEMBERSHIP_API + " or an operator action";
-            case OPERATORS -> EtcdPhrases.MAINTENANCE_API + " or an operator action";
-            case FAILPOINTS -> "gofail's failpoints";
-            default -> EtcdPhrases.MAINTENANCE_API;
-        };
     }
 
     @Override

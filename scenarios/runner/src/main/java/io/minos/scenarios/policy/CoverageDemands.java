@@ -5,7 +5,6 @@ import io.minos.checker.verdict.ApiCoverage;
 import io.minos.client.coverage.CoverageRows;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.gate.CoverageDemand;
-import io.minos.scenarios.etcd.internal.EtcdPhrases;
 import io.minos.scenarios.scenario.Fields;
 import io.minos.scenarios.scenario.Spelling;
 import java.util.Arrays;
@@ -81,8 +80,7 @@ final class CoverageDemands {
 
     private static String row(Fields.Element element, String given) {
         return CoverageRows.names().stream().filter(given::equalsIgnoreCase).findFirst().orElseThrow(
-                () -> element.complaint("cannot be \"" + element.text() + "\": " + EtcdPhrases.API
-                        + " has no such RPC, field or enum value" + hint(given)
+                () -> element.complaint("cannot be \"" + element.text() + "\": " + CoverageRows.NO_SUCH_ROW + hint(given)
                         + "; write a name such as Range.limit, as result.json has them"));
     }
 

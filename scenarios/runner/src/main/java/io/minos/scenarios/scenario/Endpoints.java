@@ -2,12 +2,11 @@ package io.minos.scenarios.scenario;
 
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.scenarios.etcd.internal.EtcdPhrases;
+import io.minos.scenarios.etcd.internal.MemberUrls;
 import io.minos.scenarios.scenario.internal.StoreUrls;
 import io.minos.scenarios.store.AttachableStore;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +22,6 @@ import java.util.stream.IntStream;
 public record Endpoints(List<URI> urls) {
     /** A cluster that runs already, as a target: this and the URLs. */
     static final String TARGET = "attach:";
-    private static final String EXAMPLE = "http://10.0.0.1:2379,http://10.0.0.2:2379";
 
     public Endpoints {
         urls = List.copyOf(urls);
@@ -38,31 +36,7 @@ public record Endpoints(List<URI> urls) {
      */
     public static Endpoints parse(String text) {
         List<String> own = StoreUrls.split(text);
-        if (!own.isEmpty()) {
-            return new Endpoints(own.stream().map(StoreUrls::encoded).toList());
-        } else if (text.contains("@")) {
-            throw new IllegalArgumentException("must be URLs without a user or a password; give those by --user and "
-                    + EtcdPhrases.PASSWORD_VARIABLE);
-        }
-        List<URI> urls = new ArrayList<>();
-        for (String one : text.split(",", -1)) {
-            urls.add(parsed(one.strip()));
-        }
-        return new Endpoints(urls);
-    }
-
-    private static URI parsed(String text) {
-        try {
-            URI url = URI.create(text.contains("://") ? text : "http://" + text);
-            boolean complete = List.of("http", "https").contains(url.getScheme()) && url.getHost() != null && url.getPort() > 0;
-            boolean more = !List.of("", "/").contains(url.getRawPath()) || url.getRawQuery() != null || url.getRawFragment() != null;
-            if (complete && !more) {
-                return URI.create(url.getScheme() + "://" + url.getRawAuthority());
-            }
-        } catch (IllegalArgumentException e) {
-            // the complaint below serves both
-        }
-        throw new IllegalArgumentException("must be the URLs of the members, such as " + EXAMPLE + ", not \"" + text + "\"");
+        return new Endpoints(own.isEmpty() ? MemberUrls.parse(text) : own.stream().map(StoreUrls::encoded).toList());
     }
 
     /** Those that the target of a scenario's cluster names; empty: the cluster is to be started. */

@@ -1,4 +1,4 @@
-/** The workloads whose requests are messages of etcd's API. */
+/** What only stores with etcd's API have. */
 @NullMarked
 package io.minos.scenarios.etcd.internal;
 

@@ -67,16 +67,19 @@ public record AttachedRun(RunEnvironment environment, Plan plan, String store, l
     public Judgement perform(Path directory, PrintWriter terminal, PrintWriter cleanup) {
         var options = new Options(scenario(), seed, again, directory, false, failFast, checkTime, written);
         List<String> lastLines = new ArrayList<>();
+        var narration = new RunNarration(environment, options, terminal);
+        narration.begin(store, plan.differences());
         try {
-            return ToldRun.perform(environment, options, store, String.join("\n", plan.differences()),
-                    terminal, told -> perform(told, terminal, cleanup, lastLines::add));
+            return narration.end(attachAndRun(options, terminal, cleanup, lastLines::add));
+        } catch (Exception | Error e) {
+            throw narration.failed(e);
         } finally {
             lastLines.forEach(cleanup::println);
             cleanup.flush();
         }
     }
 
-    private Judgement perform(Options options, PrintWriter terminal, PrintWriter cleanup, Consumer<String> removed)
+    private Judgement attachAndRun(Options options, PrintWriter terminal, PrintWriter cleanup, Consumer<String> removed)
             throws Exception {
         var progress = ProgressLine.withNotices(terminal);
         try (var cluster = opener.open(options.directory());

@@ -75,7 +75,7 @@ public final class IoPointLearning {
         String again = environment.line("run", file.toString()).with("--classpath", ClassPath.option(() -> scenario))
                 .toString();
         new PlannedRun(environment, Plan.of(scenario, program, false), 1, SEED, again, program, Optional.empty(), false,
-                false, RunRequest.TIME_PER_CHECK, scenario, () -> { })
+                false, RunRequest.TIME_PER_CHECK, scenario)
                 .perform(run, new PrintWriter(Writer.nullWriter()));
         IoPoints points = IoPoints.ofTraces(run.resolve("commands"));
         if (points.points().isEmpty()) {

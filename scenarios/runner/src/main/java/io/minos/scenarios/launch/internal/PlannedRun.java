@@ -39,8 +39,8 @@ import java.util.SplittableRandom;
  * @param written the scenario as its file has it
  */
 record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed, String again, StoreProgram program,
-        Optional<URI> toxiproxy, boolean keep, boolean failFast, Duration checkTime, Scenario written,
-        Runnable nodesStopped) implements RunSeries.Part {
+        Optional<URI> toxiproxy, boolean keep, boolean failFast, Duration checkTime, Scenario written)
+        implements RunSeries.Part {
     /** As directories are called. */
     @Override
     public String name() {
@@ -52,28 +52,82 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
         return plan.scenario().expectedRunTime().multipliedBy(segments);
     }
 
-    /** Runs, judges and says how it ended. */
     @Override
     public Judgement perform(Path directory, PrintWriter terminal) {
-        var options = new Options(plan.scenario(), seed, again, directory, keep, failFast, checkTime, written);
-        PrintWriter narration = RootlessRun.isChild() ? new PrintWriter(Writer.nullWriter()) : terminal;
+        return perform(directory, terminal, () -> { });
+    }
+
+    @Override
+    public Judgement perform(Path directory, PrintWriter terminal, Runnable nodesStopped) {
+        PrintWriter out = RootlessRun.isChild() ? new PrintWriter(Writer.nullWriter()) : terminal;
         List<String> remarks = new ArrayList<>(plan.differences());
         if (segments > 1) {
             remarks.add(0, "This load runs " + segments + " times on the same cluster, and each segment is checked as it ends.");
         }
-        return ToldRun.perform(environment, options, program.name(), String.join("\n", remarks), narration, told -> {
-            try (var interruption = new Interruption(narration, () -> "the nodes are stopped, and what was recorded is in " + directory)) {
-                Judgement judgement = perform(told, terminal);
-                saveScenario(directory, judgement, narration); // not before: a second JVM needs an empty directory
-                return judgement;
+        var narration = new RunNarration(environment, options(directory), out);
+        narration.begin(program.name(), remarks);
+        try {
+            Judgement judgement;
+            try (var interruption = new Interruption(out, () -> "the nodes are stopped, and what was recorded is in " + directory)) {
+                var spec = new ClusterSpec(program, plan.scenario(), recording(directory).resolve("nodes"), toxiproxy,
+                        new SplittableRandom(seed).split());
+                judgement = placeCluster(RootlessRun.inherited(spec), directory, terminal, nodesStopped);
+                saveScenario(directory, judgement, out); // not before: a second JVM needs an empty directory
             }
-        });
+            return narration.end(judgement);
+        } catch (Exception | Error e) {
+            throw narration.failed(e);
+        }
     }
 
-    @Override
-    public Judgement perform(Path directory, PrintWriter terminal, Runnable listener) {
-        return new PlannedRun(environment, plan, segments, seed, again, program, toxiproxy, keep, failFast, checkTime,
-                written, listener).perform(directory, terminal);
+    /** Runs in this JVM, or in a second one if namespaces need that. A bypass of the proxies leads here again. */
+    private Judgement placeCluster(ClusterSpec spec, Path directory, PrintWriter terminal, Runnable nodesStopped)
+            throws Exception {
+        if (RootlessRun.isNeededFor(spec.cluster())) {
+            return environment.ownsProcess() ? RootlessRun.perform(spec, options(directory), terminal)
+                    : LaunchedRun.perform(again, directory);
+        }
+        boolean sweeps = !plan.scenario().sweep().isZero();
+        if (sweeps && segments > 1) {
+            throw new ScenarioException("a long run cannot be swept; remove sweep, or shorten the run");
+        }
+        return BypassRestart.perform(sweeps ? spec.withPowerCuts() : spec, terminal::println,
+                cluster -> environment.supervise(() -> sweeps ? sweep(cluster, directory, terminal)
+                        : run(cluster, options(directory), terminal, nodesStopped), cluster),
+                inNamespaces -> placeCluster(inNamespaces, directory, terminal, nodesStopped));
+    }
+
+    private Judgement run(ManagedCluster cluster, Options options, PrintWriter terminal, Runnable nodesStopped)
+            throws Exception {
+        var progress = ProgressLine.withNotices(terminal);
+        progress.whenNodesStop(nodesStopped);
+        try (var printer = ProgressLine.printer(progress::line, terminal)) {
+            if (segments > 1) {
+                return new LongRun(plan, options, segments, cluster, progress, line -> {
+                    ProgressLine.clear();
+                    terminal.println(PlainText.line(line));
+                }).perform();
+            }
+            return new Run(plan, options, cluster, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
+        }
+    }
+
+    private Judgement sweep(ManagedCluster cluster, Path directory, PrintWriter terminal) throws Exception {
+        var sweep = new RecoverySweep(plan, options(recording(directory)),
+                new RecoverySweep.Limits(plan.scenario().sweep(), RecoverySweep.STATES_MAX, true, false),
+                environment.baseline(), new SweepConsole(terminal));
+        sweep.perform(cluster);
+        cluster.close();
+        return sweep.moveTo(directory);
+    }
+
+    private Options options(Path directory) {
+        return new Options(plan.scenario(), seed, again, directory, keep, failFast, checkTime, written);
+    }
+
+    /** Returns where the cluster runs, which for a sweep is not where the result goes. */
+    private Path recording(Path directory) {
+        return plan.scenario().sweep().isZero() ? directory : directory.resolve("sweep").resolve(RecoverySweep.RECORDING);
     }
 
     /** A full disk must not turn a violation into a failure of Minos. */
@@ -85,60 +139,6 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
                 throw e;
             }
             terminal.println("The scenario could not be saved in " + directory + ": " + e.getMessage());
-        }
-    }
-
-    private Judgement perform(Options options, PrintWriter terminal) throws Exception {
-        var spec = new ClusterSpec(program, plan.scenario(), recording(options).resolve("nodes"), toxiproxy,
-                new SplittableRandom(seed).split());
-        return perform(RootlessRun.inherited(spec), options, terminal);
-    }
-
-    private Judgement perform(ClusterSpec spec, Options options, PrintWriter terminal) throws Exception {
-        if (RootlessRun.isNeededFor(spec.cluster())) {
-            return environment.ownsProcess() ? RootlessRun.perform(spec, options, terminal)
-                    : LaunchedRun.perform(options.command(), options.directory());
-        }
-        if (!plan.scenario().sweep().isZero()) {
-            return sweep(spec, options, terminal);
-        }
-        return BypassRestart.perform(spec, terminal::println,
-                cluster -> environment.supervise(() -> perform(cluster, options, terminal), cluster),
-                again -> perform(again, options, terminal));
-    }
-
-    /** Returns where the cluster runs, which for a sweep is not where the result goes. */
-    private Path recording(Options options) {
-        return plan.scenario().sweep().isZero() ? options.directory()
-                : options.directory().resolve("sweep").resolve(RecoverySweep.RECORDING);
-    }
-
-    private Judgement sweep(ClusterSpec spec, Options options, PrintWriter terminal) throws Exception {
-        if (segments > 1) {
-            throw new ScenarioException("a long run cannot be swept; remove sweep, or shorten the run");
-        }
-        var sweep = new RecoverySweep(plan,
-                new Options(plan.scenario(), seed, again, recording(options), keep, failFast, checkTime, written),
-                new RecoverySweep.Limits(plan.scenario().sweep(), RecoverySweep.STATES_MAX, true, false),
-                environment.baseline(), terminal);
-        return BypassRestart.perform(spec.withPowerCuts(), terminal::println, cluster -> environment.supervise(() -> {
-            sweep.perform(cluster);
-            cluster.close();
-            return sweep.moveTo(options.directory());
-        }, cluster), again -> perform(again, options, terminal));
-    }
-
-    private Judgement perform(ManagedCluster cluster, Options options, PrintWriter terminal) throws Exception {
-        var progress = ProgressLine.withNotices(terminal);
-        progress.whenNodesStop(nodesStopped);
-        try (var printer = ProgressLine.printer(progress::line, terminal)) {
-            if (segments > 1) {
-                return new LongRun(plan, options, segments, cluster, progress, line -> {
-                    ProgressLine.clear();
-                    terminal.println(PlainText.line(line));
-                }).perform();
-            }
-            return new Run(plan, options, cluster, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
         }
     }
 }

@@ -67,8 +67,9 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
         }
         try (var interruption = new Interruption(terminal, () -> "the states so far are in " + directory)) {
             ScenarioCopy.write(Files.createDirectories(recording), plan.scenario(), seed);
-            return perform(RootlessRun.inherited(spec),
-                    new RecoverySweep(plan, options, limits, environment.baseline(), terminal), options, terminal);
+            return placeCluster(RootlessRun.inherited(spec),
+                    new RecoverySweep(plan, options, limits, environment.baseline(), new SweepConsole(terminal)),
+                    options, terminal);
         } catch (ScenarioException e) {
             throw e;
         } catch (Exception e) {
@@ -76,7 +77,7 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
         }
     }
 
-    private static int perform(ClusterSpec spec, RecoverySweep sweep, Options options, PrintWriter terminal)
+    private static int placeCluster(ClusterSpec spec, RecoverySweep sweep, Options options, PrintWriter terminal)
             throws Exception {
         if (RootlessRun.isNeededFor(spec.cluster())) {
             return RootlessRun.repeat(options.command(), spec.bypass().orElse(""),
@@ -86,6 +87,6 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
             int exitCode = sweep.perform(cluster).exitCode();
             sweep.conclude();
             return exitCode;
-        }, again -> perform(again, sweep, options, terminal));
+        }, again -> placeCluster(again, sweep, options, terminal));
     }
 }

@@ -84,7 +84,7 @@ public final class RunPlanner {
             Preloading.digest(program);
         }
         return new Planned(plan, segments, (seed, again) -> new PlannedRun(environment, plan, segments, seed, again,
-                program, toxiproxy, keep, failFast, checkTime, written, () -> { }));
+                program, toxiproxy, keep, failFast, checkTime, written));
     }
 
     private static Plan remarked(Plan plan, Optional<String> remark) {

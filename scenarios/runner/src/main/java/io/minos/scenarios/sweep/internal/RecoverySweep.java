@@ -17,17 +17,15 @@ import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.cluster.ManagedCluster;
-import io.minos.scenarios.console.internal.Conclusion;
-import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.Options;
+import io.minos.scenarios.runner.Progress;
 import io.minos.scenarios.runner.Run;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -56,23 +54,33 @@ public final class RecoverySweep {
      */
     public record Limits(Duration time, int states, boolean failFast, boolean posix) {}
 
+    /** Shows a sweep to the user. */
+    public interface Display {
+        /** Performs the recorded run, and shows its progress. */
+        Judgement follow(Function<Progress, Run> run) throws IOException, InterruptedException;
+
+        void conclude(Judgement judgement, Path run);
+
+        void print(String line);
+    }
+
     private final Plan plan;
     private final Options options;
     private final Limits limits;
     private final Baseline baseline;
     private final Path directory;
-    private final PrintWriter terminal;
+    private final Display display;
     private List<RecordedDisk> disks = List.of();
     private long originNanos;
     private Optional<SweepResult> ended = Optional.empty();
 
     /** @param options of the recorded run, whose directory is {@link #RECORDING} in the sweep's */
-    public RecoverySweep(Plan plan, Options options, Limits limits, Baseline baseline, PrintWriter terminal) {
+    public RecoverySweep(Plan plan, Options options, Limits limits, Baseline baseline, Display display) {
         this.plan = plan;
         this.options = options;
         this.limits = limits;
         this.baseline = baseline;
-        this.terminal = terminal;
+        this.display = display;
         directory = options.directory().resolveSibling("");
     }
 
@@ -116,12 +124,11 @@ public final class RecoverySweep {
     /** Prints the findings of a sweep that has been performed. */
     public void conclude() throws IOException {
         if (ended.isPresent()) {
-            ended.get().lines(directory).forEach(this::print);
+            ended.get().lines(directory).forEach(display::print);
             return;
         }
-        Conclusion.print(terminal, JudgementFile.read(options.directory().resolve(Reports.RESULT)),
-                options.directory());
-        print(NOT_SWEPT);
+        display.conclude(JudgementFile.read(options.directory().resolve(Reports.RESULT)), options.directory());
+        display.print(NOT_SWEPT);
     }
 
     /**
@@ -143,13 +150,10 @@ public final class RecoverySweep {
     }
 
     private Judgement record(ManagedCluster cluster) throws IOException, InterruptedException {
-        var progress = ProgressLine.withNotices(terminal);
-        try (var printer = ProgressLine.printer(progress::line, terminal)) {
-            return new Run(plan, options, cluster, (recorder, random) -> {
-                originNanos = ((HistoryWriter) recorder).originNanos();
-                return Faults.of(cluster.nemesis(recorder, random));
-            }, progress).perform();
-        }
+        return display.follow(progress -> new Run(plan, options, cluster, (recorder, random) -> {
+            originNanos = ((HistoryWriter) recorder).originNanos();
+            return Faults.of(cluster.nemesis(recorder, random));
+        }, progress));
     }
 
     private long nanosOf(Phase phase, History history) {
@@ -178,7 +182,7 @@ public final class RecoverySweep {
             doubts.add("The recorded run is " + Headline.of(recorded).line());
         }
         var result = new SweepResult(options.command(), points.count(), notes(journals, toNanos), doubts, baseline);
-        print("The recorded run has " + Quantity.of(points.count(), "crash point") + ".");
+        display.print("The recorded run has " + Quantity.of(points.count(), "crash point") + ".");
         long endNanos = System.nanoTime() + limits.time().toNanos();
         while (result.size() < limits.states() && System.nanoTime() - endNanos < 0
                 && !result.isInexact() && !(limits.failFast() && result.hasNewFinding())) {
@@ -218,7 +222,7 @@ public final class RecoverySweep {
         } else {
             trial.keep(crash, judgement, inexact.isEmpty(), directory.resolve(name));
         }
-        print(state.line());
+        display.print(state.line());
         result.write(directory, false);
     }
 
@@ -254,10 +258,5 @@ public final class RecoverySweep {
                     + " a later sync saves such changes too; --posix tests without that.");
         }
         return notes;
-    }
-
-    private void print(String line) {
-        ProgressLine.clear();
-        terminal.println(line.replaceAll("\\p{Cntrl}", "?"));
     }
 }

@@ -7,17 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Faults of which no more is injected from one moment on. An injection that is under way is cut short then, since its heal comes next. */
-final class StoppableFaults implements Faults {
+public final class StoppableFaults implements Faults {
     private final Faults faults;
     private @Nullable Thread injecting;
     private boolean stopped;
 
-    StoppableFaults(Faults faults) {
+    public StoppableFaults(Faults faults) {
         this.faults = faults;
     }
 
     /** From any thread. */
-    synchronized void stop() {
+    public synchronized void stop() {
         stopped = true;
         interrupt();
     }
