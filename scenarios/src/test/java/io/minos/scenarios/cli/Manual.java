@@ -49,7 +49,8 @@ final class Manual {
     private static void collect(Path directory, List<Path> files) {
         for (Path entry : entries(directory)) {
             String name = entry.getFileName().toString();
-            if (Files.isDirectory(entry) && !OTHERS_DIRECTORIES.contains(name)) {
+            boolean isPackage = entry.endsWith("io/minos/reports/runs");
+            if (Files.isDirectory(entry) && (isPackage || !OTHERS_DIRECTORIES.contains(name))) {
                 collect(entry, files);
             } else if (Files.isRegularFile(entry)) {
                 files.add(entry);

@@ -12,13 +12,24 @@ import io.minos.scenarios.sim.search.MutantSearch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.StringTokenizer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The manual is short, its lists are complete, and its examples parse. */
 class ReadmeTest {
     private static final Path README = Path.of("README.md");
     private static final Path DOCS = Path.of("docs");
+    private static final Path ARCHITECTURE = DOCS.resolve("ARCHITECTURE.md");
+    /** A class in backticks, perhaps after its package or directory, and before a member or {@code .java}. */
+    private static final Pattern CLASS =
+            Pattern.compile("`(?:[^`\\s]*[a-z][./])??([A-Z]+[a-z0-9]\\w*)(?:\\.java|\\.(\\w+)(?:\\(\\))?)?`");
+    /** These belong to libraries, and to the APIs of etcd and Kubernetes. */
+    private static final Set<String> OTHER_NAMES = Set.of("Optional", "ServiceLoader", "ObjectMapper",
+            "Range", "AuthDisable", "MemberPromote", "NotOlderThan", "Exact");
     private static final int TWO_SCREENS = 95;
     private static final int WORDS_MAX = 28_000;
     private static final String SMALL = "name: small\nworkloads: [{kind: register}]\n";
@@ -26,6 +37,7 @@ class ReadmeTest {
     @Test
     void the_manual_stays_within_its_limit_of_words() {
         int words = Manual.pages().stream().filter(page -> page.equals(README) || DOCS.equals(page.getParent()))
+                .filter(page -> !page.equals(ARCHITECTURE))
                 .mapToInt(page -> new StringTokenizer(Manual.text(page)).countTokens()).sum();
 
         assertThat(words).as("the manual's words; leave something out, and do not compress").isBetween(1, WORDS_MAX);
@@ -55,6 +67,22 @@ class ReadmeTest {
         assertThat(MutantSearch.catalogue()).isNotEmpty().allSatisfy(bug -> assertThat(Manual.text(Path.of("node/mutants/README.md"))).contains("\n| `" + bug.id() + "` |"));
         assertThat(MutantSearch.setAside()).isNotEmpty().doesNotContainAnyElementsOf(MutantSearch.catalogue())
                 .allMatch(bug -> Manual.text(Path.of("node/mutants/README.md")).contains("\n| `" + bug.id() + "` |"));
+    }
+
+    @Test
+    void the_classes_that_the_pages_for_contributors_name_exist() {
+        Map<String, List<Path>> sources = Manual.files().stream()
+                .filter(file -> file.toString().endsWith(".java") && !file.toString().contains("/deprecated/"))
+                .collect(Collectors.groupingBy(file -> file.getFileName().toString().replace(".java", "")));
+        List<Path> pages = Manual.pages().stream()
+                .filter(page -> page.toString().matches("(.*/)?(README|CONTRIBUTING|ARCHITECTURE)\\.md")).toList();
+
+        assertThat(pages).contains(ARCHITECTURE);
+        assertThat(pages.stream().flatMap(page -> CLASS.matcher(Manual.text(page)).results()
+                .filter(name -> !OTHER_NAMES.contains(name.group(1)))
+                .filter(name -> sources.getOrDefault(name.group(1), List.of()).stream()
+                        .noneMatch(file -> name.group(2) == null || Manual.text(file).contains(name.group(2))))
+                .map(name -> page + ": " + name.group()))).as("names without a source file, or not in it").isEmpty();
     }
 
     @Test
