@@ -72,6 +72,7 @@
       <dependency><groupId>io.minos</groupId><artifactId>scenarios-sql</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>scenarios-stores</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>scenarios-runner</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.minos</groupId><artifactId>scenarios-runner</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>scenarios-sim</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>scenarios-bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>scenarios-cli</artifactId><version>${project.version}</version></dependency>
@@ -136,6 +137,7 @@
       <dependency><groupId>eu.rekawek.toxiproxy</groupId><artifactId>toxiproxy-java</artifactId><version>2.1.7</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.3.0</version></dependency>
+      <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.4.240</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>1.9.2</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.4.1</version></dependency>
       <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>0.27.0</version>

@@ -4,6 +4,7 @@
   <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>scenarios-runner</artifactId>
   <description>Reads a scenario, plans it, runs it on a cluster and judges the history.</description>
+  <properties><surefire.flags>-Dminos.home=${project.basedir}/../..</surefire.flags></properties>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>store-api</artifactId></dependency>
     <!-- with SnakeYAML, which resolves aliases -->
@@ -13,5 +14,17 @@
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
+    <!-- scenarios in the tests name the built-in stores -->
+    <dependency><groupId>io.minos</groupId><artifactId>scenarios-stores</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build><plugins>
+    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
+    <!-- the fixtures that the tests of later modules use -->
+    <plugin><artifactId>maven-jar-plugin</artifactId><executions><execution><goals><goal>test-jar</goal></goals><configuration><includes>
+      <include>**/UntilEvidence*</include><include>**/InMemory*</include><include>**/LostWriteRun*</include><include>**/Suites*</include>
+      <include>archunit.properties</include><include>logback-test.xml</include>
+    </includes></configuration></execution></executions></plugin>
+  </plugins></build>
 </project>

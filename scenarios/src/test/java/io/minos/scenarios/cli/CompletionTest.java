@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.node.config.Invocation;
 import io.minos.node.config.NodeConfig;
+import io.minos.scenarios.launcher.MadeUpCheckout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,8 @@ package io.minos.scenarios.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -10,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AttachedTest {
+    private static final String SMALL = "name: small\nworkloads: [{kind: register}]\n";
     private static final Scenario THEIRS = ScenarioFile.parse("f.yaml", """
             name: theirs
             cluster: {attach: 'a:1,b:1'}
@@ -43,5 +46,22 @@ class AttachedTest {
     @ValueSource(strings = {"namespaces", "{n1: ssh a}"})
     void hosts_that_are_not_one_for_each_member_are_refused(String hosts) {
         assertThatThrownBy(() -> Attached.of(on(hosts))).isInstanceOf(ScenarioException.class).hasMessageStartingWith("theirs: hosts must lead to each of the 2 members");
+    }
+
+    @Test
+    void on_a_cluster_that_runs_already_only_commands_break_anything_and_nothing_is_compacted() {
+        String yaml = SMALL + "cluster: {attach: [10.0.0.1:2379, 'https://etcd-2:2379/']}\ncompactEvery: 5s\nfaults: [{kind: kill}, {kind: command, inject: a, heal: b}, {kind: kill, at: 3s}]\n";
+        Scenario scenario = ScenarioFile.parse("f.yaml", yaml);
+        Attached attached = Attached.of(scenario).orElseThrow();
+
+        assertThat(scenario.cluster().nodes()).isEqualTo(2);
+        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+        assertThat(attached.endpoints()).hasToString("http://10.0.0.1:2379,https://etcd-2:2379");
+        assertThat(attached.leftOut()).containsExactly("kill");
+        assertThat(attached.scenario().faults()).extracting(FaultSpec::kind).containsExactly(FaultKind.COMMAND);
+        assertThat(attached.scenario().compactEvery()).isZero();
+        assertThat(Attached.of(ScenarioFile.parse("f.yaml", SMALL))).isEmpty();
+        assertThatThrownBy(() -> Attached.of(ScenarioFile.parse("f.yaml", yaml.replace("heal: b", "heal: 'kill {pid}'"))))
+                .hasMessage("small: a command cannot have {pid} here, since Minos does not start the nodes; {node}, {host} and {port} are known");
     }
 }

@@ -1,0 +1,15 @@
+package io.minos.scenarios.scenario;
+
+import io.minos.scenarios.plan.Place;
+import io.minos.scenarios.plan.Plan;
+
+/** Refuses a scenario as a run does before it starts. */
+final class Plannable {
+    private Plannable() {}
+
+    static Scenario checked(Scenario scenario, String file) {
+        ScenarioValidator.checked(scenario, file);
+        ScenarioException.located(file, "", () -> Plan.of(scenario, Place.of(scenario.cluster())));
+        return scenario;
+    }
+}

@@ -1,0 +1,112 @@
+package io.minos.scenarios.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minos.checker.registry.CheckRegistry;
+import io.minos.node.sim.EventLog;
+import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.policy.PolicyFile;
+import io.minos.scenarios.scenario.Abort;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.sim.search.MutantSearch;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringTokenizer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** The manual is short, its lists are complete, and its examples parse. */
+class ReadmeTest {
+    private static final Path README = Path.of("README.md");
+    private static final Path DOCS = Path.of("docs");
+    private static final Path ARCHITECTURE = DOCS.resolve("ARCHITECTURE.md");
+    /** A class in backticks, perhaps after its package or directory, and before a member or {@code .java}. */
+    private static final Pattern CLASS =
+            Pattern.compile("`(?:[^`\\s]*[a-z][./])??([A-Z]+[a-z0-9]\\w*)(?:\\.java|\\.(\\w+)(?:\\(\\))?)?`");
+    /** These belong to libraries, and to the APIs of etcd and Kubernetes. */
+    private static final Set<String> OTHER_NAMES = Set.of("Optional", "ServiceLoader", "ObjectMapper",
+            "Range", "AuthDisable", "MemberPromote", "NotOlderThan", "Exact");
+    private static final int TWO_SCREENS = 95;
+    private static final int WORDS_MAX = 28_000;
+    private static final String SMALL = "name: small\nworkloads: [{kind: register}]\n";
+
+    @Test
+    void the_manual_stays_within_its_limit_of_words() {
+        int words = Manual.pages().stream().filter(page -> page.equals(README) || DOCS.equals(page.getParent()))
+                .filter(page -> !page.equals(ARCHITECTURE))
+                .mapToInt(page -> new StringTokenizer(Manual.text(page)).countTokens()).sum();
+
+        assertThat(words).as("the manual's words; leave something out, and do not compress").isBetween(1, WORDS_MAX);
+    }
+
+    @Test
+    void the_readme_fits_on_two_screens_and_has_every_page_of_the_manual() {
+        String readme = Manual.text(README);
+
+        assertThat(readme.lines().count()).isLessThanOrEqualTo(TWO_SCREENS);
+        assertThat(Manual.pages().stream().filter(page -> page.startsWith(DOCS))).isNotEmpty().allSatisfy(page -> {
+            // A folder's pages are listed by its README, or else by the page that has the folder's name.
+            Path own = page.resolveSibling("README.md");
+            Path index = Files.exists(Manual.ROOT.resolve(own)) ? own : Path.of(page.getParent() + ".md");
+            boolean inFolder = !page.getParent().equals(DOCS) && !page.equals(index);
+            assertThat(inFolder ? Manual.text(index) : readme)
+                    .contains("(" + (inFolder ? index.getParent().relativize(page) : page) + ")");
+        });
+    }
+
+    @Test
+    void the_manual_has_every_scenario_check_and_planted_bug() {
+        String checks = Manual.text(DOCS.resolve("verdicts.md")).split("## The checks", 2)[1];
+
+        assertThat(Catalogue.names()).isNotEmpty().allSatisfy(name -> assertThat(Manual.text(DOCS.resolve("scenarios.md"))).contains("`" + name + "`"));
+        assertThat(CheckRegistry.names()).isNotEmpty().allSatisfy(name -> assertThat(checks).contains("`" + name + "`"));
+        assertThat(MutantSearch.catalogue()).isNotEmpty().allSatisfy(bug -> assertThat(Manual.text(Path.of("node/mutants/README.md"))).contains("\n| `" + bug.id() + "` |"));
+        assertThat(MutantSearch.setAside()).isNotEmpty().doesNotContainAnyElementsOf(MutantSearch.catalogue())
+                .allMatch(bug -> Manual.text(Path.of("node/mutants/README.md")).contains("\n| `" + bug.id() + "` |"));
+    }
+
+    @Test
+    void the_classes_that_the_pages_for_contributors_name_exist() {
+        Map<String, List<Path>> sources = Manual.files().stream()
+                .filter(file -> file.toString().endsWith(".java") && !file.toString().contains("/deprecated/"))
+                .collect(Collectors.groupingBy(file -> file.getFileName().toString().replace(".java", "")));
+        List<Path> pages = Manual.pages().stream()
+                .filter(page -> page.toString().matches("(.*/)?(README|CONTRIBUTING|ARCHITECTURE)\\.md")).toList();
+
+        assertThat(pages).contains(ARCHITECTURE);
+        assertThat(pages.stream().flatMap(page -> CLASS.matcher(Manual.text(page)).results()
+                .filter(name -> !OTHER_NAMES.contains(name.group(1)))
+                .filter(name -> sources.getOrDefault(name.group(1), List.of()).stream()
+                        .noneMatch(file -> name.group(2) == null || Manual.text(file).contains(name.group(2))))
+                .map(name -> page + ": " + name.group()))).as("names without a source file, or not in it").isEmpty();
+    }
+
+    @Test
+    void the_legend_of_simulations_is_the_one_their_logs_begin_with() {
+        assertThat(Manual.text(Path.of("scenarios/sim/README.md"))).contains(String.join("\n", EventLog.legend()));
+    }
+
+    @Test
+    void the_examples_of_scenarios_and_faults_are_some() {
+        assertThat(ScenarioFile.parse("scenarios.md", yaml("scenarios.md")).faults()).isNotEmpty();
+        assertThat(ScenarioFile.parse("experiments.md", yaml("experiments.md")).experiment().abort()).isNotEqualTo(Abort.NEVER);
+        assertThat(ScenarioFile.parse("faults.md", SMALL + yaml("faults.md")).faults()).isNotEmpty();
+        assertThat(ScenarioFile.parse("verdicts.md", SMALL + yaml("verdicts.md")).limits()).isNotEmpty();
+    }
+
+    @Test
+    void the_example_of_a_policy_is_one() {
+        String policy = Manual.text(DOCS.resolve("gate.md")).split("## The policy", 2)[1].split("```(yaml)?", 3)[1];
+
+        assertThat(PolicyFile.parse("gate.md", policy).waivers()).isNotEmpty();
+    }
+
+    private static String yaml(String page) {
+        List<String> block = Manual.blocks(DOCS.resolve(page)).stream().filter(found -> found.get(0).equals("```yaml")).findFirst().orElseThrow();
+        return String.join("\n", block.subList(1, block.size())) + "\n";
+    }
+}

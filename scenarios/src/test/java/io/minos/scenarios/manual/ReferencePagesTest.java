@@ -1,0 +1,98 @@
+package io.minos.scenarios.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.Workload;
+import java.io.IOException;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Generates the marked parts of the references of faults and workloads. {@code -Drewrite=true} writes them. */
+class ReferencePagesTest {
+    private static final Path FAULTS = Manual.ROOT.resolve("docs/faults.md");
+    private static final Path WORKLOADS = Manual.ROOT.resolve("docs/workloads.md");
+
+    @Test
+    void the_faults_are_those_of_the_code() throws IOException {
+        StringBuilder text = new StringBuilder();
+        Stream.of(FaultKind.values())
+                .collect(Collectors.groupingBy(FaultKind::heading, LinkedHashMap::new, Collectors.toList()))
+                .forEach((heading, kinds) -> text.append("\n### ").append(heading)
+                        .append("\n\n| kind | effect | parameters |\n|---|---|---|\n")
+                        .append(kinds.stream().map(ReferencePagesTest::faultRow).collect(Collectors.joining())));
+
+        assertGenerated(FAULTS, "kinds", text.toString());
+    }
+
+    @Test
+    void every_schedule_on_the_page_can_be_read() throws IOException {
+        assertThat(Pattern.compile("(?s)```yaml\n(.*?)```").matcher(Files.readString(FAULTS)).results())
+                .isNotEmpty().allSatisfy(block -> assertThat(ScenarioFile.parse("faults.md",
+                        "name: example\nworkloads: [{kind: register}]\n" + block.group(1)).faults()).isNotEmpty());
+    }
+
+    /** The sentence about each workload is written in the page, and is kept. */
+    @Test
+    void the_workloads_are_those_of_the_code() throws IOException {
+        List<String> page = Files.readAllLines(WORKLOADS);
+        StringBuilder text = new StringBuilder("\n| kind | what happens | needs |\n|---|---|---|\n");
+        for (Workload workload : ScenarioFile.workloads()) {
+            String sentence = page.stream().filter(line -> line.startsWith("| `" + workload.kind() + "` |"))
+                    .map(line -> line.split("\\|", -1)[2].strip()).findFirst().orElse("");
+            assertThat(sentence).as("the sentence about %s in %s", workload.kind(), WORKLOADS).endsWith(".");
+            text.append(row(workload.kind(), sentence, workload.asks().stream()));
+        }
+
+        assertGenerated(WORKLOADS, "kinds", text.toString());
+    }
+
+    @Test
+    void the_defaults_of_the_workloads_are_those_of_the_code() throws Exception {
+        StringBuilder yaml = new StringBuilder("workloads:\n");
+        for (Workload workload : ScenarioFile.workloads()) {
+            yaml.append("  - {kind: ").append(workload.kind());
+            for (RecordComponent parameter : workload.definition().getClass().getRecordComponents()) {
+                Object value = parameter.getAccessor().invoke(workload.definition());
+                yaml.append(", ").append(parameter.getName()).append(": ")
+                        .append(value instanceof Duration time ? time.toSeconds() + "s" : value);
+            }
+            yaml.append("}\n");
+        }
+
+        assertThat(ScenarioFile.parse("workloads.md", "name: example\n" + yaml).workloads())
+                .isEqualTo(ScenarioFile.workloads());
+        assertGenerated(WORKLOADS, "defaults", "\n```yaml\n" + yaml + "```\n");
+    }
+
+    private static String faultRow(FaultKind kind) {
+        return row(kind.text(), kind.deed(), kind.parameters().stream()
+                .map(each -> each.name() + (each.otherwise().isEmpty() ? "" : ": " + each.otherwise())));
+    }
+
+    private static String row(String kind, String sentence, Stream<String> names) {
+        return "| `" + kind + "` | " + sentence + " | "
+                + names.map(name -> "`" + name + "`").collect(Collectors.joining(", ")) + " |\n";
+    }
+
+    private static void assertGenerated(Path page, String part, String content) throws IOException {
+        String text = Files.readString(page);
+        String mark = "<!-- generated: " + part + " -->\n";
+        assertThat(text).contains(mark);
+        int from = text.indexOf(mark) + mark.length();
+        String expected = text.substring(0, from) + content + "\n" + text.substring(text.indexOf("<!-- end -->", from));
+        if (Boolean.getBoolean("rewrite")) {
+            Files.writeString(page, expected);
+        }
+        assertThat(page).as("run this test with -Drewrite=true").hasContent(expected);
+    }
+}

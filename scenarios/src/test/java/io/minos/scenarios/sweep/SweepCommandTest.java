@@ -1,0 +1,131 @@
+package io.minos.scenarios.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.nemesis.internal.crash.DiskRecorder;
+import io.minos.scenarios.UntilEvidence;
+import io.minos.scenarios.cli.Cli;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Sweeps of the example store with a mistake and of its correct twin. */
+@Timeout(400)
+@UntilEvidence
+class SweepCommandTest {
+    private static final Path STORE = Path.of("..", "examples", "mistakes", "store.yaml");
+
+    @TempDir
+    Path directory;
+    private String printed = "";
+
+    private int minos(Object... words) {
+        var out = new StringWriter();
+        int code = Cli.execute(Arrays.stream(words).map(String::valueOf).toArray(String[]::new),
+                new PrintWriter(out), new PrintWriter(out));
+        printed = out.toString();
+        return code;
+    }
+
+    private static void assumeRecorder() {
+        assumeTrue(DiskRecorder.missing().isEmpty(), () -> "recording " + DiskRecorder.missing().orElseThrow());
+    }
+
+    @Test
+    @Tag("programs")
+    void a_mistake_is_reported_with_the_dropped_write_and_can_be_checked_again() throws IOException {
+        assumeRecorder();
+
+        assertThat(minos("sweep", STORE, "--set", "mistake=rename-before-sync", "--fail-fast", "--seed", 1,
+                "--out", directory)).as(printed).isEqualTo(1);
+
+        JsonNode result = new ObjectMapper().readTree(directory.resolve("sweep.json").toFile());
+        Path state = directory.resolve("states").resolve(result.at("/findings/0/states/0").asText());
+        assertThat(state.resolve("report.html")).content().contains("the write to table.tmp (bytes ");
+        assertThat(state.resolve("nodes/n1.crashed/table")).exists();
+        assertThat(directory.resolve("recording/nodes/n1.log")).exists();
+        assertThat(minos("recheck", state)).as(printed).isEqualTo(1);
+        Path baseline = directory.resolve("baseline.yaml");
+        assertThat(minos("accept", directory, "--baseline", baseline, "--reason", "planted")).as(printed).isZero();
+        assertThat(printed).contains(result.at("/triage/new/0/id").textValue());
+        assertThat(minos("recheck", state, "--baseline", baseline)).as(printed).isZero();
+    }
+
+    @Test
+    @Tag("programs")
+    void a_scenario_sweeps_its_own_run_and_the_correct_twin_passes() throws IOException {
+        assumeRecorder();
+        Path file = Files.writeString(directory.resolve("swept.yaml"),
+                "name: swept\nworkloads: [{kind: set}]\nconcurrency: 3\nduration: 2s\nsweep: 2s\n");
+
+        assertThat(minos("run", file, "--target", "program:" + STORE, "--nodes", 1, "--set", "correct=true",
+                "--out", directory.resolve("run"))).as(printed).isZero();
+
+        assertThat(directory.resolve("run/result.json")).content().containsPattern("recovered from (\\d+) of \\1 crash");
+        assertThat(directory.resolve("run/sweep")).doesNotExist();
+
+        assertThat(minos("recheck", directory.resolve("run"))).as(printed).isZero();
+        assertThat(printed).containsPattern("VALID +sweep");
+        Files.delete(directory.resolve("run/result.json"));
+        assertThat(minos("recheck", directory.resolve("run"))).as(printed).isEqualTo(2);
+        assertThat(minos("recheck", directory.resolve("run"), "--out", directory.resolve("beside"))).isEqualTo(2);
+    }
+
+    @Test
+    @Tag("programs")
+    void a_store_that_retries_a_failed_sync_loses_the_write() throws IOException {
+        assumeRecorder();
+
+        assertThat(minos("run", STORE, "--set", "mistake=retried-sync", "--time-limit", "2s", "--out", directory))
+                .as(printed).isEqualTo(1);
+
+        assertThat(directory.resolve("result.json")).content().contains("whose sync failed");
+    }
+
+    private int loggingStore(String command, String order, String log, Object... more) {
+        assumeRecorder();
+        return minos(Stream.concat(Stream.of(command, "src/test/testdata/sweep/store.yaml", "--set", "order=" + order,
+                "--set", "log=" + log, "--seed", 1, "--out", directory), Stream.of(more)).toArray());
+    }
+
+    @ParameterizedTest
+    @Tag("programs")
+    @CsvSource({"respond-first, 100, 1", "count-after-sync, 100, 1", "correct, 6, 0"})
+    void a_response_that_does_not_wait_for_its_own_sync_is_found(String order, int states, int exitCode) {
+        assertThat(loggingStore("sweep", order, "log", "--fail-fast", "--states", states)).as(printed)
+                .isEqualTo(exitCode);
+    }
+
+    @ParameterizedTest
+    @Tag("programs")
+    @CsvSource({"sweep, correct", "run, never-sync"})
+    void a_log_outside_the_data_directory_is_named_and_decides_nothing(String command, String order) {
+        assertThat(loggingStore(command, order, "../wal")).as(printed).isEqualTo(2);
+        assertThat(printed).contains("n1/wal").containsIgnoringWhitespaces("outside its data directory");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --states     | 0    | --states must be from 1 to 10000
+            --target     | etdc | --target cannot be "etdc"
+            --time-limit | soon | "soon" is not a duration
+            """)
+    void wrong_usage_is_one_line_and_leaves_no_directory(String option, String value, String says) {
+        assertThat(minos("sweep", option, value, "--out", directory.resolve("out"))).isEqualTo(Cli.USAGE);
+        assertThat(printed).contains(says).hasLineCount(1);
+        assertThat(directory).isEmptyDirectory();
+    }
+}
