@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javassist.CtClass;
+import javassist.CtMethod;
 import javassist.Modifier;
 
 /** Asks japicmp which changes between two jars of {@link Signatures} break binary or source compatibility. */
@@ -48,6 +49,7 @@ final class Incompatibilities {
         options.setNewClassPath(classPath(current, libraries));
         return new JarArchiveComparator(options).compare(archive(released), archive(current)).stream()
                 .filter(type -> type.getOldClass().isPresent())
+                .filter(type -> type.getNewClass().isPresent() || !isInternal(type.getFullyQualifiedName()))
                 .flatMap(Incompatibilities::of).distinct().sorted().toList();
     }
 
@@ -67,14 +69,33 @@ final class Incompatibilities {
         List<String> lines =
                 new ArrayList<>(forSubclasses(type.getOldClass().orElseThrow(), type.getNewClass().orElseThrow()));
         lines.addAll(describe(type, name));
-        lines.addAll(describe(type.getSuperclass(), name));
-        type.getInterfaces().forEach(face ->
+        lines.addAll(lostFromInternalSupertypes(type.getOldClass().orElseThrow(), type.getNewClass().orElseThrow()));
+        if (!isInternal(type.getSuperclass().getSuperclassOld())) lines.addAll(describe(type.getSuperclass(), name));
+        type.getInterfaces().stream().filter(face -> !isInternal(face.getFullyQualifiedName())).forEach(face ->
                 lines.addAll(describe(face, name + " implements " + face.getFullyQualifiedName())));
         type.getFields().forEach(field -> lines.addAll(describe(field, name + "#" + field.getName())));
         type.getConstructors().forEach(made -> lines.addAll(describe(made, name + parameters(made))));
-        type.getMethods().forEach(method ->
+        type.getMethods().stream().filter(method -> !isInternal(parameterTypes(method).toString())).forEach(method ->
                 lines.addAll(describe(method, name + "#" + method.getName() + parameters(method))));
         return lines.stream();
+    }
+
+    /** An internal type may move, since no user may name it, not even as an argument or a supertype. */
+    private static boolean isInternal(String names) {
+        return names.contains(".internal.");
+    }
+
+    /** Users do call what a public type inherits from an internal one. */
+    private static List<String> lostFromInternalSupertypes(CtClass released, CtClass current) {
+        List<CtMethod> kept = List.of(current.getMethods());
+        return Stream.of(released.getMethods()).filter(method -> isInternal(method.getDeclaringClass().getName()))
+                .filter(method -> kept.stream().noneMatch(other ->
+                        other.getName().equals(method.getName()) && other.getSignature().equals(method.getSignature())))
+                .map(method -> current.getName() + "#" + method.getName() + ": inherited method removed").toList();
+    }
+
+    private static List<String> parameterTypes(JApiBehavior behavior) {
+        return behavior.getParameters().stream().map(JApiParameter::getType).toList();
     }
 
     private static List<String> describe(JApiCompatibility element, String name) {
@@ -104,7 +125,7 @@ final class Incompatibilities {
     }
 
     private static String parameters(JApiBehavior behavior) {
-        return behavior.getParameters().stream().map(JApiParameter::getType)
+        return parameterTypes(behavior).stream()
                 .map(name -> name.substring(name.lastIndexOf('.') + 1)).collect(Collectors.joining(", ", "(", ")"));
     }
 }

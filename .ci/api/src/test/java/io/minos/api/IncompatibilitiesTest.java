@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,13 +46,32 @@ class IncompatibilitiesTest {
         assertThat(compare(released, current)).isEmpty();
     }
 
+    @Test
+    void an_internal_supertype_may_move_but_must_keep_its_methods() throws IOException {
+        Path released = inheriting("old", "public void f() {}");
+
+        assertThat(Incompatibilities.between(released, inheriting("moved", "public void f() {}"), List.of())).isEmpty();
+        assertThat(Incompatibilities.between(released, inheriting("emptied", ""), List.of()))
+                .containsExactly("A#f: inherited method removed");
+    }
+
+    private Path inheriting(String name, String members) throws IOException {
+        Path folder = Files.createDirectories(directory.resolve(name + "/" + name + "/internal"));
+        Files.writeString(folder.resolve("B.java"), "package " + name + ".internal; public class B { " + members + " }");
+        return compiled(name, "public class A extends " + name + ".internal.B {}");
+    }
+
     private List<String> compare(String released, String current) throws IOException {
         return Incompatibilities.between(signatures("released", released), signatures("current", current), List.of());
     }
 
     private Path signatures(String name, String members) throws IOException {
-        Path classes = Files.createDirectory(directory.resolve(name));
-        Path source = Files.writeString(classes.resolve("A.java"), "public class A { " + members + " }");
+        return compiled(name, "public class A { " + members + " }");
+    }
+
+    private Path compiled(String name, String text) throws IOException {
+        Path classes = Files.createDirectories(directory.resolve(name));
+        Path source = Files.writeString(classes.resolve("A.java"), text);
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null,
                 "-proc:none", "-cp", classes.toString(), source.toString())).isZero();
         return Files.write(directory.resolve(name + ".jar"), Signatures.of(List.of(classes)));
