@@ -17,6 +17,7 @@ final class HealPhase {
     private final Faults faults;
     private final @Nullable ShutdownHook atShutdown;
     private @Nullable FaultSchedule schedule;
+    private boolean hasLoadBegun;
 
     /** From now on, a shutdown of the JVM heals an experiment too. */
     HealPhase(RunContext run, Scenario scenario, Faults faults) {
@@ -45,14 +46,15 @@ final class HealPhase {
     /** Names the schedule that the next heal ends. */
     void follow(FaultSchedule begun) {
         schedule = begun;
+        hasLoadBegun = true;
     }
 
     /** Must be called however the load has ended. */
     void perform() throws InterruptedException {
         try {
-            healAll(Phase.HEAL);
+            if (hasLoadBegun) healAll(Phase.HEAL);
         } finally {
-            if (atShutdown != null && atShutdown.cancel()) run.notices.printStates();
+            if (atShutdown != null && atShutdown.cancel() && hasLoadBegun) run.notices.printStates();
         }
     }
 

@@ -3,9 +3,13 @@ package io.minos.scenarios.cluster.internal;
 import io.minos.nemesis.cluster.Capabilities;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 
 /** The capability that test commands need: their own programs connect to the nodes and read the nodes' files. */
 public interface CommandAccess {
+    /** Returns the nodes that have clients. {@link Capabilities#names} has a store's backends too. */
+    List<String> nodes();
+
     InetSocketAddress entrance(String node);
 
     void restartDeadNodes() throws IOException;

@@ -8,6 +8,9 @@ import java.util.Optional;
 
 /** The capability to look into the nodes' processes, which the search for hangs and leaks needs. */
 public interface NodeInspection {
+    /** Returns the nodes that have clients. {@link Capabilities#names} has a store's backends too. */
+    List<String> nodes();
+
     List<RunningNode> runningNodes();
 
     ClusterState state();

@@ -61,9 +61,9 @@ public final class CommandLauncher implements AutoCloseable {
         this.recorder = recorder;
         this.ids = ids;
         this.progress = progress;
-        List<InetSocketAddress> addresses = cluster.capabilities().names().stream().map(cluster::entrance).toList();
+        List<InetSocketAddress> addresses = cluster.nodes().stream().map(cluster::entrance).toList();
         List<String> data = new ArrayList<>();
-        for (String node : cluster.capabilities().names()) {
+        for (String node : cluster.nodes()) {
             data.add(cluster.capabilities().get(DataFiles.class).data(node).toAbsolutePath().toString());
         }
         Map<String, String> values = Map.of(

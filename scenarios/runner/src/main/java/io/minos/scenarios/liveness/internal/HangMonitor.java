@@ -144,7 +144,7 @@ public final class HangMonitor implements AutoCloseable {
         }
         boolean answers = nodes.nodes().answers(node, CLOSE_WITHIN);
         long lag = answers ? cluster.state().lags().getOrDefault(node, 0L) : 0;
-        if ((answers && lag < LAG_MIN) || IntStream.range(0, WRITE_ATTEMPTS).noneMatch(attempt -> nodes.names()
+        if ((answers && lag < LAG_MIN) || IntStream.range(0, WRITE_ATTEMPTS).noneMatch(attempt -> cluster.nodes()
                 .stream().anyMatch(other -> !other.equals(node) && nodes.writes().takesWrites(other)))) {
             return false;
         }
