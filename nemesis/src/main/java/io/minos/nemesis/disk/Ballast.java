@@ -1,6 +1,7 @@
 package io.minos.nemesis.disk;
 
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Waits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -132,10 +133,6 @@ public final class Ballast {
         synchronized (this) {
             Files.deleteIfExists(file);
         }
-        try {
-            keeper.join(TimeUnit.SECONDS.toMillis(5));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.unlessInterrupted(() -> keeper.join(TimeUnit.SECONDS.toMillis(5)));
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal;
 
+import io.minos.nemesis.internal.threads.Waits;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -23,12 +24,6 @@ public final class Deadline {
 
     /** False when interrupted; the interrupt stays pending. */
     public static boolean pause(long millis) {
-        try {
-            TimeUnit.MILLISECONDS.sleep(millis);
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return Waits.unlessInterrupted(() -> TimeUnit.MILLISECONDS.sleep(millis));
     }
 }

@@ -1,6 +1,7 @@
 package io.minos.nemesis.relay;
 
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Waits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -260,11 +261,7 @@ public final class EventLoop implements AutoCloseable {
     public void close() {
         stopping = true;
         selector.wakeup();
-        try {
-            thread.join(TimeUnit.SECONDS.toMillis(CALL_SECONDS_MAX));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.unlessInterrupted(() -> thread.join(TimeUnit.SECONDS.toMillis(CALL_SECONDS_MAX)));
     }
 
     static void closeQuietly(@Nullable Channel channel) {

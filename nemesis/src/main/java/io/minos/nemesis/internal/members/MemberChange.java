@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** An operator removes a member, and adds a new one in its place: at once, or to heal. */
@@ -75,12 +74,8 @@ public final class MemberChange implements Fault {
     }
 
     static Evidence difference(String node, Set<String> before, Set<String> now) {
-        Set<String> gone = new TreeSet<>(before);
-        gone.removeAll(now);
-        Set<String> come = new TreeSet<>(now);
-        come.removeAll(before);
         String detail = node + ": the members were " + String.join(", ", before) + " and are " + String.join(", ", now);
-        return gone.isEmpty() && come.isEmpty() ? Evidence.against("members", detail) : Evidence.proof("members", detail);
+        return before.equals(now) ? Evidence.against("members", detail) : Evidence.proof("members", detail);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.minos.checker.internal.assertion.TestCommandsCheck;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.assertion.TestTemplate;
 import io.minos.nemesis.fault.ClusterState;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.cluster.internal.CommandAccess;
@@ -88,11 +89,7 @@ final class CommandLoad implements TimedLoad {
 
     @Override
     public void connect(RandomGenerator random) {
-        try {
-            commands.runFirst();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // The first wait of the load ends the run.
-        }
+        Waits.unlessInterrupted(commands::runFirst); // After an interrupt, the first wait of the load ends the run.
         if (others != null) {
             others.connect(random);
         }

@@ -1,6 +1,7 @@
 package io.minos.scenarios.runner;
 
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.process.internal.ShutdownHook;
 import java.io.PrintWriter;
 import java.util.function.Supplier;
@@ -60,11 +61,7 @@ public final class ProgressPrinter implements AutoCloseable {
             return; // the JVM is going down
         }
         thread.interrupt();
-        try {
-            thread.join(1_000);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.unlessInterrupted(() -> thread.join(1_000));
         if (last) {
             show();
         }

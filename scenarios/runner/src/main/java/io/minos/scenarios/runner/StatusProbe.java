@@ -5,6 +5,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import java.util.Optional;
@@ -53,10 +54,6 @@ final class StatusProbe implements AutoCloseable {
     public void close() {
         closed = true;
         thread.interrupt();
-        try {
-            thread.join(5_000);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.unlessInterrupted(() -> thread.join(5_000));
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.scenarios.bench.internal;
 
+import io.minos.nemesis.internal.threads.Waits;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -68,11 +69,7 @@ public final class BenchProcess implements AutoCloseable {
     public void close() {
         noteDescendants();
         process.destroy();
-        try {
-            process.waitFor(grace.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.unlessInterrupted(() -> process.waitFor(grace.toMillis(), TimeUnit.MILLISECONDS));
         noteDescendants();
         process.destroyForcibly();
         List.copyOf(descendants).forEach(orphan -> orphan.descendants().forEach(descendants::add));

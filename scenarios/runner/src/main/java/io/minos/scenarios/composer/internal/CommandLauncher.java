@@ -9,6 +9,7 @@ import io.minos.checker.internal.assertion.TestCommandsCheck;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.cluster.ProcessIds;
@@ -141,10 +142,6 @@ public final class CommandLauncher implements AutoCloseable {
     public void close() {
         closed.complete(null);
         threads.shutdown();
-        try {
-            threads.awaitTermination(1, TimeUnit.MINUTES);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.unlessInterrupted(() -> threads.awaitTermination(1, TimeUnit.MINUTES));
     }
 }

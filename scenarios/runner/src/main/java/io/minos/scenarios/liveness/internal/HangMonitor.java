@@ -16,6 +16,7 @@ import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.internal.members.StuckMembers;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.cluster.internal.NodeInspection;
 import io.minos.scenarios.cluster.internal.RunningNode;
 import io.minos.scenarios.cluster.internal.StackDump;
@@ -199,11 +200,7 @@ public final class HangMonitor implements AutoCloseable {
         synchronized (recorder) {
             thread.shutdownNow();
         }
-        try {
-            thread.awaitTermination(CLOSE_WITHIN.toSeconds(), TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.unlessInterrupted(() -> thread.awaitTermination(CLOSE_WITHIN.toSeconds(), TimeUnit.SECONDS));
         synchronized (recorder) {
             closed = true;
         }

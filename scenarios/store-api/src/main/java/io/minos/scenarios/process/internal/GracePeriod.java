@@ -1,5 +1,6 @@
 package io.minos.scenarios.process.internal;
 
+import io.minos.nemesis.internal.threads.Waits;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -64,11 +65,7 @@ public final class GracePeriod implements AutoCloseable {
     }
 
     private static void await(CountDownLatch latch) {
-        try {
-            latch.await(SECONDS_MAX, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.unlessInterrupted(() -> latch.await(SECONDS_MAX, TimeUnit.SECONDS));
     }
 
     /** During a shutdown this waits for the JVM's end, so that the caller starts no further run. */

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli.internal.bench;
 
 import io.minos.checker.known.KnownBugs;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.bench.detection.DetectionBench;
 import io.minos.scenarios.bench.detection.DetectionPlan;
 import io.minos.scenarios.bench.detection.DetectionSubject;
@@ -115,11 +116,7 @@ final class BenchDetectionCommand extends Subcommand {
 
     private static String stop(DetectionBench bench, CountDownLatch ended) {
         bench.stop();
-        try {
-            ended.await(STOP_SECONDS_MAX, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.unlessInterrupted(() -> ended.await(STOP_SECONDS_MAX, TimeUnit.SECONDS));
         return "the same command resumes from here";
     }
 

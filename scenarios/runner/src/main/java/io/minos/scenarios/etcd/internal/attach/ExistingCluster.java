@@ -25,6 +25,7 @@ import io.minos.nemesis.cluster.LeaderQuery;
 import io.minos.nemesis.cluster.Packets;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Nemesis;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.HostedNode;
 import io.minos.nemesis.network.Network;
@@ -34,7 +35,6 @@ import io.minos.scenarios.attach.Access;
 import io.minos.scenarios.attach.internal.GuestCluster;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.plan.Place;
-import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
@@ -67,6 +67,7 @@ public class ExistingCluster extends GuestCluster {
     private static final Duration KEPT_LONGER = Duration.ofMinutes(30);
     /** What a fault has broken is mended meanwhile. */
     private static final Duration LEFT_WITHIN = Duration.ofSeconds(40);
+    private static final long RETRY_MILLIS = 25;
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
     /** A run grants far fewer leases than there are numbers below this. */
     private static final int LEASE_BITS = 24;
@@ -250,7 +251,7 @@ public class ExistingCluster extends GuestCluster {
             left = true;
             long endNanos = System.nanoTime() + LEFT_WITHIN.toNanos();
             Optional<CallError> problem = delete();
-            while (problem.isPresent() && System.nanoTime() - endNanos < 0 && rested()) {
+            while (problem.isPresent() && System.nanoTime() - endNanos < 0 && Deadline.pause(RETRY_MILLIS)) {
                 problem = delete();
             }
             problem.ifPresent(error -> remains.add("the run's keys could not be deleted: " + error + ". They expire"
@@ -280,15 +281,6 @@ public class ExistingCluster extends GuestCluster {
             }
         }
         return problem;
-    }
-
-    private static boolean rested() {
-        try {
-            Pause.brief();
-            return true;
-        } catch (IOException interrupted) {
-            return false;
-        }
     }
 
     @Override

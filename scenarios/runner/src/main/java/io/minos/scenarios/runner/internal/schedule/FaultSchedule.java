@@ -3,6 +3,7 @@ package io.minos.scenarios.runner.internal.schedule;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.liveness.internal.MajorityHeal;
 import io.minos.scenarios.runner.Faults;
 import java.time.Duration;
@@ -167,13 +168,7 @@ public final class FaultSchedule {
     private void work() {
         timed.work(POLL, this::observe);
         Thread.interrupted(); // an abort interrupts an injection, and must not cut the wait below short
-        try {
-            for (Thread other : eventThreads) {
-                other.join(END_WITHIN.toMillis());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        eventThreads.forEach(other -> Waits.unlessInterrupted(() -> other.join(END_WITHIN.toMillis())));
         if (!callerHeals) {
             healAll();
         }
