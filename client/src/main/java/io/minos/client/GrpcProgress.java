@@ -44,10 +44,6 @@ final class GrpcProgress extends ClientStreamTracer.Factory {
         };
     }
 
-    Failure.Stage stage() {
-        return stage;
-    }
-
     /** Returns what was observed of a call that ended with this status and without a response. */
     Failure failure(Status status) {
         String text = Objects.requireNonNullElse(status.getDescription(), "");

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.math.BigDecimal;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the parser's current value as the type that its field has in the history format. Only conversions that lose
@@ -24,10 +23,6 @@ final class FieldTypes {
             throw mismatch(json, field, "a string");
         }
         return json.getText();
-    }
-
-    static @Nullable String stringOrNull(JsonParser json, String field) throws IOException {
-        return json.currentToken() == JsonToken.VALUE_NULL ? null : string(json, field);
     }
 
     static long integer(JsonParser json, String field) throws IOException {

@@ -3,7 +3,6 @@ package io.minos.nemesis.toxiproxy;
 import io.minos.nemesis.relay.EventLoop;
 import io.minos.nemesis.toxiproxy.Api.Answer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

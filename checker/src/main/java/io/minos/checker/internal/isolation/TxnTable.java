@@ -328,10 +328,6 @@ public final class TxnTable {
         return elements.get(version);
     }
 
-    int versionKey(int version) {
-        return versionKeys.get(version);
-    }
-
     /** Returns the version with one more element, or -1 if no read shows it. */
     int child(int key, int version, int element) {
         return children.get(version == TxnSink.EMPTY ? ~key : version, element);

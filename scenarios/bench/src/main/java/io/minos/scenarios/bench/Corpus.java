@@ -5,6 +5,7 @@ import io.minos.checker.interop.JepsenLog;
 import io.minos.checker.linear.Groups.Group;
 import io.minos.checker.model.AppendRegister;
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Recorded histories with known verdicts.
@@ -66,9 +66,6 @@ record Corpus(String name, List<HistoryText> histories, Map<String, Verdict> ver
     }
 
     private static List<Path> files(Path directory, String ending) throws IOException {
-        if (!Files.isDirectory(directory)) return List.of();
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.toString().endsWith(ending)).sorted().toList();
-        }
+        return FileTrees.entries(directory).stream().filter(file -> file.toString().endsWith(ending)).toList();
     }
 }

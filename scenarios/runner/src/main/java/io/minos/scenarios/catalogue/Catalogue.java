@@ -1,5 +1,6 @@
 package io.minos.scenarios.catalogue;
 
+import io.minos.reports.internal.Resources;
 import io.minos.scenarios.catalogue.internal.Rehearsal;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
@@ -7,10 +8,6 @@ import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioValidator;
 import io.minos.scenarios.scenario.Spelling;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,13 +71,6 @@ public final class Catalogue {
     }
 
     private static String resource(String name) {
-        try (InputStream in = Catalogue.class.getResourceAsStream("/io/minos/scenarios/catalogue/" + name)) {
-            if (in == null) {
-                throw new IllegalStateException("this build has no " + name);
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.text(Catalogue.class, name);
     }
 }

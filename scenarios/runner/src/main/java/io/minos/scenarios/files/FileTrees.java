@@ -39,6 +39,16 @@ public final class FileTrees {
         }
     }
 
+    /** Returns what is directly in a directory, sorted by name; nothing when there is no such directory. */
+    public static List<Path> entries(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.sorted().toList();
+        }
+    }
+
     private static List<Path> all(Path directory) throws IOException {
         try (Stream<Path> paths = Files.walk(directory)) {
             return paths.toList();

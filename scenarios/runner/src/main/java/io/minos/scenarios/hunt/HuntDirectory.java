@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /**
  * The directory of a hunt: that of a campaign, with the drawn scenario of each run, the shrunk findings, and the
@@ -99,22 +98,13 @@ final class HuntDirectory implements AutoCloseable {
 
     private void load() throws IOException {
         campaign.campaign().runs().forEach(run -> runs.put(run.name(), read(run)));
-        for (Path finding : findingsIn(directory)) {
+        for (Path finding : FileTrees.entries(directory.resolve(FINDINGS))) {
             if (Files.exists(finding.resolve(ShrunkFinding.FILE))) {
                 shrunk.put(finding.getFileName().toString(),
                         HuntJson.read(finding.resolve(ShrunkFinding.FILE), ShrunkFinding.class));
             }
         }
         write();
-    }
-
-    static List<Path> findingsIn(Path hunt) throws IOException {
-        if (!Files.isDirectory(hunt.resolve(FINDINGS))) {
-            return List.of();
-        }
-        try (Stream<Path> entries = Files.list(hunt.resolve(FINDINGS))) {
-            return entries.sorted().toList();
-        }
     }
 
     private HuntedRun read(CampaignRun run) {

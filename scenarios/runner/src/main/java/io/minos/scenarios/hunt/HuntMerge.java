@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /** Adds the shrunk findings and the hunt's page to a directory in which {@link Merge} has joined the runs of hunts. */
 public final class HuntMerge {
@@ -46,11 +45,8 @@ public final class HuntMerge {
     }
 
     private static void readFeatures(Path runs) throws IOException {
-        if (Files.isDirectory(runs)) {
-            try (Stream<Path> each = Files.list(runs)) {
-                each.map(run -> run.resolve(RunFeatures.FILE)).filter(Files::exists).forEach(file -> HuntJson.read(file, RunFeatures.class));
-            }
-        }
+        FileTrees.entries(runs).stream().map(run -> run.resolve(RunFeatures.FILE)).filter(Files::exists)
+                .forEach(file -> HuntJson.read(file, RunFeatures.class));
     }
 
     public static HuntResult complete(Path out, CampaignState joined, List<Path> directories) throws IOException {
@@ -88,7 +84,7 @@ public final class HuntMerge {
 
     /** Of a finding that several hunts have shrunk, the first result is kept. */
     private static void copyFindings(Path hunt, Path out) throws IOException {
-        for (Path finding : HuntDirectory.findingsIn(hunt)) {
+        for (Path finding : FileTrees.entries(hunt.resolve(HuntDirectory.FINDINGS))) {
             Path copy = out.resolve(HuntDirectory.FINDINGS).resolve(finding.getFileName().toString());
             if (Files.exists(finding.resolve(ShrunkFinding.FILE)) && !Files.exists(copy.resolve(ShrunkFinding.FILE))) {
                 FileTrees.copy(finding, copy);

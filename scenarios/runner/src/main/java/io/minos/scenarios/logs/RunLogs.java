@@ -1,7 +1,7 @@
 package io.minos.scenarios.logs;
 
+import io.minos.scenarios.files.FileTrees;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,14 +21,10 @@ public final class RunLogs {
     /** Those that are there, packed by gzip or not; a directory without any is one of a run without processes. */
     public static Map<String, Supplier<Stream<String>>> in(Path run) throws IOException {
         Map<String, Path> logs = new LinkedHashMap<>();
-        Path nodes = run.resolve(NODES);
-        if (Files.isDirectory(nodes)) {
-            try (Stream<Path> files = Files.list(nodes)) {
-                List<Path> sorted = files.sorted().toList();
-                for (String suffix : List.of(SUFFIX, SUFFIX + LogLines.PACKED)) {
-                    sorted.stream().filter(file -> file.toString().endsWith(suffix)).forEach(file -> logs.putIfAbsent(node(file, suffix), file));
-                }
-            }
+        List<Path> files = FileTrees.entries(run.resolve(NODES));
+        for (String suffix : List.of(SUFFIX, SUFFIX + LogLines.PACKED)) {
+            files.stream().filter(file -> file.toString().endsWith(suffix))
+                    .forEach(file -> logs.putIfAbsent(node(file, suffix), file));
         }
         return of(logs);
     }

@@ -1,7 +1,6 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.nemesis.process.Placeholders;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,11 +37,7 @@ public record AddressList(Of of, String each, Optional<String> separator) {
 
     /** @param names the placeholders that {@code each} may have */
     static AddressList read(Fields list, List<String> names) {
-        List<String> choices = Arrays.stream(Of.values()).map(of -> of.name().toLowerCase(Locale.ROOT)).toList();
-        String of = list.text("of");
-        if (!choices.contains(of)) {
-            throw list.unknown("of", of, choices);
-        }
+        Of of = list.oneOf("of", list.text("of"), List.of(Of.values()), one -> one.name().toLowerCase(Locale.ROOT));
         String each = list.text("each");
         Placeholders.unknown(each, names).ifPresent(name -> {
             String remedy = name.equals("port") ? "; add client to ports if nodes reach each other there" : "";
@@ -56,7 +51,7 @@ public record AddressList(Of of, String each, Optional<String> separator) {
         } catch (IllegalArgumentException e) {
             throw list.complaint(list.pathOf("each"), e.getMessage());
         }
-        return new AddressList(Of.values()[choices.indexOf(of)], each, separator);
+        return new AddressList(of, each, separator);
     }
 
     /** Returns the words of the list, given the values of the placeholders for each of its nodes. */

@@ -169,11 +169,13 @@ public final class Fields {
     }
 
     public boolean truth(String name, boolean otherwise) {
-        String text = text(name, Boolean.toString(otherwise));
-        if (!text.equals("true") && !text.equals("false")) {
-            throw unknown(name, text, List.of("true", "false"));
-        }
-        return text.equals("true");
+        return oneOf(name, text(name, Boolean.toString(otherwise)), List.of(true, false), String::valueOf);
+    }
+
+    /** Returns the choice that the field's text spells, or complains with the spellings of all. */
+    <T> T oneOf(String name, String text, List<T> choices, Function<T, String> spelling) {
+        return choices.stream().filter(choice -> spelling.apply(choice).equals(text)).findFirst()
+                .orElseThrow(() -> unknown(name, text, choices.stream().map(spelling).toList()));
     }
 
     /**

@@ -53,10 +53,7 @@ final class MomentForm {
     }
 
     private static Moment.Work work(Fields when, String field) {
-        String text = when.text(field);
-        List<Moment.Work> all = List.of(Moment.Work.values());
-        return all.stream().filter(work -> work.text().equals(text)).findFirst()
-                .orElseThrow(() -> when.unknown(field, text, all.stream().map(Moment.Work::text).toList()));
+        return when.oneOf(field, when.text(field), List.of(Moment.Work.values()), Moment.Work::text);
     }
 
     static Map<String, String> written(Moment moment) {

@@ -73,9 +73,7 @@ final class PromisesSection {
     }
 
     private static <T> T oneOf(Fields fields, String name, T[] values, T otherwise) {
-        String text = fields.text(name, otherwise.toString());
-        return Stream.of(values).filter(value -> value.toString().equals(text)).findFirst()
-                .orElseThrow(() -> fields.unknown(name, text, Stream.of(values).map(Object::toString).toList()));
+        return fields.oneOf(name, fields.text(name, otherwise.toString()), List.of(values), Object::toString);
     }
 
     private static Coverage coverage(Fields fields) {

@@ -22,7 +22,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -193,11 +192,7 @@ public final class ScenarioFile {
     }
 
     private static boolean healsMajorityFirst(Fields top) {
-        List<String> orders = List.of("all", MAJORITY_FIRST);
-        String order = top.text(HEAL, orders.get(0));
-        if (!orders.contains(order)) {
-            throw top.unknown(HEAL, order, orders);
-        }
+        String order = top.oneOf(HEAL, top.text(HEAL, "all"), List.of("all", MAJORITY_FIRST), word -> word);
         return order.equals(MAJORITY_FIRST);
     }
 
@@ -344,11 +339,7 @@ public final class ScenarioFile {
 
     private static FaultSpec fault(Fields.Element element) {
         Fields fields = Fields.of(element.file(), element.path(), element.node(), FAULT);
-        String kind = fields.text("kind");
-        List<String> kinds = Arrays.stream(FaultKind.values()).map(FaultKind::text).toList();
-        if (!kinds.contains(kind)) {
-            throw fields.unknown("kind", kind, kinds);
-        }
+        FaultKind kind = fields.oneOf("kind", fields.text("kind"), List.of(FaultKind.values()), FaultKind::text);
         Stream.of("at", "every", "when").filter(name -> fields.has(name) && fields.has("afterOperations")).findFirst().ifPresent(name -> {
             throw fields.complaint(fields.pathOf(name), "and afterOperations are mutually exclusive");
         });
@@ -359,7 +350,7 @@ public final class ScenarioFile {
             throw fields.complaint(fields.pathOf("overlaps"), "is for faults with every; those that come once overlap as their times say");
         }
         return fields.made(f -> new FaultSpec(
-                FaultKind.parse(kind), target(f), parameters(f), trigger(f), f.duration("for", Duration.ZERO),
+                kind, target(f), parameters(f), trigger(f), f.duration("for", Duration.ZERO),
                 f.truth("optional", false)));
     }
 

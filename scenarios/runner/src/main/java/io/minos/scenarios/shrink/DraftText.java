@@ -15,22 +15,18 @@ final class DraftText {
 
     private DraftText() {}
 
-    static String masked(String text) {
-        return ScenarioCopy.masked(text);
-    }
-
     static String code(String text) {
-        return Summary.code(masked(text));
+        return Summary.code(ScenarioCopy.masked(text));
     }
 
     /** Returns running text, or a code span if the tracker would act on something in it. */
     static String prose(String text) {
-        return ACTIVE.matcher(text).find() ? code(text) : Summary.escaped(masked(text));
+        return ACTIVE.matcher(text).find() ? code(text) : Summary.escaped(ScenarioCopy.masked(text));
     }
 
     /** Returns a fenced block, whose fence is longer than any run of backticks in it. */
     static String block(String language, String text) {
-        String plain = masked(text).lines().map(Markup::visible).collect(Collectors.joining("\n"));
+        String plain = ScenarioCopy.masked(text).lines().map(Markup::visible).collect(Collectors.joining("\n"));
         String fence = "```";
         while (plain.contains(fence)) {
             fence += "`";
@@ -39,7 +35,7 @@ final class DraftText {
     }
 
     static String cut(String text, int length) {
-        String safe = masked(text); // first, since a cut may remove what marks a password
+        String safe = ScenarioCopy.masked(text); // first, since a cut may remove what marks a password
         return safe.length() <= length ? safe : safe.substring(0, length - 1) + "…";
     }
 

@@ -110,7 +110,7 @@ public final class CampaignDirectory implements AutoCloseable {
         }
         if (depth > 0 && Files.isDirectory(directory)) {
             boolean isRun = Files.exists(directory.resolve(Reports.HISTORY));
-            for (Path entry : entries(directory).stream().filter(Files::isDirectory).sorted().toList()) {
+            for (Path entry : FileTrees.entries(directory).stream().filter(Files::isDirectory).toList()) {
                 if (!(isCampaign && entry.endsWith(RUNS)) && !(isRun && entry.endsWith("nodes"))) {
                     found.addAll(below(entry, depth - 1));
                 }
@@ -168,7 +168,7 @@ public final class CampaignDirectory implements AutoCloseable {
             Map<String, CampaignRun> invalid = earlier.runs().stream().filter(run -> run.ending() == Ending.INVALID)
                     .collect(Collectors.toMap(CampaignRun::name, run -> run, (first, second) -> first));
             campaign = campaign.with(run -> invalid.getOrDefault(run.name(), run));
-        } else if (!entries(directory).stream().allMatch(entry -> entry.endsWith(LOCK))) {
+        } else if (!FileTrees.entries(directory).stream().allMatch(entry -> entry.endsWith(LOCK))) {
             throw new ScenarioException(directory + " is not empty; give a directory that is new or empty, or one of this campaign");
         }
         campaign = campaign.with(run -> run.shard() == campaign.shard().index() ? asRecorded(run) : run.ended(Ending.ELSEWHERE, ""));
@@ -180,12 +180,6 @@ public final class CampaignDirectory implements AutoCloseable {
         Map<String, CampaignRun> byName = new LinkedHashMap<>();
         hunts.forEach(hunt -> hunt.runs().forEach(run -> byName.putIfAbsent(run.name(), run.in(shard.index()))));
         return List.copyOf(byName.values());
-    }
-
-    private static List<Path> entries(Path directory) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.toList();
-        }
     }
 
     /** A judgement that cannot be read ends the campaign before it begins: nothing that may be a violation is done again and lost. */

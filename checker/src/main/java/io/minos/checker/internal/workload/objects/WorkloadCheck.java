@@ -9,7 +9,6 @@ import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.workload.objects.WorkloadOperations.Performed;
 import io.minos.checker.linear.Budget;
-import io.minos.checker.model.named.Datum;
 import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.verdict.CheckResult;
 import java.util.List;
@@ -96,9 +95,5 @@ public abstract class WorkloadCheck implements Check {
                     + " may lose such updates");
         }
         return atomic;
-    }
-
-    protected static Datum number(long number) {
-        return Datum.of(Long.toString(number));
     }
 }

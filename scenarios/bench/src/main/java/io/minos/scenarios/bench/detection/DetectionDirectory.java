@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.minos.reports.Reports;
+import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -40,8 +41,8 @@ final class DetectionDirectory implements AutoCloseable {
     static DetectionDirectory open(Path root) throws IOException {
         DetectionDirectory directory = new DetectionDirectory(root.toAbsolutePath(), lock(root));
         try {
-            for (Path method : directoriesIn(directory.root)) {
-                for (Path subject : directoriesIn(method)) {
+            for (Path method : FileTrees.entries(directory.root)) {
+                for (Path subject : FileTrees.entries(method)) {
                     if (Files.exists(subject.resolve(LEDGER))) {
                         directory.load(subject.resolve(LEDGER));
                     }
@@ -73,16 +74,6 @@ final class DetectionDirectory implements AutoCloseable {
         }
         channel.close();
         throw new ScenarioException("another benchmark is running in " + root + "; let it end, or give another --out");
-    }
-
-    /** Returns the subdirectories, sorted; none if the directory does not exist. */
-    static List<Path> directoriesIn(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.filter(Files::isDirectory).sorted().toList();
-        }
     }
 
     private void load(Path file) throws IOException {

@@ -3,6 +3,7 @@ package io.minos.scenarios.bench.detection;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.reports.Reports;
 import io.minos.scenarios.bench.internal.BenchProcess;
+import io.minos.scenarios.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,7 +132,7 @@ final class HuntSession {
     }
 
     private List<Path> newResults() throws IOException {
-        List<Path> runs = DetectionDirectory.directoriesIn(out.resolve("runs")).stream()
+        List<Path> runs = FileTrees.entries(out.resolve("runs")).stream()
                 .filter(run -> !seen.contains(run) && Files.exists(run.resolve(Reports.RESULT))).toList();
         seen.addAll(runs);
         return runs;

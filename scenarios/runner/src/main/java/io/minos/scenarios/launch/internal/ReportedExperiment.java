@@ -5,28 +5,17 @@ import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.scenario.Experiment;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /**
  * A chaos experiment that a signal aborts like its abort condition, so that it still gets its report. Campaigns and
  * hunts do not use this, because they repeat an interrupted run.
  */
-public record ReportedExperiment(RunSeries.Part run) implements RunSeries.Part {
+public record ReportedExperiment(RunSeries.Part run) implements RunSeries.Decorator {
     /** Returns any other run unchanged. */
     public static RunSeries.Part of(RunSeries.Part run) {
         boolean isExperiment = run instanceof AttachedRun
                 || (run instanceof PlannedRun planned && !planned.written().experiment().equals(Experiment.NONE));
         return isExperiment ? new ReportedExperiment(run) : run;
-    }
-
-    @Override
-    public String name() {
-        return run.name();
-    }
-
-    @Override
-    public Duration length() {
-        return run.length();
     }
 
     @Override

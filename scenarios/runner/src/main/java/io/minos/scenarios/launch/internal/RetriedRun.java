@@ -11,23 +11,12 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /** Repeats a run that is UNKNOWN, as a busy machine can make it. The last attempt counts, whatever its verdict. */
-record RetriedRun(RunSeries.Part run, int retries) implements RunSeries.Part {
-    @Override
-    public String name() {
-        return run.name();
-    }
-
-    @Override
-    public Duration length() {
-        return run.length();
-    }
-
+record RetriedRun(RunSeries.Part run, int retries) implements RunSeries.Decorator {
     @Override
     public Judgement perform(Path directory, PrintWriter terminal) {
         List<String> reports = new ArrayList<>();

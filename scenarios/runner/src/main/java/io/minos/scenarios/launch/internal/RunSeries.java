@@ -58,13 +58,23 @@ public final class RunSeries {
         }
     }
 
-    /** A run under another name, after which something is done however it ends. */
-    public record Renamed(String name, Part run, Runnable afterwards) implements Part {
+    /** Performs another run in its own way. */
+    interface Decorator extends Part {
+        Part run();
+
         @Override
-        public Duration length() {
-            return run.length();
+        default String name() {
+            return run().name();
         }
 
+        @Override
+        default Duration length() {
+            return run().length();
+        }
+    }
+
+    /** A run under another name, after which something is done however it ends. */
+    public record Renamed(String name, Part run, Runnable afterwards) implements Decorator {
         @Override
         public Judgement perform(Path directory, PrintWriter terminal) {
             try {

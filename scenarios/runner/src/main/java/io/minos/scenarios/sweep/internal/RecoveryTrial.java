@@ -32,7 +32,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Starts the cluster of the recorded run on one crash state at a time, and judges what it recovers. */
 final class RecoveryTrial {
@@ -133,9 +132,7 @@ final class RecoveryTrial {
     }
 
     private List<Path> files() throws IOException {
-        try (Stream<Path> all = Files.list(nodes)) {
-            return all.filter(Files::isRegularFile).toList();
-        }
+        return FileTrees.entries(nodes).stream().filter(Files::isRegularFile).toList();
     }
 
     /**

@@ -90,7 +90,7 @@ public final class RecheckCommand extends StoreCommand {
                 }
                 return checkBeside(workloads, baseline);
             }
-            Judgement judgement = isLong ? checkSegments() : checkInPlace(workloads);
+            Judgement judgement = checkInPlace(isLong, workloads);
             judgement = BaselineReports.apply(baseline, judgement, directory, terminal());
             Conclusion.print(terminal(), judgement, directory);
             if (LongRunReports.isSegment(judgement)) {
@@ -102,12 +102,16 @@ public final class RecheckCommand extends StoreCommand {
         }
     }
 
-    private Judgement checkInPlace(List<WorkloadDefinition> workloads) throws IOException {
+    private Judgement checkInPlace(boolean isLong, List<WorkloadDefinition> workloads) throws IOException {
         ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
         try {
+            Judge judge = new Judge(threads, checkTime.time()).growing();
+            if (isLong) {
+                return SegmentJudge.recheck(directory, judge, line -> terminal().println(PlainText.line(line)));
+            }
             History history = Run.history(directory, Reports.history(directory));
             Judgement judgement = SweepCheck.restore(directory, Run.judge(directory, history,
-                    RunLogs.in(directory), new Judge(threads, checkTime.time()).growing().withWorkloads(workloads)));
+                    RunLogs.in(directory), judge.withWorkloads(workloads)));
             Run.report(directory, judgement, RunLogs.in(directory), history.events());
             return judgement;
         } finally {
@@ -129,15 +133,5 @@ public final class RecheckCommand extends StoreCommand {
             Conclusion.print(terminal(), judgement, reports);
         }
         return baseline.exitCode(judgement);
-    }
-
-    private Judgement checkSegments() throws IOException {
-        ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
-        try {
-            return SegmentJudge.recheck(directory, new Judge(threads, checkTime.time()).growing(),
-                    line -> terminal().println(PlainText.line(line)));
-        } finally {
-            threads.shutdownNow();
-        }
     }
 }
