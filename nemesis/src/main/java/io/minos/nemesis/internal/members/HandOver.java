@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The leader is asked to hand over, to the target if that is another node. There is nothing to heal. */
-public final class HandOver implements Fault {
+public record HandOver(Capabilities cluster, String target) implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, it -> new HandOver(it.cluster(), it.targets().get(0)))
             .needs(Capability.LEADER, Capability.OPERATORS).performs(OperatorAction.TRANSFER_LEADER)
             .drawn(Role.OPERATION.of(3, FOLLOWER))
@@ -27,14 +27,6 @@ public final class HandOver implements Fault {
 
     private static final Duration ANSWERS_WITHIN = Duration.ofMillis(700);
     private static final Duration LEADS_WITHIN = Duration.ofSeconds(5);
-
-    private final Capabilities cluster;
-    private final String target;
-
-    HandOver(Capabilities cluster, String target) {
-        this.cluster = cluster;
-        this.target = target;
-    }
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {

@@ -14,17 +14,7 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 
 /** The sections of a hunt's page that say what was reached, and above all what was not. */
-final class FeatureSections {
-    private final Markup page;
-    private final HuntSubject subject;
-    private final FeatureCoverage coverage;
-
-    FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverage) {
-        this.page = page;
-        this.subject = subject;
-        this.coverage = coverage;
-    }
-
+record FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverage) {
     void write() {
         if (!coverage.assertions().isEmpty()) {
             assertions();

@@ -14,15 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says what a fault did, for somebody who does not know the kinds of faults. */
-final class FaultWords {
+record FaultWords(EventIndex events) {
     private static final int EVIDENCE_MAX = 800;
     private static final Set<String> CRASHES = Set.of("kill", "power-cut", "torn-write");
-
-    private final EventIndex events;
-
-    FaultWords(EventIndex events) {
-        this.events = events;
-    }
 
     /** Returns a sentence about the injection; {@code who} names the targets. */
     String injected(FaultRecord fault, String who) {

@@ -9,15 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** What is printed: a line for each measurement, the stores beside one another. */
-final class Table {
-    private final List<String> stores;
-    private final Consumer<String> out;
-
-    Table(List<String> stores, Consumer<String> out) {
-        this.stores = stores;
-        this.out = out;
-    }
-
+record Table(List<String> stores, Consumer<String> out) {
     void begin(Plan plan, Duration round) {
         out.accept(String.format(Locale.ROOT, "clusters are warmed up for %.0f s each; for each line and store %s of %.1f s after one that is not counted",
                 plan.warmUp().toMillis() / 1e3, Quantity.of(plan.rounds(), "round"), round.toMillis() / 1e3));

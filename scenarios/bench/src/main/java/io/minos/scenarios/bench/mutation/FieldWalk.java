@@ -20,21 +20,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Visits every field of a response. It finds them by reflection on the records of the history format, and by descending into
  * JSON values, so a new field is visited without a change here.
+ *
+ * @param random chooses the one element of each list that is visited
  */
-final class FieldWalk {
-    private final Event event;
-    private final Operation operation;
-    private final RandomGenerator random;
-    private final Consumer<FieldSite> visitor;
-
-    /** @param random chooses the one element of each list that is visited */
-    FieldWalk(Event event, Operation operation, RandomGenerator random, Consumer<FieldSite> visitor) {
-        this.event = event;
-        this.operation = operation;
-        this.random = random;
-        this.visitor = visitor;
-    }
-
+record FieldWalk(Event event, Operation operation, RandomGenerator random, Consumer<FieldSite> visitor) {
     /** @param body the event's value, as a record or as JSON */
     void walk(Object body) {
         visitor.accept(new FieldSite(event, operation, "Event.type", event.f() + ".type", List.of(body), event.type(),

@@ -33,26 +33,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Starts the cluster of the recorded run on one crash state at a time, and judges what it recovers. */
-final class RecoveryTrial {
-    private final ManagedCluster cluster;
-    private final Options options;
-    private final History recorded;
-    private final long originNanos;
-    private final Path nodes;
-
-    /**
-     * @param originNanos when the recorded history began, by {@link System#nanoTime}
-     * @param nodes where the nodes write their logs
-     */
-    RecoveryTrial(ManagedCluster cluster, Options options, History recorded, long originNanos, Path nodes) {
-        this.cluster = cluster;
-        this.options = options;
-        this.recorded = recorded;
-        this.originNanos = originNanos;
-        this.nodes = nodes;
-    }
-
+/**
+ * Starts the cluster of the recorded run on one crash state at a time, and judges what it recovers.
+ *
+ * @param originNanos when the recorded history began, by {@link System#nanoTime}
+ * @param nodes where the nodes write their logs
+ */
+record RecoveryTrial(ManagedCluster cluster, Options options, History recorded, long originNanos, Path nodes) {
     /** Returns the checks that keep a state from passing. */
     static List<CheckResult> objections(Judgement judgement) {
         return judgement.checks().stream()

@@ -25,7 +25,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** What etcd's operators do while clients write, by the calls that {@code etcdctl} makes. */
-final class EtcdOperators implements Operators, CompactionProof.Members {
+record EtcdOperators(EtcdNodes nodes, Operator operator) implements Operators, CompactionProof.Members {
     /** A key that nobody writes. */
     private static final String READ = "compacted";
     /** As the start of a range and as its end. */
@@ -33,14 +33,6 @@ final class EtcdOperators implements Operators, CompactionProof.Members {
     /** The load may take up less than this while a database is defragmented. */
     private static final long FREE_BYTES_MIN = 4 << 20;
     private static final int VALUE_BYTES_SHOWN = 40;
-
-    private final EtcdNodes nodes;
-    private final Operator operator;
-
-    EtcdOperators(EtcdNodes nodes, Operator operator) {
-        this.nodes = nodes;
-        this.operator = operator;
-    }
 
     @Override
     public String handOver(String leader, String next) throws IOException {

@@ -20,16 +20,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Does by hand what etcd's operators do when a disk was full: makes room, and takes the alarms back. Thread-safe. */
-final class Operator {
+record Operator(EtcdNodes nodes, Journal journal) {
     private static final Duration RECOVER_SPACE_WITHIN = Duration.ofSeconds(28);
-
-    private final EtcdNodes nodes;
-    private final Journal journal;
-
-    Operator(EtcdNodes nodes, Journal journal) {
-        this.nodes = nodes;
-        this.journal = journal;
-    }
 
     /** The nodes for which the cluster has raised NOSPACE. */
     Set<String> noSpaceAlarms() {

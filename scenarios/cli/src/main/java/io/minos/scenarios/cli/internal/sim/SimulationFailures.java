@@ -27,21 +27,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.LongFunction;
 
-/** What a person is told of failures, and the run directories they leave. */
-final class SimulationFailures {
+/**
+ * What a person is told of failures, and the run directories they leave.
+ *
+ * @param runs where the run directories go
+ */
+record SimulationFailures(PrintWriter out, SimulationOptions simulation, Path runs) {
     /** Of a campaign, so many promises get a run directory, with their smallest seed; the others can be had by replaying. */
     private static final int WRITTEN_MAX = 3;
-
-    private final PrintWriter out;
-    private final SimulationOptions simulation;
-    private final Path runs;
-
-    /** @param runs where the run directories go */
-    SimulationFailures(PrintWriter out, SimulationOptions simulation, Path runs) {
-        this.out = out;
-        this.simulation = simulation;
-        this.runs = runs;
-    }
 
     /** Everything about one seed; writes its run directory. What the judgement of that directory says is not said before it. */
     void tell(Played played) throws IOException {
