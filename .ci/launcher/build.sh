@@ -114,8 +114,7 @@ archive() {
   rm -rf "$making"
 }
 
-run_maven() {
-  cd "$home"
+maven_options() {
   # A build ends before Java's optimising compiler pays.
   local tuning='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m'
   # It does not mind pauses either, and G1's barriers are slow without that compiler.
@@ -123,7 +122,14 @@ run_maven() {
     *-XX:+Use*GC*) ;;
     *) tuning+=' -XX:+UseParallelGC' ;;
   esac
-  attend env MAVEN_OPTS="$tuning ${MAVEN_OPTS:-}" mvn -B "$@"
+  # Huge pages spare it most page faults, which are slow in a virtual machine.
+  if grep -qs '\[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then tuning+=' -XX:+UseTransparentHugePages'; fi
+  printf %s "$tuning ${MAVEN_OPTS:-}"
+}
+
+run_maven() {
+  cd "$home"
+  attend env MAVEN_OPTS="$(maven_options)" mvn -B "$@"
   cd "$OLDPWD"
 }
 

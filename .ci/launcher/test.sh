@@ -43,15 +43,28 @@ run_all_tests() {
   ensure_build_tools                       # first, because apt-get does one thing at a time
   {
     install_test_peers
-    install_npm node/server "the test with npm's etcd3"
-    install_npm reports "the lint of the timeline's scripts"
-    install_pip
+    install_npm node/server "the test with npm's etcd3" &
+    install_npm reports "the lint of the timeline's scripts" &
+    install_pip &
     install_stores
+    wait
   } &
   installer=$!
   begin_tests
+  bypass_python_shim
   test_and_lint
   end_tests "$@"
+}
+
+# The tests start Python hundreds of times, and the shim of a version manager takes ten times as long as Python itself.
+bypass_python_shim() {
+  local python
+  if [[ $(command -v python3) = */shims/python3 ]] && python=$(python3 -c 'import sys; print(sys.executable)'); then
+    mkdir -p "$state/interpreter"
+    printf '#!/bin/sh\nexec %q "$@"\n' "$python" >"$state/interpreter/python3"
+    chmod +x "$state/interpreter/python3"
+    PATH=$state/interpreter:$PATH
+  fi
 }
 
 begin_tests() {
@@ -80,7 +93,7 @@ list_skips() {
 test_and_lint() {
   # Two Mavens that download the same files can fail each other, so the lint's are fetched first and it runs offline.
   maven -q -pl .,.ci/lint verify -Dlint.skip
-  (cd "$home" && exec nice -n 19 mvn -B -q -o -pl .,.ci/lint verify) </dev/null &
+  (cd "$home" && MAVEN_OPTS=$(maven_options) exec nice -n 19 mvn -B -q -o -pl .,.ci/lint verify) </dev/null &
   linter=$!
   maven -ntp -T2 verify -Dlint.skip "${selection[@]}"
   local status=0

@@ -4,11 +4,14 @@
   <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>scenarios-cli</artifactId>
   <description>The command line.</description>
-  <properties><surefire.flags>-Dminos.home=${project.basedir}/../..</surefire.flags></properties>
+  <properties><surefire.flags>-XX:+UseParallelGC -Dminos.home=${project.basedir}/../..</surefire.flags></properties>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-bench</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-runner</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
+  <build><plugins>
+    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
+  </plugins></build>
 </project>

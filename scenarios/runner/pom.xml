@@ -4,7 +4,7 @@
   <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>scenarios-runner</artifactId>
   <description>Reads a scenario, plans it, runs it on a cluster and judges the history.</description>
-  <properties><surefire.flags>-Dminos.home=${project.basedir}/../..</surefire.flags></properties>
+  <properties><surefire.flags>-XX:+UseParallelGC -Dminos.home=${project.basedir}/../..</surefire.flags></properties>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>store-api</artifactId></dependency>
     <!-- with SnakeYAML, which resolves aliases -->

@@ -215,6 +215,10 @@ class LauncherBuildTest {
         for (String installer : List.of("micromamba", "go", "npm")) {
             Files.writeString(checkout.home().resolve("bin").resolve(installer), "#!/bin/sh\nexit 1\n").toFile().setExecutable(true);
         }
+        // Python's packages count as installed, because making their environment takes seconds.
+        for (String place : List.of("target/python", "scenarios/src/test/python")) {
+            Files.writeString(Files.createDirectories(checkout.home().resolve(place)).resolve("requirements.txt"), "");
+        }
         ProcessBuilder launcher = checkout.launcher("", "test", "--all");
         launcher.environment().put("MAVEN_DOES", mavenDoes);
         return MadeUpCheckout.end(launcher.start());
