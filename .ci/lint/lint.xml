@@ -33,11 +33,11 @@ ${gone}</fail>
 ${added}</fail>
   </target>
 
-  <!-- In a JVM of its own, which ends too soon for the optimizing compiler to pay: that is half the time. -->
+  <!-- In a JVM of its own. Its time goes into a few loops of the parser, so the optimizing compiler pays. -->
   <target name="style" depends="first-list">
     <apply executable="${java.home}/bin/java" dir="${basedir}" parallel="true" relative="true" skipemptyfilesets="true"
         outputproperty="findings" resultproperty="style">
-      <arg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
+      <arg line="-XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages"/>
       <arg value="-Droot=${basedir}"/>
       <arg value="-cp"/><arg pathref="maven.plugin.classpath"/>
       <arg line="com.puppycrawl.tools.checkstyle.Main -c .ci/lint/checkstyle.xml"/>
@@ -66,7 +66,8 @@ ${added}</fail>
       <compilerarg line="-proc:none -implicit:none -XDcompilePolicy=simple --should-stop=ifError=FLOW"/>
       <compilerarg value="-processorpath"/><compilerarg pathref="maven.plugin.classpath"/>
       <compilerarg value="-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:DefaultCharset:ERROR -Xep:InvalidParam:ERROR"/>
-      <compilerarg line="-J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC"/>
+      <compilerarg line="-J-XX:TieredStopAtLevel=1 -J-XX:ReservedCodeCacheSize=240m -J-XX:+UseSerialGC -J-Xms1g"/>
+      <compilerarg line="-J-XX:+IgnoreUnrecognizedVMOptions -J-XX:+UseTransparentHugePages"/>
       <compilerarg line="-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED -J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED"/>
       <compilerarg line="-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED -J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED"/>
       <compilerarg line="-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED -J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED"/>
