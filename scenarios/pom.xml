@@ -19,8 +19,8 @@
     <dependency><groupId>io.minos</groupId><artifactId>scenarios-runner</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
   <build><plugins>
-    <!-- most tests wait for nodes and faults: two JVMs share the processors -->
-    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
+    <!-- most tests wait for nodes and faults: three JVMs share the processors -->
+    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>3</forkCount></configuration></plugin>
     <plugin><artifactId>maven-dependency-plugin</artifactId>
       <executions><execution><phase>package</phase><goals><goal>copy-dependencies</goal></goals>
         <configuration><includeScope>runtime</includeScope><outputDirectory>${project.build.directory}/lib</outputDirectory></configuration></execution></executions></plugin>

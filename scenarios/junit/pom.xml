@@ -21,9 +21,11 @@
   </dependencies>
   <build><plugins>
     <!-- the examples, against the jar -->
-    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><groups>${all.tags}</groups></configuration>
+    <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><groups>${all.tags}</groups><forkCount>2</forkCount></configuration>
       <executions><execution><id>examples</id><phase>integration-test</phase><goals><goal>test</goal></goals><configuration>
         <includes><include>**/ExamplesRun.java</include></includes>
+        <forkCount>1</forkCount>
+        <properties><configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters></properties>
         <systemPropertyVariables><minos.jar>${project.build.directory}/${project.build.finalName}.jar</minos.jar><minos.version>${project.version}</minos.version><minos.repository>${settings.localRepository}</minos.repository></systemPropertyVariables>
       </configuration></execution></executions></plugin>
     <plugin><artifactId>maven-antrun-plugin</artifactId>

@@ -12,25 +12,33 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The examples as people run them: copied, with Maven or Gradle, against what is installed. Needs the jar, and so comes after it. */
+@Execution(ExecutionMode.CONCURRENT)
 class ExamplesRun {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
     private static final int MINUTES_MAX = 10;
+    /** Two Mavens that download the same files can fail each other. Gradle runs offline, beside them. */
+    private static final String DOWNLOADS = "downloads";
 
     @TempDir
     static Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"junit", "own-client"})
+    @ResourceLock(DOWNLOADS)
     void an_example_passes_as_it_is(String name) throws Exception {
         assertThat(build(name, "mvn", "-B", "-ntp", "-Dmaven.repo.local=" + installed(), "test"))
                 .contains("Failures: 0, Errors: 0, Skipped: 0").contains("BUILD SUCCESS");
     }
 
     @Test
+    @ResourceLock(DOWNLOADS)
     void the_maven_project_that_init_writes_passes_with_its_own_store_and_model() throws Exception {
         Path launcher = ROOT.resolve("scenarios/distribution/target/minos-" + System.getProperty("minos.version"))
                 .resolve("minos");
@@ -46,6 +54,7 @@ class ExamplesRun {
 
     /** Its tests take minutes. */
     @Test
+    @ResourceLock(DOWNLOADS)
     void the_ledger_compiles() throws Exception {
         assertThat(build("ledger", "mvn", "-B", "-ntp", "-Dmaven.repo.local=" + installed(), "test-compile"))
                 .contains("BUILD SUCCESS");
@@ -70,7 +79,9 @@ class ExamplesRun {
         String name = project.getFileName().toString();
         Path said = directory.resolve(name + ".log");
         var builder = new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true).redirectOutput(said.toFile());
-        builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"); // the build tool, the test and the nodes live for seconds
+        // The build tool, the test and the nodes live for seconds. The root pom explains these options.
+        builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m"
+                + " -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages");
         Process tool = builder.start();
         try {
             assertThat(tool.waitFor(MINUTES_MAX, TimeUnit.MINUTES)).as(name + " ends in time").isTrue();
@@ -82,7 +93,7 @@ class ExamplesRun {
     }
 
     /** The user's repository with this library in it, which the user's own does not get. */
-    private static Path installed() throws IOException {
+    private static synchronized Path installed() throws IOException {
         Path repository = directory.resolve("repository");
         if (!Files.exists(repository)) {
             Path users = Path.of(System.getProperty("minos.repository"));
