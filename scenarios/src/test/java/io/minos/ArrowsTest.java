@@ -24,9 +24,8 @@ import org.junit.jupiter.api.Test;
 /** The arrows between the rooms: the judge shares nothing with the judged. */
 @Tag("long")
 class ArrowsTest {
-    private static final String TESTS = ArrowsTest.class.getProtectionDomain().getCodeSource().getLocation().getPath();
     private static final JavaClasses MINOS = new ClassFileImporter()
-            .withImportOption(location -> !location.contains(TESTS))
+            .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
             .importPackages("io.minos.checker", "io.minos.client", "io.minos.nemesis", "io.minos.reports", "io.minos.scenarios", "io.minos.node",
                     "io.minos.sql");
 
