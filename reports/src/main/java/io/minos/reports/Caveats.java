@@ -6,6 +6,7 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.SegmentedJudgement;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
 import io.minos.reports.plot.Units;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,6 +25,8 @@ public final class Caveats {
     /** The fact of a run that says which workloads and faults of its scenario were skipped, and why. */
     public static final String PLAN = "plan";
 
+    /** The fact of a run that names the shapes of keys and values that its workloads did not send. */
+    public static final String SKIPPED_SHAPES = "skippedShapes";
     private static final int LOST_WRITES_NAMED_MAX = 3;
     static final String STACK_TRACES = "stack traces";
     static final String PROMISES = "promises";
@@ -43,6 +46,8 @@ public final class Caveats {
                         + RunFacts.text(traffic) + ".")));
         Optional.ofNullable(judgement.run().get(PLAN))
                 .ifPresent(differences -> caveats.add(new Caveat("plan", RunFacts.text(differences))));
+        Optional.ofNullable(judgement.run().get(SKIPPED_SHAPES)).filter(any -> judgement.verdict() == Verdict.VALID)
+                .ifPresent(shapes -> caveats.add(new Caveat("shapes", "The run drew none of these shapes: " + RunFacts.text(shapes) + ".")));
         if (judgement.run().containsKey(Judge.RECORDED_WITH)) {
             caveats.add(new Caveat(PROMISES, "The command line replaced the guarantees that the run stated, "
                     + "so this is not the run's own result."));

@@ -3,17 +3,11 @@ package io.minos.client.internal;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
-import io.minos.client.operation.SharedWatchStream;
 import io.minos.client.operation.Store;
-import io.minos.client.operation.WatchSink;
-import io.minos.client.operation.WatchSpec;
-import io.minos.client.operation.WatchedStream;
-import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A store that does not come with Minos, and so gets its requests as the deprecated records. */
-public record PlugInStore(Store store) implements Store {
+public record PlugInStore(Store store) implements ForwardingStore {
     /** Returns a built-in store as it is, and wraps any other. */
     public static Store adapt(Store store) {
         return isBuiltIn(store) ? store : new PlugInStore(store);
@@ -36,45 +30,5 @@ public record PlugInStore(Store store) implements Store {
     @Override
     public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
         return store.perform(released(operation));
-    }
-
-    @Override
-    public boolean mayBlock() {
-        return store.mayBlock();
-    }
-
-    @Override
-    public WatchedStream watch(String watch, WatchSpec spec, WatchSink sink) {
-        return store.watch(watch, spec, sink);
-    }
-
-    @Override
-    public WatchSpec supported(WatchSpec spec) {
-        return store.supported(spec);
-    }
-
-    @Override
-    public void keepSession() {
-        store.keepSession();
-    }
-
-    @Override
-    public boolean lostSession() {
-        return store.lostSession();
-    }
-
-    @Override
-    public void disconnect() {
-        store.disconnect();
-    }
-
-    @Override
-    public boolean supportsWatchOptions() {
-        return store.supportsWatchOptions();
-    }
-
-    @Override
-    public Optional<SharedWatchStream> openWatchStream(String name, Duration readPause) {
-        return store.openWatchStream(name, readPause);
     }
 }

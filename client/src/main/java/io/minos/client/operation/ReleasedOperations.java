@@ -4,6 +4,8 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.Action.Administration;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Wraps an action in the deprecated record that earlier releases had for it, because stores that were written against
@@ -18,7 +20,7 @@ final class ReleasedOperations {
         if (action instanceof Action.Write write) return new Operation.Write(write.key(), write.value());
         if (action instanceof Action.Delete delete) return new Operation.Delete(delete.key());
         if (action instanceof Action.Cas cas) return new Operation.Cas(cas.key(), cas.expect(), cas.value());
-        if (action instanceof Action.Txn txn && txn.guards().isEmpty()) {
+        if (action instanceof Action.Txn txn && txn.guards().isEmpty() && !writesTwice(txn)) {
             return new Operation.Txn(txn.micros().stream().map(ReleasedOperations::micro).toList());
         }
         if (action instanceof Action.Range range && !range.serializable()) return new Operation.Range(range.prefix());
@@ -28,6 +30,11 @@ final class ReleasedOperations {
         }
         if (action instanceof LeaseAction lease) return lease(lease);
         return action instanceof LockAction lock ? lock(lock) : administration(action);
+    }
+
+    private static boolean writesTwice(Action.Txn txn) {
+        Set<String> written = new HashSet<>();
+        return txn.micros().stream().anyMatch(micro -> !(micro instanceof Action.Micro.Read) && !written.add(micro.key()));
     }
 
     private static Operation.MicroOp micro(Action.Micro micro) {

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,7 @@ public final class SharedWatchStream implements WatchedStream {
     private long progressRequestsSettled;
     private boolean paused;
     private int readsDue;
+    private UnaryOperator<WatchSink> filter = sink -> sink;
 
     SharedWatchStream(Streams streams, String name, Duration readPause, Wording wording) {
         this.name = name;
@@ -51,6 +53,12 @@ public final class SharedWatchStream implements WatchedStream {
         sender = streams.open(Rpc.WATCH, new Streams.Options(false, readPause.isZero() ? 0 : SLOW_WINDOW_BYTES),
                 Streams.Listener.of(this::received, this::ended));
         sender.request(READ_AHEAD);
+    }
+
+    /** Passes the responses of all later watches through a filter, and returns this stream. */
+    public synchronized SharedWatchStream through(UnaryOperator<WatchSink> next) {
+        filter = next;
+        return this;
     }
 
     String name() {
@@ -66,7 +74,7 @@ public final class SharedWatchStream implements WatchedStream {
      * sends for the watch reaches the sink after its end.
      */
     synchronized WatchedStream watch(String watchName, WatchSpec spec, WatchSink sink) {
-        Watch watch = new Watch(watchName, spec, sink, progressRequests);
+        Watch watch = new Watch(watchName, spec, filter.apply(sink), progressRequests);
         if (end != null) {
             sink.end(end instanceof WatchEnd.Closed ? new WatchEnd.Finished() : end);
             return () -> { };

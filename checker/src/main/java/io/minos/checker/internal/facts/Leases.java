@@ -103,6 +103,10 @@ public final class Leases {
     private final Set<String> shared = new HashSet<>();
     /** By key, the index from which on a client may have deleted it. */
     private final Map<String, Long> deletedFrom = new HashMap<>();
+    /** By key, its latest change. */
+    private final Map<String, Operation> latest = new HashMap<>();
+    /** The keys whose changes are not all acknowledged puts with a lease, one after the other. */
+    private final Set<String> unordered = new HashSet<>();
     private final List<Deletion> deletions = new ArrayList<>();
     private final boolean hasRevisions;
 
@@ -143,6 +147,11 @@ public final class Leases {
     }
 
     private void changed(Change change) {
+        Operation by = change.operation();
+        Operation earlier = latest.put(change.key(), by);
+        if (!by.ok() || !(by.action() instanceof LeaseAction.Put) || (earlier != null && earlier.completed() > by.index())) {
+            unordered.add(change.key());
+        }
         long lease = Changes.lease(change.operation());
         if (lease != 0) {
             Long before = ofKey.putIfAbsent(change.key(), lease);
@@ -184,6 +193,11 @@ public final class Leases {
     public @Nullable Lease ofKey(String key) {
         Long id = shared.contains(key) ? null : ofKey.get(key);
         return id == null ? null : leases.get(id);
+    }
+
+    /** Returns whether this put certainly is the key's last change, so that no earlier lease may delete the key. */
+    public boolean isLastPut(String key, Operation put) {
+        return !unordered.contains(key) && put.equals(latest.get(key));
     }
 
     /** Every key that may ever have hung on a lease. */

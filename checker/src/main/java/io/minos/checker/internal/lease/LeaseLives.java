@@ -53,7 +53,7 @@ public final class LeaseLives {
             if (Leases.toldGone(alive)) told(lease, cover, alive, "a keep-alive reported that it is gone");
         }
         lease.keys.forEach((key, put) -> {
-            if (leases.ofKey(key) == lease) key(lease, cover, key, put);
+            if (leases.ofKey(key) == lease || leases.isLastPut(key, put)) key(lease, cover, key, put);
         });
         if (current) grantedTwice(lease);
     }

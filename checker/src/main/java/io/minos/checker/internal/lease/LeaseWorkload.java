@@ -1,9 +1,9 @@
 package io.minos.checker.internal.lease;
 
 import io.minos.checker.history.F;
+import io.minos.checker.internal.shape.ShapedWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.OperationGenerator;
-import io.minos.checker.workload.WorkloadDefinition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * @param ttlSeconds of each, as asked for; a store may grant more
  */
 public record LeaseWorkload(int share, int held, int ttlSeconds, int keysPerLease, int operationsPerLease)
-        implements WorkloadDefinition {
+        implements ShapedWorkload {
     public LeaseWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.positive("held", held);

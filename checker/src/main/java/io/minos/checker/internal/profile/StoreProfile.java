@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.shape.Shapes;
 import java.net.URL;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +34,17 @@ public final class StoreProfile {
     private final LogFormat logs;
     private final List<BugDescription> knownBugs;
     private final StoreTerms terms;
+    private final Shapes accepts;
 
     private StoreProfile(ProfileNode top) {
         this.top = top.withOnly("store", "guarantees", "wal", "time", "settings", "logs", "circumstances", "knownBugs",
-                "terms", "scenario", "stopSignal", "peers", "stacks", "resources");
+                "terms", "scenario", "stopSignal", "peers", "stacks", "resources", "accepts");
+        List<String> shapes = top.at("accepts").list(ProfileNode::text);
+        try {
+            accepts = Shapes.of(shapes);
+        } catch (IllegalArgumentException e) {
+            throw top.at("accepts").wrong(String.valueOf(e.getMessage()));
+        }
         store = top.at("store").text();
         logs = LogFormat.read(GENERAL_LOGS, top.at("logs"));
         Map<String, CircumstanceRule> circumstances = CircumstanceRule.readAll(top.at("circumstances"));
@@ -133,6 +141,11 @@ public final class StoreProfile {
     /** Returns the store's terms. A store that shares the profile of another has the general ones. */
     public StoreTerms terms(String name) {
         return describes(name) ? terms : EMPTY.terms;
+    }
+
+    /** A store that shares the profile of another has declared nothing. */
+    public Shapes accepts(String name) {
+        return describes(name) ? accepts : Shapes.NONE;
     }
 
     public LogFormat logs() {

@@ -13,8 +13,11 @@ import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.revision.RevisionMonotonic;
+import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.internal.shape.ValueEncoding;
 import io.minos.client.Outcome;
 import io.minos.client.coverage.RequestCounter;
+import io.minos.client.internal.EncodedStore;
 import io.minos.client.internal.PlugInStore;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
@@ -50,6 +53,7 @@ import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.process.internal.ShutdownHook;
 import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
@@ -97,6 +101,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     private final StoreNodes store;
     private final LeaderRedirect redirect;
     private final WorkloadProbes probes;
+    private final ValueEncoding encoding = new ValueEncoding();
     private final NodeLifecycle processes;
     private final Capabilities capabilities;
     private final ShutdownHook atShutdown;
@@ -176,6 +181,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     private Capabilities withStore(Capabilities place) {
         Capabilities all = place
                 .with(LeaderQuery.class, () -> leadership().map(Leadership::node))
+                .with(Shapes.class, RunShapes.acceptedBy(spec.program()))
                 .with(WallClocks.class, store::wallClock)
                 .with(LogFormat.class,
                         ProgramProfile.of(spec.program().profile()).judging(spec.program().name()).logs())
@@ -371,7 +377,9 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
 
     private Store client(String node, Function<String, Store> connect) {
         Function<String, Store> adapted = one -> PlugInStore.adapt(connect.apply(one));
-        return ReplicatedProgram.isLeaderOnly(spec.program()) ? redirect.client(node, adapted) : adapted.apply(node);
+        Store client = ReplicatedProgram.isLeaderOnly(spec.program()) ? redirect.client(node, adapted) : adapted.apply(node);
+        // Without workloads the requests are a JUnit test's own, whose values go as they are.
+        return spec.workloads().isEmpty() ? client : new EncodedStore(client, encoding);
     }
 
     /** Returns where clients reach the node, on the way that faults can hit. */

@@ -5,6 +5,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.network.NamespacePrivileges;
@@ -13,10 +14,12 @@ import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.plan.StoreOffer;
+import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.ReplicatedProgram;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
@@ -131,6 +134,18 @@ public final class Doctor {
                     attempt(kind.text(), () -> faults.operate(kind));
                 }
             }
+        }
+        if (healthy && cluster.answers(F.WRITE)) examineShapes(new ShapeTrials(cluster, clients));
+    }
+
+    private void examineShapes(ShapeTrials trials) throws InterruptedException {
+        Shapes accepted = RunShapes.acceptedBy(program);
+        boolean hasAdapter = scenario.cluster().target().startsWith(Programs.TARGET);
+        String place = hasAdapter ? "under cluster" : "in the store's profile.yaml";
+        if (!accepted.equals(Shapes.NONE)) report(trials.declared(accepted, place));
+        // The built-in stores declare all that they can.
+        if (healthy && (hasAdapter || !program.getClass().getName().startsWith("io.minos."))) {
+            trials.undeclared(accepted, place).ifPresent(this::report);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.minos.scenarios.draw;
 
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.internal.shape.Shapes;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;
@@ -13,6 +14,7 @@ import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreProgram;
 import java.time.Duration;
@@ -141,11 +143,21 @@ public final class ScenarioDraw {
                 List.of(), base.limits(), OptionalLong.of(seed), Experiment.NONE,
                 subject.with(cluster.flags()).promises(nodes), base.avoidKnownBugs())
                 .withLeaks(leaks).withMajorityFirst(drawn.moves().contains(Move.MAJORITY_HEALS));
+        whole = whole.withShapes(shapes(dice.apply("shapes"), whole));
         Scenario scenario = drawn.moves().contains(Move.CRASH_STATES)
                 ? SweepScenario.of(whole, setup.offer(), Duration.ofMillis(setup.electionMillis())).withSweep(SWEEP)
                 : dice.apply("held-back").chance(KEEPS_HELD_BACK) ? whole
-                : knownBugs.map(triggers -> triggers.withoutCorruption(whole)).orElse(whole);
+                : knownBugs.isPresent() ? knownBugs.get().withoutCorruption(whole) : whole;
         return new DrawnScenario(ScenarioText.of(scenario).toString(), scenario, Optional.of(profile.text()));
+    }
+
+    /** Some runs go up to the store's limits. Some have no shapes, so that a bug of one shape hides no other bug. */
+    private Optional<List<String>> shapes(Dice dice, Scenario drawn) {
+        Shapes accepted = subject.program().map(RunShapes::acceptedBy).orElse(Shapes.NONE);
+        if (subject.scenario().shapes().isPresent() || accepted.equals(Shapes.NONE)) return subject.scenario().shapes();
+        if (dice.chance(0.2)) return Optional.of(List.of());
+        boolean toLimits = dice.chance(0.5) && RunShapes.hasRoomForLargeValues(drawn);
+        return Optional.of((toLimits ? accepted : RunShapes.of(drawn, accepted)).words());
     }
 
     private Setup setup(Subject configured, int nodes, List<Workload> load, boolean light) {

@@ -49,7 +49,8 @@ final class SweepScenario {
         return new Scenario(subject.name(), subject.description(), subject.cluster(), workloads(subject, offer),
                 built.faults, built.at, Math.min(RATE_MAX, subject.rate()),
                 Math.max(CLIENTS, subject.cluster().nodes()), subject.timeout(), Duration.ZERO, List.of(), Map.of(),
-                subject.seed(), Experiment.NONE, subject.promises(), subject.avoidKnownBugs());
+                subject.seed(), Experiment.NONE, subject.promises(), subject.avoidKnownBugs())
+                .withShapes(subject.shapes());
     }
 
     private void add(FaultKind kind, Target target, Duration length) {

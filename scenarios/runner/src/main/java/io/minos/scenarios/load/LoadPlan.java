@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
@@ -130,6 +131,11 @@ public final class LoadPlan<C> {
         return new Mix(scenario.workloads(Workload.Operating.class)
                 .map(workload -> new Mix.Part(workload.prefix(), workload.share(), workload.generator(supports)))
                 .toList());
+    }
+
+    /** Puts another generator around that of the workloads, before the first order. */
+    public void decorate(UnaryOperator<Generator> around) {
+        generator = around.apply(generator);
     }
 
     /** What is to be done now; empty: nothing, for now. */

@@ -53,7 +53,9 @@ final class WatchDraw {
         if (!response.events().isEmpty()) {
             String key = response.events().get(response.events().size() - 1).kv().key();
             List<String> keys = recentKeys.computeIfAbsent(prefix, absent -> new ArrayList<>());
-            if (key.startsWith(prefix) && !keys.contains(key)) {
+            // A request has one character for each byte, and the events of text keys have one for each code point.
+            boolean isBytes = keySpaces.contains(prefix) || key.chars().allMatch(c -> c < 0x80);
+            if (isBytes && key.startsWith(prefix) && !keys.contains(key)) {
                 keys.add(key);
                 keys.subList(0, Math.max(0, keys.size() - RECENT_KEYS_MAX)).clear();
             }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
@@ -13,6 +14,7 @@ import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.load.LoadPlan;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.shape.internal.ShapedGenerator;
 import io.minos.scenarios.workload.internal.FinalOperations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,6 +81,8 @@ final class Load implements AutoCloseable {
         gauge = new DriverGauge(asked.size());
         startNanos = System.nanoTime();
         this.plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(asked, reading, roaming), system::answers, system::answers, random, startNanos);
+        system.capability(Shapes.class)
+                .ifPresent(accepted -> plan.decorate(plain -> ShapedGenerator.around(plain, scenario, accepted, random)));
     }
 
     private ClientProcess client(List<String> nodes, SystemUnderTest system, Recorder recorder, ProcessIds ids) {

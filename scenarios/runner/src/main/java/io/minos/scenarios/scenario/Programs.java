@@ -41,11 +41,12 @@ import java.util.stream.Stream;
  * @param commands the others, by names such as {@code join}, {@code snapshot}, {@code snapshot.evidence} and, for the
  *     role of a node, {@code n1.start}
  * @param startsBeforeAdding whether a new node must be running before it is added
+ * @param accepts the shapes of keys and values that the adapter and the store can take
  */
 public record Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
         Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
         Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly, boolean noStackTraces,
-        Optional<Path> profile, Map<String, Template> commands, boolean startsBeforeAdding) {
+        Optional<Path> profile, Map<String, Template> commands, boolean startsBeforeAdding, List<String> accepts) {
     public static final String LIN_KV = "lin-kv";
     public static final String TXN_RW_REGISTER = "txn-rw-register";
     public static final String G_SET = "g-set";
@@ -65,7 +66,7 @@ public record Programs(String name, Path directory, Template start, Template ada
     public static final String TARGET = "program:";
     static final List<String> FIELDS = Stream.concat(
             Stream.of("name", "start", "adapter", "ready", "leader", "speaks", "setup", "version", "timeouts", "leaderOnly", "noStackTraces",
-                    "profile", "join", "roles", "operators"),
+                    "profile", "join", "roles", "operators", "accepts"),
             NodeLayout.FIELDS.stream()).toList();
 
     private static final Map<String, Duration> DEFAULT_TIMEOUTS = new TreeMap<>(Map.of(
@@ -77,6 +78,16 @@ public record Programs(String name, Path directory, Template start, Template ada
         speaks = Set.copyOf(speaks);
         timeouts = Map.copyOf(timeouts);
         commands = Map.copyOf(commands);
+        accepts = List.copyOf(accepts);
+    }
+
+    /** Creates a store that declares no shapes. */
+    public Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
+            Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
+            Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly, boolean noStackTraces,
+            Optional<Path> profile, Map<String, Template> commands, boolean startsBeforeAdding) {
+        this(name, directory, start, adapter, ready, leader, speaks, layout, setup, version, timeouts, leaderOnly,
+                noStackTraces, profile, commands, startsBeforeAdding, List.of());
     }
 
     /** Creates a store without roles and operator actions. */
@@ -153,7 +164,7 @@ public record Programs(String name, Path directory, Template start, Template ada
                 template(cluster, "leader", names), speeches(cluster), layout,
                 template(cluster, "setup", names), template(cluster, "version", List.of()),
                 timeouts(cluster), cluster.truth("leaderOnly", false), cluster.truth("noStackTraces", false),
-                profile, commands, operators.truth("startsBeforeAdding", false));
+                profile, commands, operators.truth("startsBeforeAdding", false), ScenarioFile.shapes(cluster, "accepts"));
         settings.forEach(setting -> programs.requireUsed(cluster, setting));
         return programs;
     }

@@ -45,6 +45,7 @@ import java.util.stream.Stream;
  * @param majorityFirst whether a bare majority is healed first, and has to serve before the others are healed
  * @param leaks whether the load and its faults are repeated for as long as the nodes' resources grow
  * @param sweep how long the cluster is restarted on crash states of the run, after the run; zero for not at all
+ * @param shapes of keys and values, as far as the store accepts them; empty for the usual ones
  */
 public record Scenario(
         String name,
@@ -65,7 +66,8 @@ public record Scenario(
         boolean avoidKnownBugs,
         boolean majorityFirst,
         boolean leaks,
-        Duration sweep) {
+        Duration sweep,
+        Optional<List<String>> shapes) {
     public static final int NODES_MAX = 9;
     /** The key of scenario and suite files. */
     public static final String AVOID_KNOWN_BUGS = "avoidKnownBugs";
@@ -121,6 +123,7 @@ public record Scenario(
         workloads = List.copyOf(workloads);
         faults = List.copyOf(faults);
         checks = List.copyOf(checks);
+        shapes = shapes.map(List::copyOf);
         require(name.matches("[A-Za-z0-9-]+"), "name must consist of letters, digits and dashes, not \"" + name + "\"");
         require(name.length() <= NAME_LENGTH_MAX, "name must have at most " + NAME_LENGTH_MAX + " characters, since it is part of a directory's name");
         require(cluster.isMaelstrom() || !workloads.isEmpty(), "workloads must name at least one");
@@ -135,6 +138,15 @@ public record Scenario(
         require(!compactEvery.isNegative(), "compactEvery must not be negative");
         limits.forEach((measure, limit) -> require(limit.toMillis() > 0 && limit.equals(Duration.ofMillis(limit.toMillis())), "limits." + measure.text() + " must be whole milliseconds, at least 1ms"));
         require(limits.isEmpty() || checks.isEmpty() || checks.contains(AvailabilityCheck.NAME), "limits need the check " + AvailabilityCheck.NAME + ", which checks does not name");
+    }
+
+    /** Creates a scenario with the usual shapes. */
+    public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults,
+            Duration duration, double rate, int concurrency, Duration timeout, Duration compactEvery,
+            List<String> checks, Map<Measure, Duration> limits, OptionalLong seed, Experiment experiment,
+            Guarantees promises, boolean avoidKnownBugs, boolean majorityFirst, boolean leaks, Duration sweep) {
+        this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks,
+                limits, seed, experiment, promises, avoidKnownBugs, majorityFirst, leaks, sweep, Optional.empty());
     }
 
     /** Creates a scenario of one round, after which all faults are healed together. */
@@ -177,6 +189,10 @@ public record Scenario(
     /** Returns this scenario with or without {@link #leaks}. */
     public Scenario withLeaks(boolean wanted) {
         return with(Map.of("leaks", wanted));
+    }
+
+    public Scenario withShapes(Optional<List<String>> others) {
+        return with(Map.of("shapes", others));
     }
 
     public Scenario withSweep(Duration time) {

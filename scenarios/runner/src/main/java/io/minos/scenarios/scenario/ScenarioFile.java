@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.SavedText;
+import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.verdict.Measure;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -47,6 +48,7 @@ public final class ScenarioFile {
     static final String HEAL = "heal";
     static final String MAJORITY_FIRST = "majority-first";
     static final String LEAKS = "leaks";
+    static final String SHAPES = "shapes";
     static final String SWEEP = "sweep";
     private static final String REPEAT = "repeat";
     /** The most runs that a scenario file may ask for. */
@@ -55,7 +57,7 @@ public final class ScenarioFile {
 
     private static final List<String> TOP = Stream.of(List.of("name", "description", "cluster", "workloads", "faults", "duration",
             "rate", "concurrency", "timeout", "compactEvery", "checks", Scenario.AVOID_KNOWN_BUGS, Guarantees.FIELD, LIMITS),
-            List.of(HEAL, LEAKS, SWEEP),
+            List.of(HEAL, LEAKS, SWEEP, SHAPES),
             Experiment.FIELDS, List.of("seed", REPEAT, ScenarioParameters.FIELD, SIMULATION)).flatMap(List::stream).toList();
     private static final String ATTACH = "attach";
     private static final String MAELSTROM = "maelstrom";
@@ -188,7 +190,17 @@ public final class ScenarioFile {
                 top.truth(Scenario.AVOID_KNOWN_BUGS, false),
                 healsMajorityFirst(top),
                 top.truth(LEAKS, false),
-                top.duration(SWEEP, Duration.ZERO)));
+                top.duration(SWEEP, Duration.ZERO),
+                top.has(SHAPES) ? Optional.of(shapes(top, SHAPES)) : Optional.empty()));
+    }
+
+    static List<String> shapes(Fields fields, String name) {
+        List<String> words = fields.list(name, Fields.Element::text);
+        try {
+            return Shapes.of(words).words();
+        } catch (IllegalArgumentException e) {
+            throw fields.complaint(fields.pathOf(name), String.valueOf(e.getMessage()));
+        }
     }
 
     private static boolean healsMajorityFirst(Fields top) {

@@ -56,6 +56,7 @@ public final class ScenarioText {
         if (s.leaks()) {
             text.field(ScenarioFile.LEAKS, "true");
         }
+        s.shapes().ifPresent(words -> text.field(ScenarioFile.SHAPES, words));
         PromisesSection.write(s.promises(), text);
         Map<String, Object> limits = new LinkedHashMap<>();
         s.limits().forEach((measure, limit) -> limits.put(measure.text(), YamlText.duration(limit)));

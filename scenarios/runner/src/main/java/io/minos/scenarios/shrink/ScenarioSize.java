@@ -8,6 +8,7 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.YamlText;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +35,8 @@ public record ScenarioSize(long faults, long loadMillis, int nodes, int workload
     static double weight(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
         double weight = 0.5 * seconds(scenario.duration()) + 0.75 * cluster.nodes() + cluster.flags().size()
-                + 0.15 * scenario.concurrency() + scenario.limits().size();
+                + 0.15 * scenario.concurrency() + scenario.limits().size()
+                + 0.2 * scenario.shapes().map(List::size).orElse(0);
         for (FaultSpec fault : scenario.faults()) {
             boolean drawn = fault.target() instanceof Target.Any || fault.target() instanceof Target.OneOf
                     || fault.trigger().repetition().isPresent();

@@ -144,6 +144,13 @@ final class ShrinkCandidates {
             add("fewer settings", 0.5, ScenarioReductions.withoutFlags(scenario,
                     optionalFlags.stream().filter(group -> !kept.contains(group)).flatMap(Set::stream).toList()));
         }
+        List<String> shapes = scenario.shapes().orElse(List.of());
+        if (!shapes.isEmpty()) {
+            int half = shapes.size() / 2;
+            add("no shapes", 0.8, List.of(scenario.withShapes(Optional.of(List.of()))));
+            add("fewer shapes", 0.4, Stream.of(shapes.subList(0, half), shapes.subList(half, shapes.size()))
+                    .filter(any -> half > 0).map(kept -> scenario.withShapes(Optional.of(kept))).toList());
+        }
         add("no compaction", 0.6, ScenarioReductions.noCompaction(scenario));
         add("no search for leaks", 0.6, ScenarioReductions.with(scenario, "leaks", Stream.of(false)));
         add("one heal for all nodes", 0.6, ScenarioReductions.with(scenario, "majorityFirst", Stream.of(false)));

@@ -82,6 +82,11 @@ public record BankWorkload(int share, int accounts, int balance, int maxTransfer
     }
 
     @Override
+    public boolean mayRepeatKeys() {
+        return true;
+    }
+
+    @Override
     public Draw huntDraw() {
         return new Draw(12, 0.06, dice -> new BankWorkload(3, dice.between(3, 8), 10, 5, 200));
     }

@@ -2,17 +2,17 @@ package io.minos.checker.internal.workload.longfork;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.shape.ShapedWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.RequiredGuarantee;
-import io.minos.checker.workload.WorkloadDefinition;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Keys that are written once, and read in groups. */
-public record LongForkWorkload(int share, int keysPerGroup) implements WorkloadDefinition {
+public record LongForkWorkload(int share, int keysPerGroup) implements ShapedWorkload {
     public LongForkWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.txnKeys("keysPerGroup", keysPerGroup, 2);

@@ -3,16 +3,16 @@ package io.minos.checker.internal.workload.objects;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.checker.history.ObjectAction;
+import io.minos.checker.internal.shape.ShapedWorkload;
 import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.workload.OperationGenerator;
-import io.minos.checker.workload.WorkloadDefinition;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /** A workload of lists, counters or accounts. On a store with guarded transactions, Minos builds them from keys. */
-public interface ObjectWorkload extends WorkloadDefinition, ReadThenWrite.Encoding {
+public interface ObjectWorkload extends ShapedWorkload, ReadThenWrite.Encoding {
     /** Returns the generator of its {@link ObjectAction}s. */
     OperationGenerator objects();
 
@@ -23,7 +23,7 @@ public interface ObjectWorkload extends WorkloadDefinition, ReadThenWrite.Encodi
 
     @Override
     default List<String> missing(Predicate<String> supports) {
-        return supports.test(F.GUARDED_TXN) ? List.of() : WorkloadDefinition.super.missing(supports);
+        return supports.test(F.GUARDED_TXN) ? List.of() : ShapedWorkload.super.missing(supports);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.minos.checker.internal.workload.register;
 
 import io.minos.checker.history.F;
+import io.minos.checker.internal.shape.ShapedWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.WorkloadDefinition;
@@ -15,7 +16,7 @@ import java.util.function.Predicate;
  * @param lastingKeys how many further keys live for the whole run
  */
 public record RegisterWorkload(int share, int keys, int operationsPerKey, int valueBytes, int lastingKeys)
-        implements WorkloadDefinition {
+        implements ShapedWorkload {
     /** The history has each value several times over. */
     private static final int VALUE_BYTES_MAX = 16 << 10;
 

@@ -1,16 +1,16 @@
 package io.minos.checker.internal.workload.set;
 
 import io.minos.checker.history.F;
+import io.minos.checker.internal.shape.ShapedWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.RequiredGuarantee;
-import io.minos.checker.workload.WorkloadDefinition;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /** Additions to sets, and reads of their elements. */
-public record SetWorkload(int share, int elementsPerSet) implements WorkloadDefinition {
+public record SetWorkload(int share, int elementsPerSet) implements ShapedWorkload {
     public SetWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.positive("elementsPerSet", elementsPerSet);

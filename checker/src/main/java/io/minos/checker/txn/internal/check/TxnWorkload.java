@@ -1,17 +1,17 @@
 package io.minos.checker.txn.internal.check;
 
 import io.minos.checker.history.F;
+import io.minos.checker.internal.shape.ShapedWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.Choices;
 import io.minos.checker.workload.OperationGenerator;
-import io.minos.checker.workload.WorkloadDefinition;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /** Transactions of reads, writes and deletes. */
 public record TxnWorkload(int share, int groups, int keysPerGroup, int transactionsPerGroup)
-        implements WorkloadDefinition {
+        implements ShapedWorkload {
     public TxnWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.positive("groups", groups);
@@ -46,6 +46,11 @@ public record TxnWorkload(int share, int groups, int keysPerGroup, int transacti
     @Override
     public Set<Trait> traits() {
         return Set.of(Trait.PLAIN_KEYS);
+    }
+
+    @Override
+    public boolean mayRepeatKeys() {
+        return true;
     }
 
     @Override

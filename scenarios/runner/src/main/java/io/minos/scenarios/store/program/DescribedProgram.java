@@ -1,5 +1,6 @@
 package io.minos.scenarios.store.program;
 
+import io.minos.checker.internal.shape.Shapes;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.OperatorAction;
 import io.minos.scenarios.scenario.Programs;
@@ -31,7 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A store behind an adapter. It has no revisions, and the operations that its adapter speaks. */
-record DescribedProgram(Programs programs) implements ReplicatedProgram {
+record DescribedProgram(Programs programs) implements ReplicatedProgram, Shapes.Declaring {
     private static final Pattern VERSION_NUMBER = Pattern.compile("\\d++(\\.\\d++)++([-+][\\w.+-]*\\w)?");
 
     @Override
@@ -48,6 +49,11 @@ record DescribedProgram(Programs programs) implements ReplicatedProgram {
                 throw new IllegalStateException("every file has a URL", e);
             }
         });
+    }
+
+    @Override
+    public Shapes accepts() {
+        return Shapes.of(programs.accepts());
     }
 
     @Override

@@ -33,7 +33,7 @@ record LeaseRequests(Conversation adapter, Written written) {
             return revoke;
         } else if (request instanceof LeaseAction.Put put) {
             written.by(Programs.LEASE, put.key());
-            written.attach(put.key(), put.lease());
+            written.attach(put.key() + "=" + put.value(), put.lease());
             ask(body("lease_put", put.lease()).put("key", put.key())
                     .set("value", written.sent(put.key(), put.value())));
             return put;
@@ -82,11 +82,11 @@ record LeaseRequests(Conversation adapter, Written written) {
         return lock.substring(0, lock.length() - 1);
     }
 
-    /** Returns the keys below a prefix, each with the only lease that Minos ever attached it to. */
+    /** Returns the keys below a prefix, each with the lease with which Minos wrote its value. */
     List<Kv> list(String prefix) throws Unanswered {
         return adapter.valueByKey(Message.body("list").put("prefix", prefix)).properties().stream()
                 .filter(key -> !key.getValue().isNull()).map(key -> written.told(key.getKey(), key.getValue()))
-                .map(kv -> new Kv(kv.key(), kv.value(), 0, 0, 0, written.leaseOf(kv.key())))
+                .map(kv -> new Kv(kv.key(), kv.value(), 0, 0, 0, written.leaseOf(kv.key() + "=" + kv.value())))
                 .sorted(Comparator.comparing(Kv::key)).toList();
     }
 

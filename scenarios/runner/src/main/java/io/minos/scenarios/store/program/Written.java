@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Kv;
 import io.minos.scenarios.scenario.Programs;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -20,6 +22,10 @@ import java.util.regex.Pattern;
 final class Written {
     private static final Pattern LETTERS_AND_NUMBER = Pattern.compile("(\\D*)(0|[1-9]\\d{0,14})");
 
+    /** The numbers at the edges of the domain have no letters. */
+    private static final Pattern EDGE = Pattern.compile("0|-[1-9]\\d{0,18}|[1-9]\\d{9,18}");
+
+    private final Set<Kv> edges = ConcurrentHashMap.newKeySet();
     private final ConcurrentNavigableMap<String, String> speeches = new ConcurrentSkipListMap<>();
     private final Map<String, String> letters = new ConcurrentHashMap<>();
     private final Map<String, Kv> elements = new ConcurrentHashMap<>();
@@ -64,14 +70,20 @@ final class Written {
 
     /** A value as it is sent. */
     JsonNode sent(String key, String value) {
+        if (EDGE.matcher(value).matches()) {
+            edges.add(new Kv(key, value));
+            return JsonNodeFactory.instance.numberNode(new BigInteger(value));
+        }
         Matcher parts = LETTERS_AND_NUMBER.matcher(value);
         boolean isNumber = parts.matches() && letters.computeIfAbsent(key, any -> parts.group(1)).equals(parts.group(1));
+        if (isNumber) edges.remove(new Kv(key, parts.group(2))); // A later segment uses the key again.
         return isNumber ? JsonNodeFactory.instance.numberNode(Long.parseLong(parts.group(2))) : JsonNodeFactory.instance.textNode(value);
     }
 
     /** A value as it comes back; a number may have become a text, or a fraction of nothing. */
     Kv told(String key, JsonNode value) {
         String text = text(value);
+        if (edges.contains(new Kv(key, text))) return new Kv(key, text);
         return new Kv(key, LETTERS_AND_NUMBER.matcher(text).matches() && Character.isDigit(text.charAt(0)) ? letters.getOrDefault(key, "") + text : text);
     }
 

@@ -113,7 +113,7 @@ record SqlRequests(SqlRows rows) {
         if (from < transfer.amount()) {
             return false;
         }
-        long to = number(transfer.to());
+        long to = transfer.to().equals(transfer.from()) ? from - transfer.amount() : number(transfer.to());
         rows.think();
         rows.writeNumber(transfer.from(), from - transfer.amount());
         rows.writeNumber(transfer.to(), to + transfer.amount());

@@ -93,3 +93,6 @@ knownBugs:
     what: a starting node exits if it can resolve the name of no peer
     symptoms: [node-logs/fatal]
     words: No address to connect
+
+# The default collation ignores case, accents and trailing blanks.
+accepts: [numbers, wide-numbers, empty, repeated-keys, decrements, 1MiB-values, 200B-keys]

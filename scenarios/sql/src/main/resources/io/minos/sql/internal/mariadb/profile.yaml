@@ -66,3 +66,6 @@ knownBugs:
     symptoms: [linearizable-register/nonlinearizable, set/lost]
     words: 'Given: .*, indeterminate|is lost: it was read'
     after: crash
+
+# The default collation ignores case, accents and trailing blanks.
+accepts: [numbers, wide-numbers, empty, repeated-keys, decrements, 1MiB-values, 200B-keys]

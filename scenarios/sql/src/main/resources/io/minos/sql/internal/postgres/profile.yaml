@@ -59,3 +59,6 @@ logs:
   exitNotice: ['is shut down|restart_after_crash|startup process (failure|\(PID \d+\) exited)']
 
 terms: {leader: primary}
+
+# A text cannot hold NUL.
+accepts: [numbers, wide-numbers, empty, text, unicode, similar-keys, text-keys, unicode-keys, repeated-keys, decrements, 1MiB-values, 1KiB-keys]

@@ -1,6 +1,7 @@
 package io.minos.scenarios.store.redis;
 
 import io.minos.checker.history.F;
+import io.minos.checker.internal.shape.Shapes;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.IoTracer;
 import io.minos.nemesis.internal.shell.ShellScripts;
@@ -9,6 +10,7 @@ import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.internal.ProgramProfile;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,13 +30,19 @@ import java.util.stream.Collectors;
  * @param name {@code redis}, or {@code valkey} for its fork
  * @param server {@code redis-server}, which is the Sentinel too
  */
-record RedisProgram(String name, Path server) implements StoreProgram {
+record RedisProgram(String name, Path server) implements StoreProgram, Shapes.Declaring {
     static final Set<String> ANSWERED = Set.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.TXN, F.GUARDED_TXN, F.ADD, F.MEMBERS, F.RANGE, F.FINAL_READ);
 
     private static final Map<String, String> SERVER_SETTINGS = new TreeMap<>(Map.of("protected-mode", "no", "appendonly", "yes", "save", "\"\"", "repl-diskless-sync-delay", "0"));
     private static final Map<String, String> SENTINEL_SETTINGS = new TreeMap<>(Map.of("down-after-milliseconds", "1000", "failover-timeout", "5000"));
     private static final String START = ShellScripts.read(RedisProgram.class, "node.sh");
     private static final Pattern VERSION = Pattern.compile("v=(\\S+)");
+
+    /** Valkey shares the profile of Redis, and accepts the same. */
+    @Override
+    public Shapes accepts() {
+        return ProgramProfile.of(profile()).whole().accepts("redis");
+    }
 
     @Override
     public String version() {

@@ -246,7 +246,9 @@ final class Requests {
     }
 
     static String key(String path) {
-        return path.substring(1).replace(':', '/');
+        int slash = path.lastIndexOf('/');
+        int end = slash > 0 ? slash : path.length();
+        return path.substring(1, end).replace(':', '/') + path.substring(end);
     }
 
     /** @param key with a slash, as all keys of workloads are */

@@ -10,3 +10,6 @@ settings:
 logs:
   from: [etcd, reference, kine/postgres]
   routineTraces: true
+
+# A ConfigMap holds up to 1 MiB of UTF-8. The client derives an object's name from the key.
+accepts: [numbers, wide-numbers, empty, text, unicode, 900KiB-values]

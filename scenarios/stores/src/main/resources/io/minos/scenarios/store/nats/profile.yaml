@@ -50,3 +50,6 @@ knownBugs:
     versions: [2.15 to 2.15.99]
     symptoms: [convergence/behind, recovery/no-writes, recovery/stuck-majority, watch/live]
     after: slow-catch-up
+
+# max_payload is 1 MiB with the headers. Keys allow few characters, and the client escapes the others.
+accepts: [numbers, wide-numbers, empty, text, unicode, control, similar-keys, 1000KiB-values, 256B-keys]

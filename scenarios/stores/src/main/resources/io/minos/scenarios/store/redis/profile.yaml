@@ -46,3 +46,6 @@ terms:
   caveat: >-
     **This may be documented behaviour.** The run demanded linearizability, but Redis replicates asynchronously, so a
     failover can lose acknowledged writes.
+
+# Keys and values are binary safe.
+accepts: [numbers, wide-numbers, empty, text, unicode, control, similar-keys, text-keys, unicode-keys, repeated-keys, 1MiB-values, 1KiB-keys]

@@ -45,3 +45,6 @@ logs:
   elected: ['\bterm=(?<term>\d+) [A-Z_]+[^A-Z ]+LEADER\b']
 
 terms: {from: [etcd]}
+
+# These are etcd's limits.
+accepts: [numbers, wide-numbers, empty, text, unicode, control, similar-keys, text-keys, unicode-keys, lease-moves, 700KiB-values, 1KiB-keys]

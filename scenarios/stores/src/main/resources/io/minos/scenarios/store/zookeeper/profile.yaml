@@ -102,3 +102,6 @@ terms:
   notation: >-
     The key `s/0/15` is the znode `/s:0/15`. Unless a read says that it is serializable, an empty `multi` precedes it,
     so that it must see every earlier write.
+
+# jute.maxbuffer limits a whole request to just under 1 MiB.
+accepts: [numbers, wide-numbers, empty, text, unicode, control, similar-keys, text-keys, unicode-keys, 900KiB-values, 256B-keys]

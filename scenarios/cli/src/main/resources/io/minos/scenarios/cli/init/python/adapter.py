@@ -4,6 +4,7 @@ import json
 import socket
 import sys
 from typing import Any
+from urllib.parse import quote, unquote
 
 
 def call(*words: object) -> str:
@@ -15,15 +16,16 @@ def call(*words: object) -> str:
 
 def answer(request: dict[str, Any]) -> dict[str, Any]:
     """Returns the fields of the response, or the code of an error."""
-    arguments = [request[field] for field in ("key", "value", "from", "to") if field in request]
+    # This store splits a request at blanks, so each argument is escaped and none is empty.
+    arguments = ["=" + quote(str(request[field])) for field in ("key", "value", "from", "to") if field in request]
     status, _, value = call(request["type"], *arguments).partition(" ")
     if status == "ok":
-        return {"value": value} if request["type"] == "read" else {}
+        return {"value": unquote(value[1:])} if request["type"] == "read" else {}
     # 20: there is no such key. 22: the compare failed. 13: the request may have taken effect.
     return {"code": {"missing": 20, "different": 22}.get(status, 13), "text": status}
 
 
-for message in map(json.loads, sys.stdin):
+for message in map(json.loads, sys.stdin.buffer):
     request = message["body"]
     try:
         body = {} if request["type"] == "init" else answer(request)

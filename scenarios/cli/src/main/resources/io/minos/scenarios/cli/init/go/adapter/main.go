@@ -8,6 +8,7 @@ import (
 	"io"
 	"log"
 	"net"
+	"net/url"
 	"os"
 	"strings"
 )
@@ -46,11 +47,15 @@ func answer(request fields) fields {
 	words := []any{request["type"]}
 	for _, field := range []string{"key", "value", "from", "to"} {
 		if value, ok := request[field]; ok {
-			words = append(words, value)
+			// This store splits a request at blanks, so each argument is escaped and none is empty.
+			words = append(words, "="+url.QueryEscape(fmt.Sprint(value)))
 		}
 	}
 	line, err := call(words...)
 	status, value, _ := strings.Cut(line, " ")
+	if err == nil {
+		value, err = url.QueryUnescape(strings.TrimPrefix(value, "="))
+	}
 	switch {
 	case err != nil:
 		return fields{"code": indeterminate, "text": err.Error()}

@@ -1,0 +1,64 @@
+package io.minos.scenarios.shape.internal;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.internal.shape.Shape;
+import io.minos.checker.internal.shape.ShapedWorkload;
+import io.minos.checker.internal.shape.Shapes;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.reports.Caveats;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.internal.ProgramProfile;
+import java.util.Collections;
+import java.util.List;
+
+/** The shapes of a run are those that the scenario wants and the store accepts. */
+public final class RunShapes {
+    private static final int USUAL_VALUE_BYTES = 128 << 10;
+    private static final int USUAL_KEY_BYTES = 64;
+    private static final int MODEST_VALUE_BYTES = 1 << 10;
+
+    private RunShapes() {}
+
+    public static Shapes acceptedBy(StoreProgram program) {
+        return ProgramProfile.of(program.profile()).whole().accepts(program.name())
+                .or(program instanceof Shapes.Declaring own ? own.accepts() : Shapes.NONE);
+    }
+
+    public static Shapes of(Scenario scenario, Shapes accepted) {
+        // A flag may lower the store's limits.
+        boolean mayBeLarge = hasRoomForLargeValues(scenario) && scenario.cluster().flags().isEmpty();
+        Shapes sent = accepted.and(scenario.shapes().map(Shapes::of).orElseGet(() ->
+                new Shapes(Shapes.ALL.kinds(), mayBeLarge ? USUAL_VALUE_BYTES : MODEST_VALUE_BYTES, USUAL_KEY_BYTES)));
+        // Stores differ in whether a watch shows a value that its own transaction overwrote.
+        return scenario.workloads(Workload.Watch.class).findAny().isPresent() ? sent.without(Shape.REPEATED_KEYS) : sent;
+    }
+
+    /** Small disks, slow links and the JSON gateway have limits of their own. */
+    public static boolean hasRoomForLargeValues(Scenario scenario) {
+        return scenario.cluster().connections().gatewayPercent().orElse(0) == 0
+                && scenario.cluster().diskBytes() >= 512 << 20
+                && Collections.disjoint(scenario.faultKinds(),
+                        List.of(FaultKind.DISK_FULL, FaultKind.SLOW_LINK, FaultKind.DATA_LIMIT));
+    }
+
+    static List<ShapedWorkload> workloads(Scenario scenario) {
+        return scenario.definitions().stream().filter(ShapedWorkload.class::isInstance).map(ShapedWorkload.class::cast)
+                .toList();
+    }
+
+    /** Adds what the run leaves out to its facts, for the reports. */
+    public static void describe(Scenario scenario, Shapes accepted, ObjectNode facts) {
+        List<ShapedWorkload> workloads = workloads(scenario);
+        Shapes possible = workloads.isEmpty() ? Shapes.NONE : Shapes.ALL;
+        if (workloads.stream().noneMatch(ShapedWorkload::mayRepeatKeys)) possible = possible.without(Shape.REPEATED_KEYS);
+        if (scenario.workloads(Workload.Counter.class).findAny().isEmpty()) possible = possible.without(Shape.DECREMENTS);
+        if (scenario.workloads(Workload.Lease.class).findAny().isEmpty()) possible = possible.without(Shape.LEASE_MOVES);
+        List<String> missing = of(scenario, accepted).missingOf(possible);
+        if (!missing.isEmpty()) {
+            facts.put(Caveats.SKIPPED_SHAPES, String.join(", ", missing)
+                    + (accepted.equals(Shapes.NONE) ? "; 'minos doctor' finds those that the store accepts" : ""));
+        }
+    }
+}
