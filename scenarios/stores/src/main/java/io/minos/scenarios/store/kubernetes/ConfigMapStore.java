@@ -17,11 +17,13 @@ import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.store.PrefixWatch;
+import io.minos.scenarios.store.internal.OutdatedVersions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +42,7 @@ final class ConfigMapStore implements Store {
     private final boolean staleReads;
     private final Duration timeout;
     private final Executor threads;
+    private final OutdatedVersions outdated = new OutdatedVersions();
     private final AtomicLong newestRevision = new AtomicLong();
     private final AtomicInteger turn = new AtomicInteger();
 
@@ -64,6 +67,9 @@ final class ConfigMapStore implements Store {
             try {
                 Answer answer = answer(request);
                 newestRevision.accumulateAndGet(answer.facts().revision(), Math::max);
+                if (request instanceof Action.OfKey) {
+                    answer.told().effects().shown().forEach(kv -> outdated.saw(kv.key(), kv.mod()));
+                }
                 return Outcome.ok(answer);
             } catch (CallFailedException e) {
                 if (!e.error().name().equals(ApiServer.CONFLICT) || System.nanoTime() - deadlineNanos > 0) {
@@ -79,10 +85,7 @@ final class ConfigMapStore implements Store {
         } else if (request instanceof Action.Write write) {
             return at(write(write.key(), write.value()), write);
         } else if (request instanceof Action.Cas cas) {
-            Seen seen = seen(server.get(cas.key()));
-            return Objects.equals(seen.value(), cas.expect())
-                    ? at(server.put(cas.key(), cas.value(), seen.mod()), new Action.Cas(cas.key(), cas.expect(), cas.value(), true, null))
-                    : at(0, new Action.Cas(cas.key(), cas.expect(), cas.value(), false, seen));
+            return cas(cas, seen(server.get(cas.key())));
         } else if (request instanceof Action.Delete delete) {
             Seen deleted = seen(server.get(delete.key()).filter(server::delete));
             return at(0, new Action.Delete(delete.key(), deleted.missing() ? 0L : 1L, deleted));
@@ -94,6 +97,22 @@ final class ConfigMapStore implements Store {
             return range(range);
         }
         throw new IllegalArgumentException("Kubernetes does not support " + request.f());
+    }
+
+    private Answer cas(Action.Cas cas, Seen seen) {
+        boolean holds = Objects.equals(seen.value(), cas.expect());
+        OptionalLong sent = holds ? OptionalLong.of(seen.mod()) : outdated.of(cas, seen.mod());
+        try {
+            if (sent.isPresent()) {
+                return at(server.put(cas.key(), cas.value(), sent.getAsLong()),
+                        new Action.Cas(cas.key(), cas.expect(), cas.value(), true, null));
+            }
+        } catch (CallFailedException e) {
+            if (holds || !e.error().name().equals(ApiServer.CONFLICT)) {
+                throw e;
+            }
+        }
+        return at(0, new Action.Cas(cas.key(), cas.expect(), cas.value(), false, seen));
     }
 
     private long write(String key, String value) {

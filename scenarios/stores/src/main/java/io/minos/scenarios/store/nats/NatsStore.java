@@ -15,6 +15,7 @@ import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.store.PrefixWatch;
+import io.minos.scenarios.store.internal.OutdatedVersions;
 import io.nats.client.api.ClusterInfo;
 import io.nats.client.api.ConsumerInfo;
 import io.nats.client.api.DeliverPolicy;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +54,7 @@ final class NatsStore implements Store {
     private final InetSocketAddress server;
     private final NatsSettings settings;
     private final Duration timeout;
+    private final OutdatedVersions outdated = new OutdatedVersions();
     private volatile @Nullable Bucket connected;
 
     NatsStore(String node, InetSocketAddress server, NatsSettings settings, Duration timeout) {
@@ -104,16 +107,31 @@ final class NatsStore implements Store {
         Optional<KeyValueEntry> last = bucket.get(key);
         long revision = last.map(KeyValueEntry::getRevision).orElse(0L);
         Seen seen = seen(last);
+        outdated.saw(request.key(), revision);
         if (request instanceof Action.Cas cas) {
-            return Objects.equals(seen.value(), cas.expect())
-                    ? at(bucket.update(key, cas.value(), revision), new Action.Cas(cas.key(), cas.expect(), cas.value(), true, null))
-                    : at(bucket.fence(key, revision), new Action.Cas(cas.key(), cas.expect(), cas.value(), false, seen));
+            return cas(bucket, key, cas, seen, revision);
         } else if (request instanceof Action.Delete) {
             return at(seen.missing() ? bucket.fence(key, revision) : bucket.delete(key, revision),
                     new Action.Delete(request.key(), seen.missing() ? 0L : 1L, seen));
         }
         boolean fenced = !request.serializable() && settings.fencesReads();
         return at(fenced ? bucket.fence(key, revision) : 0, new Action.Read(request.key(), request.serializable(), seen));
+    }
+
+    private Answer cas(Bucket bucket, String key, Action.Cas cas, Seen seen, long revision) {
+        boolean holds = Objects.equals(seen.value(), cas.expect());
+        OptionalLong sent = holds ? OptionalLong.of(revision) : outdated.of(cas, revision);
+        try {
+            if (sent.isPresent()) {
+                return at(bucket.update(key, cas.value(), sent.getAsLong()),
+                        new Action.Cas(cas.key(), cas.expect(), cas.value(), true, null));
+            }
+        } catch (CallFailedException e) {
+            if (holds || !e.error().name().equals(CONFLICT)) {
+                throw e;
+            }
+        }
+        return at(bucket.fence(key, revision), new Action.Cas(cas.key(), cas.expect(), cas.value(), false, seen));
     }
 
     private static Seen seen(Optional<KeyValueEntry> entry) {

@@ -27,6 +27,7 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An action as requests to one server, and their answers as the action's. A change says what it supposes to be there. If that is so no longer, it was refused and has done
@@ -58,7 +59,7 @@ final class Requests {
             txn(new Action.Txn(List.of(new Action.Micro.Write(write.key(), write.value()))));
             return told(write);
         } else if (asked instanceof Action.Cas cas) {
-            return told(cas(cas));
+            return cas(cas);
         } else if (asked instanceof Action.Txn txn && txn.micros().stream().noneMatch(Action.Micro.Delete.class::isInstance)) {
             return told(txn(txn));
         } else if (asked instanceof LeaseAction.Put put) {
@@ -78,15 +79,42 @@ final class Requests {
         return new Answer(action, new Event.Facts(session.zxid(), session.zxid() >>> Integer.SIZE, null));
     }
 
-    private Action.Cas cas(Action.Cas cas) {
+    private Answer cas(Action.Cas cas) {
         while (true) {
             Seen seen = seen(List.of(cas.key()), false).get(cas.key());
-            if (!Objects.equals(seen.value(), cas.expect())) {
-                return new Action.Cas(cas.key(), cas.expect(), cas.value(), false, seen);
-            } else if (made(List.of(put(cas.key(), cas.value(), seen, true)))) {
-                return new Action.Cas(cas.key(), cas.expect(), cas.value(), true, null);
+            // A refusal has the zxid of this read, since the key may change before the next request.
+            Answer refusal = told(new Action.Cas(cas.key(), cas.expect(), cas.value(), false, seen));
+            boolean holds = Objects.equals(seen.value(), cas.expect());
+            Optional<Seen> supposed = holds ? Optional.of(seen) : outdated(seen, cas.expect());
+            if (supposed.isPresent() && made(List.of(put(cas.key(), cas.value(), supposed.get(), true)))) {
+                return told(new Action.Cas(cas.key(), cas.expect(), cas.value(), true, null));
+            } else if (!holds) {
+                return refusal;
             }
         }
+    }
+
+    /**
+     * Returns a former state of a key that does not have the expected value. The change is sent with that state, and
+     * counts as a success if the server takes it. Otherwise only a race would test the server's comparison.
+     */
+    private static Optional<Seen> outdated(Seen seen, @Nullable String expected) {
+        return expected == null ? Optional.of(Seen.MISSING)
+                : Optional.ofNullable(seen.kv()).filter(kv -> version(kv) > 0)
+                        .map(kv -> new Seen(new Kv(kv.key(), expected, kv.create(), 0, kv.version() - 1, 0)));
+    }
+
+    /** Sends a transaction's writes behind the check of an outdated version, and returns whether they were made. */
+    private boolean madeDespiteGuard(Action.Txn txn, Map<String, String> written, Map<String, Seen> before) {
+        List<Op> changes = new ArrayList<>();
+        txn.guards().stream().filter(guard -> !guard.holds(before.get(guard.key())))
+                .flatMap(guard -> Stream.ofNullable(before.get(guard.key()).kv())).filter(kv -> version(kv) > 0)
+                .findFirst().ifPresent(kv -> changes.add(Op.check(path(kv.key()), version(kv) - 1)));
+        if (changes.isEmpty() || written.isEmpty()) {
+            return false;
+        }
+        written.forEach((key, value) -> changes.add(put(key, value, before.get(key), false)));
+        return made(changes);
     }
 
     private void putEphemeral(LeaseAction.Put put) {
@@ -109,6 +137,9 @@ final class Requests {
             Map<String, Seen> before = seen(asked.stream().map(Action.Micro::key).distinct().toList(), !written.isEmpty());
             List<Op> changes = new ArrayList<>();
             boolean guardsHold = txn.guards().stream().allMatch(guard -> guard.holds(before.get(guard.key())));
+            if (!guardsHold && madeDespiteGuard(txn, written, before)) {
+                return txn.response(true, told(asked, before));
+            }
             before.forEach((key, seen) -> changes.addAll(guardsHold && written.containsKey(key) ? List.of(put(key, written.get(key), seen, read.contains(key))) : unchanged(key, seen)));
             if (written.isEmpty() || made(changes)) {
                 return txn.response(guardsHold, told(txn.branch(guardsHold), before));
