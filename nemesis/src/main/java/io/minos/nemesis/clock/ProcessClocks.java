@@ -9,12 +9,14 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -25,6 +27,7 @@ import java.util.stream.Collectors;
 public final class ProcessClocks {
     private static final String READ = ShellScripts.read(ProcessClocks.class, "read-vdso.sh");
     private static final String WRITE = ShellScripts.read(ProcessClocks.class, "write-vdso.sh");
+    private static final String LISTENER = ShellScripts.read(ProcessClocks.class, "listener.sh");
     /** Those of {@link LyingCode}, whose names in the vDSO begin with {@code __vdso_}. */
     private static final List<String> FUNCTIONS = List.of("clock_gettime", "gettimeofday", "time");
     private static final byte JUMP = (byte) 0xe9;
@@ -69,10 +72,26 @@ public final class ProcessClocks {
 
     /** From now on they see this. */
     public void tell(Lie lie) throws IOException {
+        write(changes(lie));
+    }
+
+    /** Returns the pid of the process that listens on a TCP port, if its memory shows that it sees this. */
+    public OptionalLong serverTelling(Lie lie) throws IOException {
+        String listener = machine.run(LISTENER, processes.toArray(String[]::new));
+        if (listener.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        var server = new ProcessClocks(machine, Long.parseLong(listener));
+        boolean tells = changes(lie).entrySet().stream().allMatch(change ->
+                Arrays.equals(server.vdso.bytes(change.getKey(), change.getValue().length), change.getValue()));
+        return tells ? OptionalLong.of(server.pid) : OptionalLong.empty();
+    }
+
+    private Map<Integer, byte[]> changes(Lie lie) throws IOException {
         int room = vdso.room();
         Map<Integer, byte[]> changes = new LinkedHashMap<>(Map.of(room, LyingCode.telling(lie)));
         functions.forEach((function, start) -> changes.put(start, jump(start, room + LyingCode.offset(function))));
-        write(changes);
+        return changes;
     }
 
     private static byte[] jump(int from, int to) {

@@ -26,7 +26,7 @@ public enum Capability {
     DISKS,
     /** Minos can change a stopped node's files. */
     FILES,
-    /** Minos can skew a node's wall clock, and the node shows it. */
+    /** Minos can skew a node's wall clock. A store that has this capability also reports the clock. */
     CLOCKS,
     /** The store says which node leads. */
     LEADER,

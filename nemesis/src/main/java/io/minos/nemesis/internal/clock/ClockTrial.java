@@ -14,6 +14,7 @@ import java.util.function.LongUnaryOperator;
 /** Whether a node's clock tells a lie: it shows what no right one could, and what the lie would be. Nodes show whole seconds, so it is asked again and again. */
 final class ClockTrial {
     private static final Duration BEFORE = Duration.ofSeconds(3);
+    private static final int SILENT_LOOKS_MAX = 2;
     private static final Duration SEEN_WITHIN = Duration.ofSeconds(10);
 
     private final Capabilities cluster;
@@ -31,18 +32,24 @@ final class ClockTrial {
         return ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
     }
 
-    /** Finds out, before the lie, how far the clock is ahead of ours, as exactly as that. */
-    void begin(Duration exactly) {
+    /** Measures the clock's offset to this precision before the skew. Returns false if the node reports no clock. */
+    boolean begin(Duration exactly) {
+        for (int silent = 0; ifRight.equals(Ahead.UNKNOWN); silent++) {
+            if (silent == SILENT_LOOKS_MAX) return false;
+            look(nanos -> nanos);
+        }
         Deadline.await(BEFORE, () -> {
             look(nanos -> nanos);
             return ifRight.width() <= exactly.toNanos();
         });
         ifLying = ifRight;
+        return true;
     }
 
     private void look(LongUnaryOperator lie) {
         long asked = now();
-        OptionalLong second = cluster.get(WallClocks.class).wallClock(node);
+        OptionalLong second = cluster.find(WallClocks.class).map(clocks -> clocks.wallClock(node))
+                .orElse(OptionalLong.empty());
         long answered = now();
         if (second.isPresent()) {
             ifRight = ifRight.and(Ahead.of(second.getAsLong(), asked, answered, nanos -> nanos));
@@ -52,9 +59,6 @@ final class ClockTrial {
     }
 
     Evidence judge(Lie lie) {
-        if (ifRight.equals(Ahead.UNKNOWN)) {
-            return Evidence.against("clock", node + " does not report its clock now, so the skew is unverified");
-        }
         Deadline.await(SEEN_WITHIN, () -> {
             look(lie::told);
             return !ifRight.isPossible() || !ifLying.isPossible();

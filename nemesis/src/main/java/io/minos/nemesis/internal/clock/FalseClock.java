@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** The node's wall clock jumps, or runs too fast or too slow; that for time-outs stays right. The proof is the time that the node itself shows. */
+/**
+ * The node's wall clock jumps, or runs too fast or too slow; that for time-outs stays right. The proof is the time that
+ * the node itself shows, or else the clock functions in the memory of the process that serves.
+ */
 public final class FalseClock implements Fault {
     private static final Parameter<Duration> BY = Parameters.signedDuration("by", "5s");
     private static final Parameter<Long> GAINING = Parameters.percent("by", "10%", -90, 900);
@@ -67,12 +70,20 @@ public final class FalseClock implements Fault {
             return Evidence.against("clock", node + " was not running");
         }
         var trial = new ClockTrial(cluster, node);
-        trial.begin(gainedPpm == 0 ? by.abs().dividedBy(2) : EXACTLY);
+        boolean reportsClock = trial.begin(gainedPpm == 0 ? by.abs().dividedBy(2) : EXACTLY);
         var clocks = new ProcessClocks(cluster.nodes().machine(node), pid.getAsLong());
         wrong.put(node, clocks);
         var lie = new Lie(by, gainedPpm, ClockTrial.now());
         clocks.tell(lie);
-        return trial.judge(lie);
+        if (reportsClock) {
+            return trial.judge(lie);
+        }
+        OptionalLong server = clocks.serverTelling(lie);
+        return server.isEmpty()
+                ? Evidence.against("clock", node + " reports no clock, and no process with the skew listens on a TCP"
+                        + " port, so the skew is unverified; start the store directly and in the foreground")
+                : Evidence.proof("clock", node + " reports no clock; the skewed clock functions were read back from"
+                        + " the memory of its listening process " + server.getAsLong());
     }
 
     @Override

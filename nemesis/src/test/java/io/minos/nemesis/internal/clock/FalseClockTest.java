@@ -70,6 +70,44 @@ final class FalseClockTest {
     }
 
     @Test
+    void a_node_that_reports_no_clock_has_the_skew_in_its_memory_until_the_heal() throws Exception {
+        assumeTrue(ProcessClocks.missing().isEmpty(), () -> ProcessClocks.missing().orElseThrow());
+        try (var cluster = new FakeCluster(List.of("n1")) {
+            @Override
+            public OptionalLong wallClock(String node) {
+                return OptionalLong.empty();
+            }
+        }) {
+            Fault jump = new FalseClock(cluster.capabilities(), List.of("n1"), MINUTES, 0);
+            jump.inject(seen::add);
+            jump.heal(seen::add);
+            var clocks = new ProcessClocks(Host.HERE, cluster.node("n1").pid());
+            var skew = new Lie(MINUTES, 0, 0);
+            clocks.tell(skew);
+            clocks.restore();
+
+            assertThat(Evidence.prove(seen)).as(seen.toString()).isTrue();
+            assertThat(clocks.serverTelling(skew)).isEmpty();
+        }
+    }
+
+    @Test
+    void the_skew_of_a_process_that_serves_nobody_is_no_evidence() throws Exception {
+        assumeTrue(ProcessClocks.missing().isEmpty(), () -> ProcessClocks.missing().orElseThrow());
+        Process wrapper = new ProcessBuilder("bash", "-c", "echo; read -r").start();
+        try {
+            assertThat(wrapper.getInputStream().read()).isEqualTo('\n');
+            var clocks = new ProcessClocks(Host.HERE, wrapper.pid());
+            var skew = new Lie(MINUTES, 0, 0);
+            clocks.tell(skew);
+
+            assertThat(clocks.serverTelling(skew)).isEmpty();
+        } finally {
+            wrapper.destroyForcibly();
+        }
+    }
+
+    @Test
     void a_clock_runs_too_slow() throws Exception {
         assumeTrue(ProcessClocks.missing().isEmpty(), () -> ProcessClocks.missing().orElseThrow());
         try (var cluster = new FakeCluster(List.of("n1"))) {

@@ -63,7 +63,9 @@ public final class StoreOffer implements Offer {
 
     @Override
     public Optional<Lack> lacks(Capability capability) {
-        if (capability == Capability.STANDBYS) {
+        if (capability == Capability.CLOCKS) {
+            return Optional.empty(); // A clock fault also has evidence if the store reports no clock.
+        } else if (capability == Capability.STANDBYS) {
             boolean promotes = installed.isEmpty() && actions.isEmpty() ? capabilities.contains(capability)
                     : actions.contains(OperatorAction.PROMOTE) && !actions.contains(OperatorAction.ADD_LEARNER);
             return promotes ? Optional.empty()

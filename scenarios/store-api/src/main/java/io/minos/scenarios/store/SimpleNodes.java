@@ -192,6 +192,9 @@ final class SimpleNodes<C> implements StoreNodes {
 
     @Override
     public OptionalLong wallClock(String node) {
+        if (!store.overrides("wallClock")) {
+            return OptionalLong.empty();
+        }
         return direct.get(node).call(STATUS_WITHIN, store::wallClock).join().success().stream()
                 .mapToLong(Instant::getEpochSecond).findFirst();
     }

@@ -137,7 +137,7 @@ public abstract class SimpleStore<C> implements StoreKind, ReplicatedProgram {
         throw missingMethod("isLeader");
     }
 
-    /** Returns the time on the node's own wall clock, within 700 ms. The faults of clocks need it as evidence. */
+    /** Returns the time on the node's own wall clock, within 700 ms. It is the best evidence of a clock fault. */
     public Instant wallClock(C connection) throws Exception {
         throw missingMethod("wallClock");
     }

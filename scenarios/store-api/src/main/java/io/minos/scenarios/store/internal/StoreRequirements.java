@@ -10,7 +10,6 @@ public final class StoreRequirements {
 
     public static String of(Capability capability) {
         return switch (capability) {
-            case CLOCKS -> "a request that shows the node's wall clock";
             case NAMES -> "a configuration that names its peers by host name";
             case LEADER -> "a request that names the leader";
             case MEMBERS -> "etcd's membership API or an operator action";
