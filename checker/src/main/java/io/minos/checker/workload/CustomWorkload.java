@@ -60,6 +60,11 @@ public interface CustomWorkload extends WorkloadDefinition {
         return false;
     }
 
+    @Override
+    default List<String> threats() {
+        return List.of("client-reset", "kill", "power-cut");
+    }
+
     /** A hunt draws it only if the hunt's scenario file has it. */
     @Override
     default Draw huntDraw() {

@@ -72,7 +72,7 @@ public interface WorkloadDefinition {
      * How a seed draws the workload.
      *
      * @param rank the place in which a hunt draws it. A new workload has none and is drawn last, so that seeds keep
-     *     their other workloads.
+     *     the dice of their other workloads.
      * @param chance with which a scenario has it
      */
     record Draw(int rank, double chance, Function<Choices, WorkloadDefinition> parameters) {
@@ -186,6 +186,17 @@ public interface WorkloadDefinition {
     /** Returns how a hunt draws it; by default into one scenario of ten, with its default parameters. */
     default Draw huntDraw() {
         return new Draw(0.1, dice -> this);
+    }
+
+    /**
+     * Returns the kinds of fault that are most likely to break it, by their names in scenario files. A hunt injects
+     * those that the store allows in each run that it deals the workload to. With {@code power-cut}, the workload is
+     * also dealt to the sweeps of crash states.
+     */
+    default List<String> threats() {
+        if (!leases().isZero()) return List.of("clock-jump", "pause");
+        return keyModel() == KeyModel.TRANSACTIONS ? List.of("client-reset", "kill", "power-cut")
+                : List.of("partition", "kill");
     }
 
     /** Returns how a seed of the simulator draws it; by default never. */

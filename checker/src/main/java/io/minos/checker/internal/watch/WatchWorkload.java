@@ -81,6 +81,11 @@ public record WatchWorkload(int streams, int old, Duration restartEvery, boolean
     }
 
     @Override
+    public List<String> threats() {
+        return List.of("client-reset", "compact", "partition");
+    }
+
+    @Override
     public Draw huntDraw() {
         return new Draw(18, 0.75, dice -> {
             int count = (int) dice.scaled(2, 16);

@@ -108,19 +108,15 @@ class OwnWorkloadTest {
     }
 
     @Test
-    void a_hunt_draws_it_now_and_then_and_keeps_the_other_workloads_of_each_seed() throws IOException {
-        List<List<WorkloadDefinition>> without = drawn();
+    void a_hunt_deals_it_to_one_of_its_first_runs() throws IOException {
         register(TicketWorkload.class.getName());
-        List<List<WorkloadDefinition>> with = drawn();
 
-        assertThat(with).anyMatch(load -> load.contains(new TicketWorkload()));
-        assertThat(with).map(load -> load.stream().filter(one -> !(one instanceof TicketWorkload)).toList())
-                .isEqualTo(without);
+        assertThat(drawn()).anyMatch(load -> load.contains(new TicketWorkload()));
     }
 
     private static List<List<WorkloadDefinition>> drawn() {
         var draw = ScenarioDraw.of(ScenarioFile.parse("test", "name: any\nworkloads: [{kind: set}]"), List.of());
-        return LongStream.rangeClosed(1, 32).mapToObj(seed -> draw.draw(seed).scenario().definitions()).toList();
+        return LongStream.rangeClosed(1, 8).mapToObj(seed -> draw.draw(seed).scenario().definitions()).toList();
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.minos.scenarios.draw;
 
-import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Deals choices without replacement, so that a short hunt misses none by bad luck. The position alone decides what is
@@ -15,11 +15,17 @@ record Deck<T>(List<T> cards, boolean reshuffled) {
     record Card<T>(T choice, long visit) {}
 
     Card<T> at(long position) {
-        long pass = Math.floorDiv(position, cards.size());
-        int index = Math.floorMod(position, cards.size());
-        List<T> order = Dice.of(reshuffled ? pass : 0, "deck").shuffled(cards);
-        T choice = order.get(index);
-        return new Card<>(choice,
-                pass * Collections.frequency(cards, choice) + Collections.frequency(order.subList(0, index), choice));
+        T choice = order(position).get(Math.floorMod(position, cards.size()));
+        return new Card<>(choice, countBefore(position, choice::equals));
+    }
+
+    /** Returns how many such cards are dealt before this position. */
+    long countBefore(long position, Predicate<T> counted) {
+        return Math.floorDiv(position, cards.size()) * cards.stream().filter(counted).count()
+                + order(position).stream().limit(Math.floorMod(position, cards.size())).filter(counted).count();
+    }
+
+    private List<T> order(long position) {
+        return Dice.of(reshuffled ? Math.floorDiv(position, cards.size()) : 0, "deck").shuffled(cards);
     }
 }

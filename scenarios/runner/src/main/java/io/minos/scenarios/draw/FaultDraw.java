@@ -1,8 +1,10 @@
 package io.minos.scenarios.draw;
 
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.nemesis.internal.DrawRule.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,8 +29,11 @@ record FaultDraw(List<Move> moves, List<FaultSpec> faults, Duration load, boolea
     /** Most moves last several election timeouts, so a store with a longer one gets fewer of them in a run. */
     private static final double ELECTION_MAX_MILLIS = 2_000;
 
-    /** @param run counts the earlier runs of the profile */
-    static FaultDraw of(RunProfile profile, long run, Setup setup) {
+    /**
+     * @param run counts the earlier runs of the profile
+     * @param threats the kinds that the run's workloads are to meet; they come between the moves and the ending
+     */
+    static FaultDraw of(RunProfile profile, long run, Setup setup, List<FaultKind> threats) {
         Dice dice = Dice.of(run, profile.text() + " moves");
         boolean rests = dice.chance(0.5);
         Move ending = dice.oneOf(Move.FINAL_RESTART, Move.MAJORITY_HEALS);
@@ -44,7 +49,16 @@ record FaultDraw(List<Move> moves, List<FaultSpec> faults, Duration load, boolea
                 .findFirst()
                 .ifPresent(move -> cards.add(new Deck.Card<>(move, dice.random().nextLong())));
 
-        List<FaultTimetable> timetables = cards.stream().map(card -> card.choice().draw(card.visit(), setup)).toList();
+        List<FaultTimetable> timetables = new ArrayList<>(
+                cards.stream().map(card -> card.choice().draw(card.visit(), setup)).toList());
+        List<FaultRecipe> unmet = setup.recipesOf(threats.toArray(FaultKind[]::new)).stream()
+                .filter(recipe -> recipe.role() == Role.CONDITION || !(damages || has(timetables, recipe.kind())))
+                .toList();
+        if (!unmet.isEmpty()) {
+            var added = new FaultTimetable(run, Dice.of(run, profile.text() + " threats"), setup);
+            SwarmMoves.inTurn(added, unmet);
+            timetables.add(count, added);
+        }
         boolean exclusive = timetables.stream().flatMap(move -> move.entries().stream())
                 .anyMatch(FaultTimetable.Entry::exclusive);
         int restsBefore = rests ? dice.between(1, Math.max(1, count)) : 0;
@@ -61,6 +75,10 @@ record FaultDraw(List<Move> moves, List<FaultSpec> faults, Duration load, boolea
         long load = Math.max(at + LAST_MILLIS, profile == RunProfile.LEAKS ? ROUND_MIN_MILLIS : LOAD_MIN_MILLIS);
         return new FaultDraw(cards.stream().map(Deck.Card::choice).toList(), faults, Duration.ofMillis(load),
                 exclusive);
+    }
+
+    private static boolean has(List<FaultTimetable> moves, FaultKind kind) {
+        return moves.stream().flatMap(move -> move.entries().stream()).anyMatch(entry -> entry.fault().kind() == kind);
     }
 
     /**

@@ -55,6 +55,7 @@ public final class ScenarioDraw {
     /** The sizes of cluster on which each profile has a move. */
     private final Map<RunProfile, List<Integer>> sizes = new TreeMap<>();
     private final Deck<RunProfile> profiles;
+    private final WorkloadDeal deal;
     /** The drawn flags decide what the store guarantees, and so which actions a point allows. */
     private final Map<Guarantees, IoPointDraw> ioPointsByPromises = new ConcurrentHashMap<>();
     private final Map<Map.Entry<Guarantees, Integer>, List<FaultRecipe>> recipesByPromisesAndNodes =
@@ -79,6 +80,7 @@ public final class ScenarioDraw {
         }
         profiles = new Deck<>(sizes.keySet().stream()
                 .flatMap(profile -> Collections.nCopies(profile.weight, profile).stream()).toList(), true);
+        deal = new WorkloadDeal(workloads, profiles);
     }
 
     /**
@@ -119,12 +121,15 @@ public final class ScenarioDraw {
         int nodes = dice.apply("nodes").pick(sizes.get(profile));
         Map<String, String> flags = settings.any(dice.apply("settings"), slowdown);
         Subject configured = subject.with(flags);
-        boolean light = dice.apply("light").chance(profile.lightShare)
+        List<Workload> judged = judged(configured.promises());
+        List<Workload> dealt = deal.at(seed - 1).stream().filter(judged::contains).toList();
+        boolean light = dice.apply("light").chance(profile.lightShare) && WorkloadDraw.forLightLoad(dealt).equals(dealt)
                 && WorkloadDraw.forLightLoad(workloads).stream().anyMatch(Workload.Operating.class::isInstance);
-        List<Workload> load = load(dice.apply("workloads"), configured.promises(), light, profile).stream()
+        List<Workload> load = load(dice.apply("workloads"), judged, dealt, light, profile).stream()
                 .map(workload -> WorkloadDraw.slowed(workload, slowdown)).toList();
         Setup setup = setup(configured, nodes, load, light);
-        FaultDraw drawn = FaultDraw.of(profile, card.visit(), setup);
+        FaultDraw drawn = FaultDraw.of(profile, card.visit(), setup,
+                dealt.stream().flatMap(workload -> WorkloadDeal.threats(workload).stream()).distinct().toList());
         boolean leaks = profile == RunProfile.LEAKS;
         // A member that joins would run the first version, which an upgraded cluster may refuse.
         List<FaultSpec> faults = new ArrayList<>(
@@ -176,15 +181,19 @@ public final class ScenarioDraw {
         return setup(subject.with(settings.safest()), nodes, workloads, false);
     }
 
-    private List<Workload> load(Dice dice, Guarantees promises, boolean light, RunProfile profile) {
+    /** The drawn flags may weaken the guarantees so far that no check applies to a workload. */
+    private List<Workload> judged(Guarantees promises) {
+        return workloads.stream().filter(workload -> workload.definition()
+                .whyUnjudged(promises, subject.offer().notJudged(), subject.offer()::supports).isEmpty()).toList();
+    }
+
+    private List<Workload> load(Dice dice, List<Workload> judged, List<Workload> dealt, boolean light,
+            RunProfile profile) {
         if (workloads.isEmpty()) {
             return List.of();
         }
-        // The drawn flags may weaken the guarantees so far that no check applies to a workload.
-        List<Workload> judged = workloads.stream().filter(workload -> workload.definition()
-                .whyUnjudged(promises, subject.offer().notJudged(), subject.offer()::supports).isEmpty()).toList();
         return WorkloadDraw.of(dice, light ? WorkloadDraw.forLightLoad(judged) : judged, subject.ownWorkloads(),
-                profile.workloads, typicalWorkloads);
+                profile.workloads, typicalWorkloads, dealt);
     }
 
     /** Returns the store's ranges from which settings are drawn. */

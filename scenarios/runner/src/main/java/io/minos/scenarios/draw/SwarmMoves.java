@@ -17,6 +17,9 @@ import java.util.Optional;
 /** The moves that follow no pattern. */
 final class SwarmMoves {
     private static final long SWARM_MILLIS = 10_000;
+    private static final int CONDITION_TURNS = 3;
+    private static final long CONDITION_MILLIS = 1_000;
+    private static final long GAP_MILLIS = 200;
 
     private SwarmMoves() {}
 
@@ -89,6 +92,19 @@ final class SwarmMoves {
                 PARTITION, PAUSE, setup.isReplicated() ? KILL : PAUSE);
         if (dice.chance(0.5)) { // The transfers by which that node catches up fail at first.
             faults.add(ALL, start, back - start + dice.scaled(500, 1_500), FaultKind.DATA_LIMIT);
+        }
+    }
+
+    /** Adds one fault after the other. A condition needs no recovery, so it comes with several draws of its details. */
+    static void inTurn(FaultTimetable faults, List<FaultRecipe> recipes) {
+        for (FaultRecipe recipe : recipes) {
+            for (int left = recipe.role() == Role.CONDITION ? CONDITION_TURNS : 1; left > 0; left--) {
+                faults.add(recipe, faults.end() + GAP_MILLIS, switch (recipe.role()) {
+                    case CONDITION -> CONDITION_MILLIS;
+                    case OPERATION -> GAP_MILLIS;
+                    default -> recipe.restarts() ? faults.elections(5, 80) : faults.absence();
+                });
+            }
         }
     }
 

@@ -10,12 +10,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Draws a subset of the workloads, each as its definition says. */
 final class WorkloadDraw {
@@ -36,9 +38,10 @@ final class WorkloadDraw {
      * @param own the workloads of the subject's file
      * @param always the kinds that are drawn whenever they are supported
      * @param typical the kinds that are drawn often, however rare they are on other stores
+     * @param dealt those of the supported workloads whose turn it is
      */
     static List<Workload> of(Dice dice, List<Workload> supported, List<Workload> own, Set<String> always,
-            Set<String> typical) {
+            Set<String> typical, List<Workload> dealt) {
         List<WorkloadDefinition> written = own.stream().filter(supported::contains).map(Workload::definition).toList();
         boolean asWritten = !written.isEmpty() && dice.chance(AS_WRITTEN);
         Map<String, WorkloadDefinition> byKind = new LinkedHashMap<>();
@@ -49,11 +52,36 @@ final class WorkloadDraw {
         for (WorkloadDefinition workload : written) {
             byKind.put(workload.kind(), asWritten ? workload : workload.huntDraw().parameters().apply(dice));
         }
+        dealt.stream().map(Workload::definition).forEach(workload ->
+                byKind.computeIfAbsent(workload.kind(), kind -> workload.huntDraw().parameters().apply(dice)));
+        Set<String> kept = new HashSet<>(always);
+        Stream.concat(own.stream(), dealt.stream()).map(Workload::kind).forEach(kept::add);
+        makeRoom(byKind, kept);
+        dealt.forEach(workload -> addPartner(workload.definition(), byKind, supported));
         if (sharing(byKind.values()) == 0) {
             supported.forEach(workload -> byKind.putIfAbsent(workload.kind(), workload.definition()));
         }
         List<WorkloadDefinition> drawn = List.copyOf(byKind.values());
         return drawn.stream().filter(workload -> workload.missingAmong(drawn).isEmpty()).map(Workload::of).toList();
+    }
+
+    /** Drops workloads that chance has drawn, the last first, while too many share the load. */
+    private static void makeRoom(Map<String, WorkloadDefinition> byKind, Set<String> kept) {
+        List<WorkloadDefinition> spare = byKind.values().stream()
+                .filter(workload -> workload.share() > 0 && !kept.contains(workload.kind())).toList();
+        for (int last = spare.size() - 1; last >= 0 && sharing(byKind.values()) > SHARING_MAX; last--) {
+            byKind.remove(spare.get(last).kind());
+        }
+    }
+
+    /** Adds a workload that this one needs beside it, unless the run has one. */
+    private static void addPartner(WorkloadDefinition workload, Map<String, WorkloadDefinition> byKind,
+            List<Workload> supported) {
+        if (workload.missingAmong(List.copyOf(byKind.values())).isPresent()) {
+            supported.stream().map(Workload::definition)
+                    .filter(other -> workload.missingAmong(List.of(workload, other)).isEmpty()).findFirst()
+                    .ifPresent(other -> byKind.putIfAbsent(other.kind(), other));
+        }
     }
 
     private static long sharing(Collection<WorkloadDefinition> workloads) {

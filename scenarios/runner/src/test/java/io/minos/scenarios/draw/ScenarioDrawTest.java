@@ -192,6 +192,36 @@ class ScenarioDrawTest {
         }
     }
 
+    @Test
+    void any_four_runs_with_drawn_faults_have_every_workload() {
+        List<Scenario> runs = drawn("").stream().filter(run -> !run.leaks() && run.sweep().isZero()).toList();
+        List<String> kinds = runs.stream().flatMap(run -> run.workloads().stream()).map(Workload::kind).distinct()
+                .toList();
+
+        for (int first = 0; first + 4 <= runs.size(); first++) {
+            assertThat(runs.subList(first, first + 4)).flatMap(Scenario::workloads).map(Workload::kind)
+                    .containsAll(kinds);
+        }
+    }
+
+    @Test
+    void any_twelve_seeds_meet_leases_with_clocks_and_transactions_with_lost_clients() {
+        for (int first = 0; first + 12 <= SEEDS; first++) {
+            assertThat(drawn("").subList(first, first + 12).stream().flatMap(run -> run.workloads().stream()
+                    .flatMap(workload -> run.faultKinds().stream().map(kind -> workload.kind() + " " + kind.text()))))
+                    .contains("lease clock-jump", "lock clock-jump", "txn client-reset", "bank client-reset");
+        }
+    }
+
+    @Test
+    void any_two_sweeps_have_every_workload_of_transactions() {
+        List<Scenario> sweeps = with(Move.CRASH_STATES, drawn(""));
+
+        assertThat(IntStream.range(1, sweeps.size())).isNotEmpty().allSatisfy(second ->
+                assertThat(sweeps.subList(second - 1, second + 1)).flatMap(Scenario::workloads).map(Workload::kind)
+                        .contains("txn", "bank", "counter", "list-append", "long-fork"));
+    }
+
     private static List<Scenario> with(Move move, List<Scenario> runs) {
         return runs.stream().filter(run -> run.description().contains(move.text())).toList();
     }

@@ -58,6 +58,11 @@ public record PredicateWorkload(int share, int maxTxnLength, int transactionsPer
     }
 
     @Override
+    public List<String> threats() {
+        return List.of("client-reset", "kill", "power-cut");
+    }
+
+    @Override
     public Draw huntDraw() {
         return new Draw(0.3, dice -> new PredicateWorkload(3, dice.between(2, 6), dice.between(6, 24)));
     }

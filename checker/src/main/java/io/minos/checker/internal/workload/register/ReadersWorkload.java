@@ -43,6 +43,11 @@ public record ReadersWorkload(int rate) implements ClientWorkload {
     }
 
     @Override
+    public List<String> threats() {
+        return List.of("partition", "pause");
+    }
+
+    @Override
     public Draw huntDraw() {
         return new Draw(16, 0.8, dice -> new ReadersWorkload((int) dice.scaled(10, 100)));
     }

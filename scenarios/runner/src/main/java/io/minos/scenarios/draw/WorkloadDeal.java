@@ -1,0 +1,62 @@
+package io.minos.scenarios.draw;
+
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.Workload;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Deals the workloads to a hunt's runs in turn, beside those that chance draws, so that the first few runs have them
+ * all, at whichever seed the hunt begins.
+ */
+final class WorkloadDeal {
+    private static final int HANDS = 4;
+    /** Few runs are sweeps. */
+    private static final int HANDS_OF_SWEEPS = 2;
+
+    private final List<Workload> workloads;
+    private final Deck<RunProfile> profiles;
+
+    /**
+     * Workloads that rule out a light load share a hand, so that most runs can still be light. So do those with the
+     * same threats, so that a run needs few further faults.
+     */
+    WorkloadDeal(List<Workload> workloads, Deck<RunProfile> profiles) {
+        List<Workload> light = WorkloadDraw.forLightLoad(workloads);
+        this.workloads = workloads.stream().sorted(Comparator.comparing((Workload one) -> !light.contains(one))
+                .thenComparing(one -> threats(one).toString())).toList();
+        this.profiles = profiles;
+    }
+
+    /** Returns the workloads that the run at this position in the deck of profiles must have. */
+    List<Workload> at(long position) {
+        Deck.Card<RunProfile> card = profiles.at(position);
+        if (card.choice() == RunProfile.SWEEP) {
+            return hand(workloads.stream().filter(Plan::canSweep)
+                    .filter(workload -> threats(workload).contains(FaultKind.POWER_CUT)).toList(),
+                    card.visit(), HANDS_OF_SWEEPS);
+        }
+        return !takesTurn(card.choice()) ? List.of()
+                : hand(workloads, profiles.countBefore(position, WorkloadDeal::takesTurn), HANDS);
+    }
+
+    /** The faults of a sweep and of a search for leaks are fixed, so they cannot have a workload's threats. */
+    private static boolean takesTurn(RunProfile profile) {
+        return profile != RunProfile.SWEEP && profile != RunProfile.LEAKS;
+    }
+
+    private static List<Workload> hand(List<Workload> all, long turn, int hands) {
+        int hand = Math.floorMod(turn, hands);
+        return all.subList(hand * all.size() / hands, (hand + 1) * all.size() / hands);
+    }
+
+    static List<FaultKind> threats(Workload workload) {
+        try {
+            return workload.definition().threats().stream().map(FaultKind::parse).toList();
+        } catch (IllegalArgumentException e) {
+            throw new ScenarioException("the threats of the workload " + workload.kind() + ": " + e.getMessage());
+        }
+    }
+}
