@@ -31,6 +31,8 @@ public final class Ruling {
     /** The fact of a check whose budget ran out. */
     public static final String UNFINISHED = "unfinished";
 
+    /** The fact of a check with a doubt that a longer load would remove. The load of a run then goes on. */
+    public static final String TOO_LITTLE_LOAD = "tooLittleLoad";
     /** The fact of an INVALID result with the reason for which it would be UNKNOWN without its violations. */
     public static final String ALSO_UNKNOWN = "alsoUnknown";
 
@@ -145,7 +147,9 @@ public final class Ruling {
 
     /** A doubt that a longer load would remove. A sweep asks that of its recorded run, and not of each crash state. */
     public void tooLittleLoad(String reason) {
-        if (!RunHeader.isCrashState(history)) doubt(reason);
+        if (RunHeader.isCrashState(history)) return;
+        doubt(reason);
+        fact(TOO_LITTLE_LOAD, true);
     }
 
     /** States that a verifier has replayed an order, or that the guarantee was compared in full, for a part or all. */

@@ -10,11 +10,13 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.history.Quantity;
 import io.minos.checker.history.internal.ArgumentDraw;
 import io.minos.checker.history.internal.CustomJson;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.evidence.RecordedCheck;
+import io.minos.checker.internal.evidence.WorkloadAnswers;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.Refusals;
@@ -130,8 +132,12 @@ public final class CustomCheck implements Check {
         long healed = EventIndex.of(history).allHealedNanos();
         Set<String> showingState = entries.stream().map(Entry::request).filter(request -> request.effects().reads())
                 .map(CustomAction::name).collect(Collectors.toSet());
-        boolean readBack = entries.stream()
-                .anyMatch(entry -> entry.isFinal() && showingState.contains(entry.request().name()));
+        Set<String> keysRead = entries.stream()
+                .filter(entry -> entry.isFinal() && showingState.contains(entry.request().name())).map(Entry::key)
+                .collect(Collectors.toSet());
+        boolean readBack = !keysRead.isEmpty();
+        List<String> unread = writes.stream().map(Entry::key).distinct().filter(key -> !keysRead.contains(key))
+                .toList();
         var ruling = new Ruling(name, pass.promise(), history);
         // Runs without the phase "resumed" have sent their last request before the heal.
         boolean resumed = history.phaseIndex("resumed").isPresent();
@@ -140,9 +146,12 @@ public final class CustomCheck implements Check {
                 : write.completed() > lastFault)) {
             ruling.doubt("no write of the workload succeeded after the last fault; if its generator had ended, put its"
                     + " limit inside independent");
-        } else if (!readBack && writes.stream().map(Entry::key).distinct().count() > 1) {
+        } else if (!readBack && unread.size() > 1) {
             ruling.doubt("nothing was read back after the load, so a lost object would not show; give the workload"
                     + " reads, or finals whose results depend on the state");
+        } else if (readBack && !unread.isEmpty() && WorkloadAnswers.areAwaited(history.run())) {
+            ruling.doubt("nothing was read back of " + Quantity.of(unread.size(), "object") + ", such as "
+                    + unread.get(0) + ", so a loss would not show; let the finals read every key that they are given");
         } else {
             pass.facts().forEach(ruling::fact);
         }

@@ -9,6 +9,7 @@ import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
+import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.etcd.api.ApiCheck;
@@ -24,10 +25,10 @@ import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -71,11 +72,12 @@ public final class EnoughEvidence implements Check {
         return ruling.result(Quantity.of(ok, "answered operation") + duringFaults + (readInTheEnd ? ", and final reads of all changes from every node" : ""));
     }
 
-    /** Returns whether a load that is still going on has had the responses that this check demands of each workload. */
-    public static boolean isInLoad(History soFar) {
+    /** Returns which of the responses that this check demands a load still lacks, while it is going on. */
+    public static Optional<String> lackInLoad(History soFar) {
         Ruling ruling = new Ruling(NAME, "", soFar);
         requests(soFar, LoadRequests.of(soFar), ruling);
-        return ruling.result("").verdict() == Verdict.VALID;
+        return Optional.of(ruling.result("")).filter(result -> result.verdict() != Verdict.VALID)
+                .map(CheckResult::reason);
     }
 
     /** Returns how many requests succeeded. */
@@ -242,12 +244,18 @@ public final class EnoughEvidence implements Check {
         Set<String> prefixes = new TreeSet<>();
         for (Operation read : asked) if (read.action() instanceof Action.Range range) prefixes.add(range.prefix());
         Map<String, NavigableSet<String>> areas = new TreeMap<>();
-        Set<String> changed = new HashSet<>();
-        for (Changes.Change change : Changes.of(history)) {
-            if (!change.operation().ok() || !changed.add(change.key())) continue;
-            areas.computeIfAbsent(area(change.key(), prefixes), absent -> new TreeSet<>()).add(change.key());
-        }
+        Stream<String> keys = Changes.of(history).stream().filter(change -> change.operation().ok())
+                .map(Changes.Change::key);
+        Stream.concat(keys, changedObjects(history)).distinct()
+                .forEach(key -> areas.computeIfAbsent(area(key, prefixes), absent -> new TreeSet<>()).add(key));
         return areas;
+    }
+
+    /** Final reads show lists, counters and accounts as keys. A custom workload's check covers its own objects. */
+    private static Stream<String> changedObjects(History history) {
+        if (!WorkloadAnswers.areAwaited(history.run())) return Stream.empty();
+        return history.operations(ObjectAction.class).stream().filter(LoadRequests::wrote)
+                .flatMap(operation -> operation.effects().keys().stream());
     }
 
     private static String area(String key, Set<String> prefixes) {

@@ -1,6 +1,7 @@
 package io.minos.checker.internal.evidence;
 
 import io.minos.checker.check.Ruling;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.events.EventIndex;
@@ -50,10 +51,24 @@ final class FaultCoverage {
             ruling.doubt("no request of the load was answered after the last fault was healed");
         } else if (resumes && after.stream().noneMatch(LoadRequests::wrote)) {
             ruling.doubt("no write of the load succeeded after the last fault was healed");
+        } else {
+            answersSince(healed).lacks().values()
+                    .forEach(lack -> ruling.doubt(lack + " after the last fault was healed"));
         }
         ruling.fact("answeredDuringFaults", answeredDuring);
         ruling.fact("answeredAfterFaults", after.size());
         return " (" + answeredDuring + " during the faults, " + after.size() + " after the last one)";
+    }
+
+    private WorkloadAnswers answersSince(long nanos) {
+        var answers = new WorkloadAnswers(history.run());
+        load.stream().filter(operation -> operation.invokedNanos() >= nanos)
+                .forEach(operation -> answers.add(operation.action(), operation.ok()));
+        if (history.events().stream()
+                .anyMatch(event -> event.timeNanos() >= nanos && event.f().equals(F.WATCH_RESPONSE))) {
+            answers.addWatchResponse();
+        }
+        return answers;
     }
 
     private boolean inForce(long fromNanos, long toNanos) {

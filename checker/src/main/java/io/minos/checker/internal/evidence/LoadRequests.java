@@ -31,17 +31,28 @@ record LoadRequests(List<Operation> all, Map<String, List<Operation>> byWorkload
         boolean own = false;
         for (Operation operation : history.operations()) {
             for (; entered < phases.size() && phases.get(entered).index() < operation.index(); entered++) {
-                JsonNode phase = phases.get(entered).value();
-                own = phase != null && OWN_PHASES.contains(phase.path("name").asText());
+                own = beginsOwnPhase(phases.get(entered));
             }
             String key = operation.action().firstKey();
             boolean maintenance = operation.action() instanceof Action.Compact || operation.action() instanceof Action.Other;
             if (own || maintenance || !operation.ofLoad() || hasProbes && key.startsWith(Anomaly.PROBE_PREFIX)) continue;
             load.all.add(operation);
-            String workload = planned.path(operation.action() instanceof ApiCall ? key : ForeignWrites.area(key)).asText();
+            String workload = workload(operation.action(), history.run());
             if (load.byWorkload.containsKey(workload)) load.byWorkload.get(workload).add(operation);
         }
         return load;
+    }
+
+    static boolean beginsOwnPhase(Event note) {
+        JsonNode phase = note.value();
+        return phase != null && OWN_PHASES.contains(phase.path("name").asText());
+    }
+
+    /** Returns the kind of the planned workload whose keys the action names; empty if there is none. */
+    static String workload(Action action, JsonNode run) {
+        String key = action.firstKey();
+        return run.path(EnoughEvidence.WORKLOADS).path(action instanceof ApiCall ? key : ForeignWrites.area(key))
+                .asText();
     }
 
     /** Returns whether the operation was answered and changed a key. A failed comparison is answered, and changes nothing. */

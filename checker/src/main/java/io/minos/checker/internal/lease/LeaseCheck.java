@@ -95,8 +95,8 @@ public final class LeaseCheck implements Check {
         long keys = ends.keysRemaining();
         String remaining = keys == 0 ? "" : "; " + Quantity.of(keys, "key") + " remained in the end";
         boolean current = Guarantees.of(history).hasLinearizableReads();
-        if (granted == 0) ruling.doubt("no lease was granted");
-        else if (lives.looksWhileCovered() == 0 && current) ruling.doubt("no key was read while an acknowledged renewal covered it");
+        if (granted == 0) ruling.tooLittleLoad("no lease was granted");
+        else if (lives.looksWhileCovered() == 0 && current) ruling.tooLittleLoad("no key was read while an acknowledged renewal covered it");
         else if (ends.keysGone() == 0) ruling.doubt("no key was seen to be deleted with its lease");
         else if (ends.expiries() == 0 && !Told.hasRevisions(history)) {
             ruling.doubt("no lease was seen to expire, so expiry is not checked" + remaining);

@@ -71,8 +71,8 @@ public final class LockCheck implements Check {
         ruling.fact("unfencedWrites", unfenced.succeeded());
         ruling.fact("unfencedOverlaps", unfenced.overlaps().size());
         if (!unfenced.overlaps().isEmpty()) ruling.fact("firstUnfencedOverlap", unfenced.overlaps().get(0).summary() + " " + String.join(" ", unfenced.overlaps().get(0).steps()));
-        if (handovers == 0) ruling.doubt("no lock went from one holder to another");
-        else if (fenced.succeeded() == 0) ruling.doubt("no fenced write succeeded");
+        if (handovers == 0) ruling.tooLittleLoad("no lock went from one holder to another");
+        else if (fenced.succeeded() == 0) ruling.tooLittleLoad("no fenced write succeeded");
         return ruling.result(Quantity.of(holdings.count(), "holding") + ", no two at a time, and " + Quantity.of(fenced.succeeded(), "fenced write") + " all within theirs" + finding(unfenced));
     }
 
@@ -89,8 +89,8 @@ public final class LockCheck implements Check {
         ruling.fact("handovers", handovers);
         ruling.fact("refusals", refusals);
         ruling.fact("fencingTokens", tokens);
-        if (handovers == 0) ruling.doubt("no lock went from one holder to another");
-        else if (refusals == 0) ruling.doubt("no client asked for a lock while another held it");
+        if (handovers == 0) ruling.tooLittleLoad("no lock went from one holder to another");
+        else if (refusals == 0) ruling.tooLittleLoad("no client asked for a lock while another held it");
         return ruling.result(Quantity.of(holdings.count(), "holding") + ", no two at a time"
                 + (tokens == 0 ? "; the store gave no fencing tokens" : ", with rising fencing tokens"));
     }

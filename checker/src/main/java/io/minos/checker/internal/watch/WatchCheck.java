@@ -107,7 +107,7 @@ public final class WatchCheck implements Check {
         ruling.fact("fragments", count(history, WatchStream.Response::fragment));
         ruling.fact("refusals", count(history, response -> response.created() && response.canceled()));
         ruling.fact("eventsProvenAndExpected", expected);
-        if (events == 0) ruling.doubt("no watcher received any change");
+        if (events == 0) ruling.tooLittleLoad("no watcher received any change");
         if (skipped + excused == 0 && spaces.isEmpty() && knowsEveryChange(history)) ruling.proved();
         else ruling.noAnomalyFound();
         return ruling.result(Quantity.of(events, "event") + " on " + Quantity.of(history.watches().size(), "stream") + "; all " + expected + " that others prove were delivered"

@@ -50,7 +50,7 @@ public record ReplicaReads(Function<Guarantees, List<Check>> checks) implements 
                 .withReplicas(Optional.empty());
         long reads = history.operations().stream().filter(Operation::isReplicaRead).count();
         if (reads < READS_MIN) {
-            ruling.doubt("replicas served " + Quantity.of(reads, "read") + ", and a pass needs " + READS_MIN);
+            ruling.tooLittleLoad("replicas served " + Quantity.of(reads, "read") + ", and a pass needs " + READS_MIN);
         }
         History whole = history.with(history.events().stream().map(event -> stating(levels, event)).toList());
         List<Check> applying = checks.apply(levels).stream()

@@ -175,6 +175,25 @@ public class CustomCheckTest {
         assertThat(List.of(verdicts.get(Verdict.VALID), verdicts.get(Verdict.INVALID))).allMatch(count -> count > 50);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_retired_object_must_be_read_back_too(boolean readsRetired) {
+        note(F.RUN, JsonNodeFactory.instance.objectNode()
+                .set("awaitedWorkloads", JsonNodeFactory.instance.arrayNode().add("stock")));
+        phase("load");
+        fillAndRead();
+        key = "stock/2";
+        fillAndRead();
+        phase("final");
+        ok(new Level(), 10);
+        key = "stock/1";
+        if (readsRetired) ok(new Level(), 10);
+        phase("done");
+
+        if (readsRetired) assertThat(check(STOCK).verdict()).isEqualTo(Verdict.VALID);
+        else assertUnknown(STOCK, "nothing was read back of 1 object, such as stock/1");
+    }
+
     private void drawHistory(SplittableRandom random) {
         events.clear();
         List<Map.Entry<String, Op>> open = new ArrayList<>();

@@ -6,6 +6,7 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -53,6 +54,11 @@ public interface Generator {
      */
     default List<Audit> audits(Predicate<Operation> supported) {
         return List.of();
+    }
+
+    /** Returns the same with other shares for the workloads that it mixes, which are given by prefix. */
+    default Generator withShares(Map<String, Integer> shares) {
+        return this;
     }
 
     /** What is known after one of this generator's operations has ended. */

@@ -8,6 +8,7 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -93,6 +94,12 @@ public record Mix(List<Part> parts) implements Generator {
     /** Most of these name no key, but a lease, and whose it is the part knows. */
     private Mix observedByAll(Operation operation, Outcome<Answer> outcome) {
         return new Mix(parts.stream().map(part -> part.with(part.generator().observe(operation, outcome))).toList());
+    }
+
+    @Override
+    public Mix withShares(Map<String, Integer> shares) {
+        return new Mix(parts.stream().map(part ->
+                new Part(part.prefix(), shares.getOrDefault(part.prefix(), part.share()), part.generator())).toList());
     }
 
     private Mix with(int index, Generator next) {

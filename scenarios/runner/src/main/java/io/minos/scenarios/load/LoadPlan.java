@@ -24,6 +24,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
@@ -136,6 +137,11 @@ public final class LoadPlan<C> {
     /** Puts another generator around that of the workloads, before the first order. */
     public void decorate(UnaryOperator<Generator> around) {
         generator = around.apply(generator);
+    }
+
+    /** Changes the shares of the workloads with these prefixes. */
+    public void setShares(Map<String, Integer> shares) {
+        generator = generator.withShares(shares);
     }
 
     /** What is to be done now; empty: nothing, for now. */

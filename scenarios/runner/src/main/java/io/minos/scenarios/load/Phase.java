@@ -20,7 +20,7 @@ public enum Phase {
     HEAL,
     /** Lasts until the nodes serve again. */
     RECOVERY,
-    /** Only after faults: the load runs again for a short time, to show that the workloads still succeed. */
+    /** Only after faults, or if evidence is missing: the load runs again until each workload has its answers. */
     RESUMED,
     /** The final reads. */
     FINAL,

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -155,6 +156,11 @@ final class CommandLoad implements TimedLoad {
         } catch (IOException e) {
             return false; // The checks of the recovery and of the logs report a node that never starts.
         }
+    }
+
+    @Override
+    public void favour(Set<String> kinds) {
+        if (others != null) others.favour(kinds);
     }
 
     @Override

@@ -62,7 +62,7 @@ public final class DrivenRun implements Closeable {
         }
         if (run.canRecover()) {
             var reads = new FinalState(system, new NodeRecovery(timeout, system, run.recorder, run.ids), prefixes);
-            ReadBackPhase.perform(run.phases, reads, RecoveryPhase.perform(run.phases, reads, false));
+            ReadBackPhase.perform(run.phases, reads, RecoveryPhase.perform(run.phases, reads));
         }
         TeardownPhase.perform(run);
         return ReportPhase.perform(run, JudgePhase.perform(run, timePerCheck, List.of()), false);

@@ -6,6 +6,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.etcd.EtcdWorkload;
+import io.minos.checker.internal.evidence.WorkloadAnswers;
 import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.registry.CheckSelection;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -47,6 +49,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         @Override
         public void describe(ObjectNode facts) {
             system.notJudged().forEach(check -> facts.withArray(CheckSelection.NOT_JUDGED).add(check));
+            WorkloadAnswers.await(scenario.definitions(), facts);
             if (!system.answers(F.READ)) {
                 facts.put(FinalReads.NO_KEYS, true);
             }
@@ -169,6 +172,11 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         boolean recovered = recovery.awaitRecovery();
         apiRequests.audit(clients()::audits);
         return recovered;
+    }
+
+    @Override
+    public void favour(Set<String> kinds) {
+        clients().favour(kinds);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.minos.scenarios.runner;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.workload.CustomWorkload;
@@ -18,7 +17,6 @@ import io.minos.scenarios.shape.internal.ShapedGenerator;
 import io.minos.scenarios.workload.internal.FinalOperations;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +33,7 @@ final class Load implements AutoCloseable {
     private static final long ASK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     /** Beyond their own timeout; a busy machine may tell of it late. */
     private static final Duration OUTSTANDING_WITHIN = Duration.ofSeconds(60);
-    private static final Duration RESUMED_MIN = Duration.ofSeconds(1);
-    private static final Duration RESUMED_MAX = Duration.ofSeconds(30);
-    /** A user's generator may have ended, so the wait for it is shorter. */
-    private static final Duration RESUMED_OWN_MAX = Duration.ofSeconds(10);
+    private static final Duration RESUMED = Duration.ofSeconds(1);
 
     private final Scenario scenario;
     private final Progress progress;
@@ -47,15 +43,10 @@ final class Load implements AutoCloseable {
     private final LoadPlan<ClientProcess> plan;
     /** Those that the scenario's rate is for. */
     private final Set<ClientProcess> working;
-    /** The clients that have sent a request since the load resumed. A write from before the heal shows nothing. */
-    private final Set<ClientProcess> resumed = new HashSet<>();
-    /** The users' workloads that have had no successful write since the load resumed. */
-    private final Set<String> awaited = new HashSet<>();
     private final DriverGauge gauge;
     private final List<FinalOperations> finalOperations;
     private final long startNanos;
     private long worked;
-    private boolean wrote;
     private @Nullable Throwable failure;
 
     Load(Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids, RandomGenerator random, Progress progress) {
@@ -89,19 +80,17 @@ final class Load implements AutoCloseable {
         return new ClientProcess(nodes, recorder, ids, node -> system.connect(node, scenario.timeout()), completions::add);
     }
 
-    /**
-     * Continues the load after everything is healed, to see that the workloads succeed again. Returns after a second, or later
-     * if no write has succeeded by then, when every operation has ended.
-     */
+    /** Continues the load for a second, and returns when every operation has ended. */
     void resume() throws InterruptedException {
-        long start = System.nanoTime();
-        wrote = false;
-        resumed.clear();
-        scenario.definitions().stream().filter(CustomWorkload.class::isInstance)
-                .forEach(workload -> awaited.add(workload.kind()));
-        workUntil(start + RESUMED_MAX.toNanos(), () -> wrote
-                && System.nanoTime() - start >= (awaited.isEmpty() ? RESUMED_MIN : RESUMED_OWN_MAX).toNanos());
+        workUntil(System.nanoTime() + RESUMED.toNanos(), () -> false);
         finish();
+    }
+
+    /** As {@link TimedLoad#favour}. */
+    void favour(Set<String> kinds) {
+        List<Workload.Operating> sharing = scenario.workloads(Workload.Operating.class).toList();
+        plan.setShares(sharing.stream().collect(Collectors.toMap(Workload.Operating::prefix,
+                workload -> kinds.contains(workload.kind()) ? sharing.size() : 1)));
     }
 
     void workUntil(long end, BooleanSupplier isOver) throws InterruptedException {
@@ -110,7 +99,6 @@ final class Load implements AutoCloseable {
             if (order.isPresent()) {
                 progress.invoked(1);
                 worked += working.contains(order.get().client()) ? 1 : 0;
-                resumed.add(order.get().client());
                 order.get().client().perform(order.get().operation());
             } else {
                 take(Math.min(Math.min(end, plan.nextDueNanos()) - now, ASK_NANOS));
@@ -137,12 +125,6 @@ final class Load implements AutoCloseable {
         if (!(outcome instanceof Outcome.Fail)) {
             finalOperations.forEach(finals ->
                     finals.observe(outcome.success().map(Answer::told).orElseGet(completion.operation()::asked)));
-        }
-        wrote = wrote || resumed.contains(completion.by())
-                && outcome.success().map(Answer::told).filter(response -> response.effects().isWrite()).isPresent();
-        if (outcome instanceof Outcome.Ok<Answer> ok && ok.value().told() instanceof CustomAction custom
-                && !custom.readOnly() && resumed.contains(completion.by())) {
-            awaited.remove(custom.workload());
         }
         if (working.contains(completion.by())) {
             gauge.ended(completion.nanos(), outcome);

@@ -8,7 +8,7 @@ public interface LoadDriver {
     /** Sends requests until the nodes serve again or it is too late, and returns whether they serve. */
     boolean awaitRecovery() throws InterruptedException;
 
-    /** Continues the load for a short time. Called only after faults, and only if the cluster has recovered. */
+    /** Continues the load for a short time. Called on a recovered cluster, and again while evidence is missing. */
     default void resume() throws InterruptedException {}
 
     /** Adds responses from outside the load, whose objects {@link #readFinalState} must read too. */

@@ -36,7 +36,7 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
                 .map(monitor -> new LeakRounds(monitor, run.progress::because));
         if (scenario.experiment().isBounded()) heal.faults().keepTo(scenario.experiment().nodesMax());
         load.connect(random);
-        Result result = playRound(run, load, heal, scenario.faults(), LoadEvidence.isAwaited());
+        Result result = playRound(run, load, heal, scenario.faults());
         if (result.whole() && scenario.majorityFirst()) heal.healMajority(load);
         while (leaks.isPresent()) {
             heal.healAll(Phase.IDLE);
@@ -44,23 +44,17 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
                 break;
             }
             run.phases.enter(Phase.LOAD);
-            result = playRound(run, load, heal, leaks.get().repeated(scenario.faults()), false);
+            result = playRound(run, load, heal, leaks.get().repeated(scenario.faults()));
         }
         return result;
     }
 
-    /** Returns whether the load runs again after the recovery, to show that the healed cluster works. */
-    boolean resumesAfter(Result result) {
-        return result.whole() && (!scenario.faults().isEmpty() || scenario.majorityFirst());
-    }
-
-    private Result playRound(RunContext run, TimedLoad load, HealPhase heal, List<FaultSpec> specs,
-            boolean awaitsEvidence) throws InterruptedException {
+    private Result playRound(RunContext run, TimedLoad load, HealPhase heal, List<FaultSpec> specs)
+            throws InterruptedException {
         var schedule = new FaultSchedule(specs, scenario.duration(), heal.faults(), clock,
                 ScheduleEvents.of(load.state(), run.progress::invocations, heal.faults()), run.progress::faults);
         heal.follow(schedule);
         Path history = run.directory.resolve(Reports.HISTORY);
-        var evidence = new LoadEvidence(scenario, history, run.progress);
         try (FailFast failFast = failsFast ? new FailFast(history, scenario.definitions()) : null) {
             var brake = new Brake(scenario.experiment().abort(), run, schedule);
             var stopped = new AtomicBoolean();
@@ -77,10 +71,6 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
                 run.progress.because("the load is longer than planned, so that every fault has its turn");
                 load.workUntil(end + Math.max(scenario.duration().toNanos(), OVERTIME.toNanos()),
                         () -> isOver.getAsBoolean() || schedule.isThrough());
-            }
-            if (awaitsEvidence) {
-                load.workUntil(clock.nanos() + LoadEvidence.WITHIN.toNanos(),
-                        () -> isOver.getAsBoolean() || evidence.suffices());
             }
             load.drain();
             var result = new Result(!stopped.get(), failFast != null && failFast.hasFoundViolation());

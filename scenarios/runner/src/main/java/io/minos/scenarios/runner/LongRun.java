@@ -208,6 +208,7 @@ public final class LongRun {
             var loadPhase = new LoadPhase(plan.scenario(), options.failFast(), RunClock.SYSTEM,
                     () -> options.failFast() && violated);
             var healPhase = new HealPhase(run, plan.scenario(), Faults.of(cluster.nemesis(run.recorder, random.split())));
+            var evidence = new LoadEvidence(plan.scenario(), run, load);
             LoadPhase.Result loaded;
             try {
                 loaded = loadPhase.perform(run, load, healPhase, random.split());
@@ -215,7 +216,8 @@ public final class LongRun {
                 healPhase.perform();
             }
             if (!run.canRecover()) return new LoadPhase.Result(false, loaded.foundViolation());
-            boolean recovered = RecoveryPhase.perform(run.phases, load, loadPhase.resumesAfter(loaded));
+            boolean recovered = RecoveryPhase.perform(run.phases, load);
+            if (recovered && loaded.whole()) evidence.complete();
             ReadBackPhase.perform(run.phases, load, recovered);
             return new LoadPhase.Result(loaded.whole() && recovered, loaded.foundViolation());
         }

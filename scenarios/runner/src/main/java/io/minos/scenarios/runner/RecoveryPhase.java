@@ -6,14 +6,9 @@ import io.minos.scenarios.load.Phase;
 final class RecoveryPhase {
     private RecoveryPhase() {}
 
-    /** Returns whether every node recovered. Only then is the load resumed. */
-    static boolean perform(PhaseLog phases, LoadDriver load, boolean resume) throws InterruptedException {
+    /** Returns whether every node recovered. */
+    static boolean perform(PhaseLog phases, LoadDriver load) throws InterruptedException {
         phases.enter(Phase.RECOVERY);
-        boolean recovered = load.awaitRecovery();
-        if (resume && recovered) {
-            phases.enter(Phase.RESUMED);
-            load.resume();
-        }
-        return recovered;
+        return load.awaitRecovery();
     }
 }

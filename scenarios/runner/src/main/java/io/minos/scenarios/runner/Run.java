@@ -98,6 +98,7 @@ public final class Run {
         try (TimedLoad load = loads.open(run.recorder, run.ids, random.split(), progress)) {
             var loadPhase = new LoadPhase(scenario, options.failFast(), clock, () -> false);
             var healPhase = new HealPhase(run, scenario, faults.apply(run.recorder, random.split()));
+            var evidence = new LoadEvidence(scenario, run, load);
             LoadPhase.Result loaded;
             try {
                 loaded = loadPhase.perform(run, load, healPhase, random.split());
@@ -105,7 +106,8 @@ public final class Run {
                 healPhase.perform();
             }
             if (run.canRecover()) {
-                boolean recovered = RecoveryPhase.perform(run.phases, load, loadPhase.resumesAfter(loaded));
+                boolean recovered = RecoveryPhase.perform(run.phases, load);
+                if (recovered && loaded.whole()) evidence.complete();
                 ReadBackPhase.perform(run.phases, load, recovered);
             }
         }
@@ -144,7 +146,7 @@ public final class Run {
         var phases = new PhaseLog(recorder, new Progress());
         var load = new RestartedLoad(scenario, system, new NodeRecovery(scenario.timeout(), system, recorder, ids),
                 earlier, settle, restart);
-        boolean recovered = RecoveryPhase.perform(phases, load, false);
+        boolean recovered = RecoveryPhase.perform(phases, load);
         ReadBackPhase.perform(phases, load, recovered);
         phases.enter(Phase.DONE);
         return recovered;

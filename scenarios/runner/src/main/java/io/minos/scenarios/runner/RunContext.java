@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class RunContext implements Closeable {
     final Path directory;
     final ClusterLifecycle cluster;
+    final ObjectNode facts;
     final Progress progress;
     final HistoryWriter recorder;
     final FaultNotices notices;
@@ -42,6 +43,7 @@ final class RunContext implements Closeable {
             @Nullable AssertionCollector shared) throws IOException {
         this.directory = directory;
         this.cluster = cluster;
+        this.facts = facts;
         this.progress = progress;
         Files.createDirectories(directory);
         recorder = HistoryWriter.create(directory.resolve(Reports.HISTORY), facts);

@@ -7,6 +7,7 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.liveness.internal.LivenessClients;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -40,6 +41,9 @@ public interface TimedLoad extends LoadDriver, AutoCloseable {
     default Optional<LivenessClients> liveness() {
         return Optional.empty();
     }
+
+    /** Gives most further requests to the workloads of these kinds, and the rest to the others in equal shares. */
+    default void favour(Set<String> kinds) {}
 
     /** Sends no more requests, and returns when each has completed or timed out. */
     void drain() throws InterruptedException;

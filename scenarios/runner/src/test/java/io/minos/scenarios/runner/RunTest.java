@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
@@ -87,6 +88,44 @@ class RunTest {
 
         assertThat(judgement.checks()).filteredOn(check -> check.check().equals("evidence")).singleElement()
                 .satisfies(check -> assertThat(check.verdict()).as(check.reason()).isEqualTo(Verdict.VALID));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, VALID", "1000000, UNKNOWN"})
+    @Tag("long")
+    void the_load_waits_within_a_bound_for_a_workload_that_a_fault_has_stopped(int refused, Verdict verdict)
+            throws Exception {
+        var refusals = new AtomicInteger();
+        var cluster = new MemoryCluster() {
+            @Override
+            Outcome<Answer> intercept(String node, Operation operation) {
+                boolean refuses = operation.f().equals(F.ADD) && refusals.getAndDecrement() > 0;
+                return refuses ? Outcome.of(new CallError("busy", true, "")) : null;
+            }
+        };
+        Scenario scenario = scenario("faults: [{kind: pause, target: n1, at: 100ms, for: 100ms}]",
+                "name: two\nworkloads: [{kind: register}, {kind: set}]\nconcurrency: 6\nduration: 1s\n");
+
+        Judgement judgement = run(scenario, cluster, (recorder, random) -> new Idle() {
+            {
+                note(F.FAULT_INJECT);
+            }
+
+            @Override
+            public void healAll() {
+                refusals.set(refused);
+                note(F.FAULT_HEALED);
+            }
+
+            private void note(String f) {
+                var fault = JsonNodeFactory.instance.objectNode().put("id", "f1").put("kind", "pause")
+                        .put("effective", true);
+                recorder.record(Event.NEMESIS, null, Event.Type.INFO, f, fault, null, null);
+            }
+        });
+
+        assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(verdict);
+        assertThat(judgement.reason().contains("no write of the workload set")).isEqualTo(verdict == Verdict.UNKNOWN);
     }
 
     @Test
@@ -243,6 +282,7 @@ class RunTest {
 
     private static void assertTellsPhasesAndKeepsRules(History history) {
         assertThat(history.notes(F.PHASE)).extracting(event -> event.value().get("name").asText())
+                .filteredOn(phase -> !phase.equals("resumed")) // A busy machine may need it.
                 .containsExactly("setup", "load", "heal", "recovery", "final", "done");
         assertThat(history.run().get("seed").asLong()).isEqualTo(42);
         assertThat(history.run().get("scenarioSha256").asText()).matches("[0-9a-f]{64}");

@@ -84,7 +84,7 @@ public final class ElectionCheck implements Check {
         ruling.fact("acquisitions", acquisitions);
         ruling.fact("reads", reads);
         if (acquisitions <= byName.size()) {
-            ruling.doubt("no candidate took over from another");
+            ruling.tooLittleLoad("no candidate took over from another");
         }
         return ruling.result(Quantity.of(acquisitions, "holder") + ", one at a time, as " + Quantity.of(reads, "read") + " confirm");
     }

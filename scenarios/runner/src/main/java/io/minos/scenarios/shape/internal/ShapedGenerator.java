@@ -63,6 +63,11 @@ public record ShapedGenerator(Generator plain, List<ShapedWorkload> workloads, S
     }
 
     @Override
+    public Generator withShares(Map<String, Integer> shares) {
+        return new ShapedGenerator(plain.withShares(shares), workloads, draw, pending);
+    }
+
+    @Override
     public List<Audit> audits(Predicate<Operation> supported) {
         return plain.audits(supported);
     }
