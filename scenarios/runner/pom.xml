@@ -23,7 +23,7 @@
     <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
     <!-- the fixtures that the tests of later modules use -->
     <plugin><artifactId>maven-jar-plugin</artifactId><executions><execution><goals><goal>test-jar</goal></goals><configuration><includes>
-      <include>**/UntilEvidence*</include><include>**/InMemory*</include><include>**/LostWriteRun*</include><include>**/Suites*</include>
+      <include>**/InMemory*</include><include>**/LostWriteRun*</include><include>**/Suites*</include>
       <include>archunit.properties</include><include>logback-test.xml</include>
     </includes></configuration></execution></executions></plugin>
   </plugins></build>

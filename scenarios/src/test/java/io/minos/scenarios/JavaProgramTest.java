@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs and hunts that a Java program starts. */
 @Timeout(120)
-@UntilEvidence
 class JavaProgramTest {
     @TempDir
     Path directory;

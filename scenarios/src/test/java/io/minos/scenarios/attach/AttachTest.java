@@ -24,7 +24,6 @@ import io.minos.etcd.api.PutRequest;
 import io.minos.etcd.api.RangeRequest;
 import io.minos.etcd.api.RequestOp;
 import io.minos.etcd.api.TxnRequest;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.Main;
 import io.minos.scenarios.cli.StoreRuns;
@@ -53,7 +52,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A cluster of the real etcd that others started and use. Skipped where there is none. */
 @Timeout(150)
 @Tag("programs")
-@UntilEvidence
 class AttachTest {
     private static final int FOREIGN_KEYS = 500;
     private static final int KEYS_PER_TXN = 100;

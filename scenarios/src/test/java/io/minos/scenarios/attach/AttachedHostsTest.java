@@ -11,7 +11,6 @@ import io.minos.client.Outcome;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.network.NameServer;
 import io.minos.nemesis.network.Namespaces;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.process.Pause;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** An etcd that others have started on hosts of its own, which are network namespaces. Skipped unless root may make them. */
 @Timeout(150)
 @Tag("programs")
-@UntilEvidence
 class AttachedHostsTest {
     @TempDir
     static Path directory;

@@ -2,7 +2,6 @@ package io.minos.scenarios.attach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.StoreRuns;
 import java.io.IOException;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Faults that start one more process of the real etcd. Skipped where there is none. */
 @Timeout(150)
 @Tag("programs")
-@UntilEvidence
 class OperatedEtcdTest {
     private final StringWriter out = new StringWriter();
 

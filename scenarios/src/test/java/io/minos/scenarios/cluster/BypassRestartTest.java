@@ -8,7 +8,6 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Commands;
 import io.minos.reports.Caveats;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.Main;
 import io.minos.scenarios.manual.Manual;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The example's n2 passes requests on to the address that it is given for n1. Here that is n1's real one. */
 @Timeout(240)
 @Tag("programs")
-@UntilEvidence
 class BypassRestartTest {
     private static final String EXAMPLE = Manual.ROOT.resolve("examples/http-store").toAbsolutePath().toString();
 

@@ -2,7 +2,6 @@ package io.minos.scenarios.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.scenario.Scenario;
@@ -24,7 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The protocol of the clients, and TLS. */
 @Timeout(300)
 @Tag("programs")
-@UntilEvidence
 class ConnectionsTest {
     private static final String SCENARIO = """
             name: connections

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.StoreRuns;
 import java.io.PrintWriter;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The command line against an etcd with a network of its own. Skipped unless root may make them. */
 @Timeout(150)
 @Tag("programs")
-@UntilEvidence
 class NamespacesTest {
     private final StringWriter out = new StringWriter();
 

@@ -11,7 +11,6 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.process.ProcFs;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Nodes behind prefixes of commands: an ssh server of the test's own, and stand-ins for docker and kubectl that write down what they are told. */
 @Timeout(100)
 @Tag("programs")
-@UntilEvidence
 class OtherHostsTest {
     private static final String STAND_IN = """
             #!/bin/sh

@@ -7,7 +7,6 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.IoActivity;
 import io.minos.nemesis.fault.IoPoints;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.internal.CommandLineEnvironment;
 import io.minos.scenarios.launch.internal.DrawnRuns;
@@ -34,7 +33,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command line of a hunt, and one hunt on real processes. */
 @Timeout(400)
-@UntilEvidence
 class HuntCommandTest {
     @TempDir
     Path directory;

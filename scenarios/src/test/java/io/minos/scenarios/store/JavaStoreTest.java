@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.manual.Manual;
 import io.minos.scenarios.process.Question;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The example of a store that Minos speaks to by classes of somebody else's, and the page that builds it. */
 @Timeout(120)
 @Tag("programs")
-@UntilEvidence
 class JavaStoreTest {
     private static final Path EXAMPLE = Manual.ROOT.resolve("examples/java-store/src/main/java/com/example");
     private static final String STORE = Manual.ROOT.resolve("examples/http-store/store.py").toString();

@@ -3,7 +3,6 @@ package io.minos.scenarios.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.Cli;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(240)
-@UntilEvidence
 class StoreLevelsTest {
     @TempDir
     Path directory;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.nemesis.internal.crash.DiskRecorder;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.Cli;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -24,7 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sweeps of the example store with a mistake and of its correct twin. */
 @Timeout(400)
-@UntilEvidence
 class SweepCommandTest {
     private static final Path STORE = Path.of("..", "examples", "mistakes", "store.yaml");
 

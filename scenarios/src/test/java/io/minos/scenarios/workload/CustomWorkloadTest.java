@@ -8,7 +8,6 @@ import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.Generators;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.SequentialModel;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.manual.Manual;
@@ -34,7 +33,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Workloads that a scenario file defines or names by their class, from the command line. */
 @Timeout(180)
-@UntilEvidence
 public class CustomWorkloadTest {
     /** A counter whose only operation returns the new count. */
     public record Tally(int start) implements CustomWorkload, SequentialModel<Integer, Tally.CountUp> {

@@ -22,7 +22,6 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.reports.Reports;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.MemoryCluster.Lie;
@@ -53,7 +52,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole runs against a store in memory, which keeps its promises or does not. */
 @Timeout(120)
-@UntilEvidence
 class RunTest {
     private static final String WORKLOADS = """
             name: memory

@@ -9,7 +9,6 @@ import io.minos.checker.known.KnownBugs;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.store.Stores;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The command line against clusters of the real etcd. Skipped where there is none. */
 @Timeout(150)
 @Tag("programs")
-@UntilEvidence
 class RealEtcdTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.store.ApiSupport;
 import io.minos.scenarios.store.StoreProgram;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
 @Tag("programs")
-@UntilEvidence
 class KinePostgresTest {
     private static final StoreProgram SQLITE = new KineProgram(Path.of("/opt/kine"), ApiSupport.FULL);
     private static final StoreProgram POSTGRES = new KineProgram(Path.of("/opt/kine"), ApiSupport.FULL,

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.minos.checker.check.OmittedFields;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.KubernetesWorkload;
 import io.minos.scenarios.scenario.Scenario;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("programs")
-@UntilEvidence
 class KineTest {
     private static final StoreProgram KINE = new KineProgram(Path.of("/opt/kine"), new ApiSupport(
             List.of(F.READ, F.WRITE, F.WATCH, ApiCall.RANGE, ApiCall.TXN),

@@ -8,7 +8,6 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.Target;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Scenario;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(240)
 @Tag("programs")
-@UntilEvidence
 class KubernetesTest {
     @TempDir
     Path directory;

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.draw.ScenarioDraw;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(180)
 @Tag("programs")
-@UntilEvidence
 class NatsTest {
     @TempDir
     Path directory;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Operation;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.manual.Manual;
 import io.minos.scenarios.process.Question;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The example of a store behind an adapter, with and without its bug. */
 @Timeout(120)
 @Tag("programs")
-@UntilEvidence
 class HttpStoreTest {
     @TempDir
     Path directory;

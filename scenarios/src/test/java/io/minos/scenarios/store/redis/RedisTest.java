@@ -7,7 +7,6 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.StoreRuns;
 import java.io.PrintWriter;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Minos against the redis-server of the PATH. */
 @Timeout(120)
 @Tag("programs")
-@UntilEvidence
 class RedisTest {
     @TempDir
     Path directory;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.StoreRuns;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Valkey runs through the code for Redis, whose failover {@code RedisTest} covers. */
 @Timeout(120)
 @Tag("programs")
-@UntilEvidence
 class ValkeyTest {
     @Test
     void a_node_keeps_its_configuration_in_a_power_cut(@TempDir Path directory) throws IOException {

@@ -7,7 +7,6 @@ import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.StoreRuns;
 import java.io.IOException;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Minos against the ZooKeeper that is installed. */
 @Timeout(120)
 @Tag("programs")
-@UntilEvidence
 class ZooKeeperTest {
     @TempDir
     Path directory;

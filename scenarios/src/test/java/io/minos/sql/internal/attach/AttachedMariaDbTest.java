@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.history.Action;
 import io.minos.client.operation.Operation;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.store.RefusedException;
 import io.minos.scenarios.store.RequestException;
 import io.minos.scenarios.store.SimpleStore;
@@ -38,7 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Attaches to a primary and its replica, as an administrator whom {@code read_only} does not stop. */
 @Tag("programs")
 @Timeout(180)
-@UntilEvidence
 class AttachedMariaDbTest {
     private static final String GALERA = "/usr/lib/galera/libgalera_smm.so";
     private static final Operation WRITE = Operation.request(new Action.Write("r/1", "v"));

@@ -6,7 +6,6 @@ import static io.minos.sql.internal.attach.Bystander.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.minos.scenarios.UntilEvidence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Attaches to a primary behind PgBouncer in transaction mode, and to its standby. */
 @Tag("programs")
 @Timeout(180)
-@UntilEvidence
 class AttachedPostgresTest {
     private static final String PROGRAMS = "for bin in /usr/lib/postgresql/*/bin; do PATH=$bin:$PATH; done; ";
 

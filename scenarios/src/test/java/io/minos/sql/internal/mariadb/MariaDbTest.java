@@ -7,7 +7,6 @@ import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.ScenarioRun;
-import io.minos.scenarios.UntilEvidence;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("programs")
 @Timeout(240)
-@UntilEvidence
 class MariaDbTest {
 
     @BeforeEach

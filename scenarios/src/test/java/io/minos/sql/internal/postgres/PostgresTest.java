@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.scenarios.UntilEvidence;
 import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.plan.StoreOffer;
 import java.io.IOException;
@@ -24,7 +23,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(240)
-@UntilEvidence
 class PostgresTest {
     @TempDir
     Path directory;
