@@ -104,7 +104,20 @@ class InitAndDoctorTest {
         assertThat(doctor()).as(said).isZero();
 
         assertThat(lines("ok")).map(line -> line.split(" ")[0])
-                .contains("version", "start", "write", "read", "cas", "register", "leader", "kill", "partition");
+                .contains("version", "start", "write", "read", "cas", "register", "leader", "kill", "partition", "shapes");
+    }
+
+    @Test
+    void the_doctor_prints_the_shapes_that_work_and_fails_only_on_a_declared_one() throws IOException {
+        init("python");
+        edit("kv.yaml", "nodes: 3", "nodes: 1");
+        edit("adapter.py", "unquote(value[1:])", "unquote(value[1:]).strip(' ')");
+        assertThat(doctor()).as(said).isNotZero();
+        assertThat(said).contains("text: a read of", "[damaged ", "remove it from accepts");
+
+        edit("kv.yaml", "accepts:", "# accepts:");
+        assertThat(doctor()).as(said).isZero();
+        assertThat(said).contains("did not work: text;", "accepts: [numbers, wide-numbers, empty, unicode,");
     }
 
     @Test

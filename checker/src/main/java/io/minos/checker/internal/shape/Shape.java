@@ -9,7 +9,7 @@ public enum Shape {
     WIDE_NUMBERS("2147483648", "-2147483649", "4294967296", "9007199254740993", "-9007199254740993",
             "9223372036854775807", "-9223372036854775808"),
     EMPTY("\"\""),
-    TEXT("blanks", "lines", "quotes", "punctuation", "\"null\"", "\"007\"", "\"1e3\"", "\" \""),
+    TEXT("blanks", "lines", "quotes", "punctuation", "\"null\"", "\"0012345678901\"", "\"1e10\"", "\" \""),
     UNICODE("latin", "astral"),
     CONTROL("control"),
     SIMILAR_KEYS("a", "A", "b", "bb", "c_", "c-"),

@@ -1,6 +1,5 @@
 package io.minos.checker.internal.shape;
 
-import io.minos.checker.history.Kv;
 import io.minos.checker.history.Quantity;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -35,10 +34,10 @@ public final class ValueEncoding {
     private static final Pattern EMBEDDED = Pattern.compile("([a-z]\\d+~(?:" + FORMS + "))~");
     private static final String DAMAGED = "[damaged ";
     private static final int SHOWN_MAX = 24;
-    private static final int LITERAL_LENGTH_MAX = 20;
+    private static final Pattern PLAIN = Pattern.compile("[a-z]\\d{1,9}\\.*");
 
     /** The history's value by the key and the literal. */
-    private final Map<Kv, String> literals = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, String>> literals = new ConcurrentHashMap<>();
 
     public static boolean isLiteral(String form) {
         return !TEXTS.containsKey(form) && !form.endsWith("B");
@@ -50,7 +49,7 @@ public final class ValueEncoding {
         if (!parts.matches()) return value;
         if (parts.group(3) != null) return surrounded(value);
         String literal = Objects.requireNonNullElse(parts.group(1), parts.group(2));
-        literals.put(new Kv(key, literal), value);
+        literals.computeIfAbsent(key, absent -> new ConcurrentHashMap<>()).put(literal, value);
         return literal;
     }
 
@@ -67,9 +66,15 @@ public final class ValueEncoding {
 
     /** A damaged value becomes a description of the damage. The checks then report a value that nobody wrote. */
     public String decode(String key, String received) {
-        String literal = received.length() > LITERAL_LENGTH_MAX ? null : literals.get(new Kv(key, received));
+        Map<String, String> ofKey = literals.getOrDefault(key, Map.of());
+        String literal = ofKey.get(received);
         if (literal != null) return literal;
-        if (received.indexOf('~') < 0 || received.startsWith(DAMAGED)) return received;
+        if (received.startsWith(DAMAGED)) return received;
+        if (received.indexOf('~') < 0) {
+            return ofKey.isEmpty() || PLAIN.matcher(received).matches() ? received
+                    : DAMAGED + "value: sent, among others, " + String.join(", ", new TreeSet<>(ofKey.values()))
+                            + "; received " + excerpt(received, 0) + "]";
+        }
         Matcher embedded = EMBEDDED.matcher(received + "~"); // A value that was cut down to its name is damaged too.
         if (!embedded.find()) return SHAPED.matcher(received).matches() ? DAMAGED + received + "]" : received;
         String sent = surrounded(embedded.group(1));

@@ -61,8 +61,8 @@ final class ShapeTrials {
         words.removeAll(working);
         if (!words.isEmpty()) sentences.add("these are not declared and did not work: " + String.join(", ", words));
         if (!working.isEmpty()) {
-            sentences.add("runs get those that work if you write this " + place + ": accepts: "
-                    + accepted.or(Shapes.of(working)).words());
+            sentences.add("others work, and runs skip them until you write this " + place
+                    + ", with larger sizes if the store takes them: accepts: " + accepted.or(Shapes.of(working)).words());
         }
         return Optional.of(Diagnosis.skipped(SUBJECT, String.join("; ", sentences))).filter(any -> !sentences.isEmpty());
     }

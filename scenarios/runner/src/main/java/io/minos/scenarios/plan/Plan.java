@@ -3,6 +3,7 @@ package io.minos.scenarios.plan;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.workload.WorkloadDefinition;
@@ -24,6 +25,7 @@ import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.SimpleStore;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.ProgramProfile;
@@ -107,6 +109,9 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                     + asked.cluster().nodes() + ".");
         }
         Plan plan = forProgram(shrinks ? asked.onFirstNode() : asked, program, askHosts);
+        asked.shapes().map(Shapes::of).map(RunShapes.acceptedBy(program)::missingOf).filter(names -> !names.isEmpty())
+                .ifPresent(names -> limits.add("Skipped shapes, which the store does not declare under accepts: "
+                        + String.join(", ", names) + "."));
         limits.addAll(undocumentedLevel(plan.scenario, program));
         return new Plan(asked, DetectedDamage.promisedOnly(plan.scenario, program, limits), plan.skippedWorkloads, plan.skippedFaults, plan.skippedChecks,
                 plan.retargeted, limits);

@@ -100,6 +100,9 @@ final class Written {
 
     /** An element as it comes back; one that nobody has added is shown as it is, in any set. */
     Kv element(JsonNode told, String prefix) {
-        return elements.getOrDefault(text(told), new Kv(prefix + "?", text(told)));
+        String text = text(told);
+        // Two damaged elements must not look like a duplicate.
+        String name = text.matches("\\d{1,9}") ? "?" : "?" + Integer.toHexString(text.hashCode());
+        return elements.getOrDefault(text, new Kv(prefix + name, text));
     }
 }

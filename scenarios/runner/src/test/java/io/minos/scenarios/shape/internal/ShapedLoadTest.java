@@ -69,6 +69,8 @@ class ShapedLoadTest {
     void a_damaged_value_is_reported_with_what_was_sent_and_what_came_back() throws IOException {
         assertThat(anomalies(run("register", Shapes.of(List.of("128KiB-values")), "cuts-values")))
                 .anyMatch(text -> text.matches(".*damaged .*: sent [\\d,]+ bytes .*, received 4,?096 bytes.*"));
+        assertThat(anomalies(run("register", Shapes.of(List.of("wide-numbers")), "doubles")))
+                .anyMatch(text -> text.matches(".*sent.*9007199254740993.*received.*9007199254740992.*"));
     }
 
     @Test
