@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  * none lasts longer for it, and rates and outages are no longer measured. For the thread of the run.
  */
 final class LoadEvidence {
-    private static final Duration WITHIN = Duration.ofSeconds(30);
+    static final Duration WITHIN = Duration.ofSeconds(30);
     /** What a store that answers has not shown by then, it is not going to show. Leases add to this time. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     /** A busy machine can take most of a load that is shorter than this. */
@@ -41,7 +41,7 @@ final class LoadEvidence {
     private static final int ANSWERS_AMPLE = 20;
     private static final int SUCCESSES_AMPLE = 1_000;
     /** A longer history takes too long to judge more than once. */
-    private static final int REQUESTS_JUDGED_MAX = 20_000;
+    private static final int REQUESTS_JUDGED_MAX = 5_000;
     private static final Duration TIME_PER_CHECK = Duration.ofSeconds(1);
 
     private final Scenario scenario;

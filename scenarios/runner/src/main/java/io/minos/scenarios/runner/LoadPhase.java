@@ -5,6 +5,7 @@ import io.minos.reports.Reports;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.liveness.internal.LeakRounds;
 import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.plan.Place;
 import io.minos.scenarios.runner.internal.schedule.FaultSchedule;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
 import io.minos.scenarios.runner.internal.schedule.ScheduleEvents;
@@ -64,6 +65,7 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
                         || (failFast != null && failFast.hasFoundViolation()));
                 return stopped.get();
             };
+            double halfway = run.progress.invocations() + scenario.rate() * scenario.duration().toMillis() / 2_000;
             long end = clock.nanos() + scenario.duration().toNanos();
             load.workUntil(end, isOver);
             if (!isOver.getAsBoolean() && !schedule.isThrough()) {
@@ -71,6 +73,12 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
                 run.progress.because("the load is longer than planned, so that every fault has its turn");
                 load.workUntil(end + Math.max(scenario.duration().toNanos(), OVERTIME.toNanos()),
                         () -> isOver.getAsBoolean() || schedule.isThrough());
+            }
+            // A load that has fallen far behind its rate may not have come to a fault's trigger yet.
+            if (schedule.hasPendingFault() && !Place.of(scenario.cluster()).isAttached()) {
+                load.workUntil(clock.nanos() + LoadEvidence.WITHIN.toNanos(),
+                        () -> isOver.getAsBoolean() || run.progress.invocations() >= halfway
+                                || !(schedule.hasPendingFault() || schedule.hasFault()));
             }
             load.drain();
             var result = new Result(!stopped.get(), failFast != null && failFast.hasFoundViolation());

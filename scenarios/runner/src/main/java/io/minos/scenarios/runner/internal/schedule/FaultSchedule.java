@@ -33,6 +33,7 @@ public final class FaultSchedule {
         private final FaultRounds rounds;
         private volatile boolean through;
         private volatile boolean inForce;
+        private volatile boolean pending;
         private volatile String shown = "";
 
         Lane(List<FaultSpec> specs, Faults all, ClusterState state, Duration load) {
@@ -53,6 +54,7 @@ public final class FaultSchedule {
                     long startNanos = clock.nanos();
                     rounds.next(() -> ended);
                     inForce = rounds.anyInForce();
+                    pending = rounds.neverInjected().stream().anyMatch(spec -> !spec.optional());
                     afterRound.run();
                     through = rounds.areThrough();
                     clock.sleepUntil(startNanos + period.toNanos());
@@ -122,6 +124,11 @@ public final class FaultSchedule {
     /** Whether the load may end without cutting a fault short: each has had its turn, or will not have one. */
     public boolean isThrough() {
         return lanes.stream().allMatch(lane -> lane.through) || !thread.isAlive();
+    }
+
+    /** Returns whether a fault that is not optional has yet to come for the first time. */
+    public boolean hasPendingFault() {
+        return lanes.stream().anyMatch(lane -> lane.pending);
     }
 
     /** Returns whether a fault is being injected, is in force or is being healed. */
