@@ -90,8 +90,11 @@ final class UnversionedWatches {
         ruling.fact("events", events);
         ruling.fact("eventsProvenAndExpected", due);
         ruling.noAnomalyFound();
-        if (events == 0) ruling.tooLittleLoad("no watcher received any change of a register");
-        else if (due == 0 && haveOneOrder(history)) ruling.tooLittleLoad("no write was acknowledged while its key was watched");
+        if (events == 0) {
+            ruling.tooLittleLoad("no watcher received any change of a register");
+        } else if (due == 0 && haveOneOrder(history)) {
+            ruling.tooLittleLoad("no write was acknowledged while its key was watched");
+        }
         return ruling.result(Quantity.of(events, "event") + " on " + Quantity.of(history.watches().size(), "stream")
                 + ", without revisions: in order for each key, and none missing of " + due + " acknowledged writes");
     }

@@ -88,8 +88,8 @@ public final class AuthCheck implements Check {
         ruling.fact("changes", changes);
         ruling.fact("revokedTokensAccepted", tokens.survivors());
         if (Math.min(decisions.allowed(), decisions.denied()) < DECISIONS_MIN) {
-            ruling.tooLittleLoad("only " + decisions.allowed() + " allowed and " + decisions.denied() + " denied requests had a single "
-                    + "possible outcome, and " + DECISIONS_MIN + " of each are needed");
+            ruling.tooLittleLoad("only " + decisions.allowed() + " allowed and " + decisions.denied()
+                    + " denied requests had a single possible outcome, and " + DECISIONS_MIN + " of each are needed");
         }
         return ruling.result(decisions.allowed() + " requests correctly allowed and " + decisions.denied() + " rightly denied, across "
                 + Quantity.of(changes, "change") + " of users and roles" + (tokens.survivors() == 0 ? "" : "; excused: "
