@@ -3,6 +3,7 @@ package io.minos.checker.judge;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.durability.BallastCheck;
 import io.minos.checker.verdict.Distribution;
 import io.minos.checker.verdict.Performance;
 import java.util.Comparator;
@@ -19,7 +20,10 @@ public final class Performances {
 
     /** Most frequent first. */
     public static List<Performance> of(History history) {
-        Map<String, List<Operation>> byKind = history.operations().stream().filter(operation -> !operation.f().equals(F.WATCH)).collect(Collectors.groupingBy(Operation::f));
+        long begun = new BallastCheck().concerns(history) ? history.phaseIndex("load").orElse(0) : 0;
+        Map<String, List<Operation>> byKind = history.operations().stream()
+                .filter(operation -> operation.index() >= begun)
+                .filter(operation -> !operation.f().equals(F.WATCH)).collect(Collectors.groupingBy(Operation::f));
         long resumed = history.resumedIndex();
         return byKind.entrySet().stream().map(kind -> of(kind.getKey(), kind.getValue(), resumed))
                 .sorted(Comparator.comparingLong(Performance::operations).reversed().thenComparing(Performance::f)).toList();

@@ -27,6 +27,8 @@ import io.minos.checker.internal.assertion.AssertionCheck;
 import io.minos.checker.internal.assertion.TestCommandsCheck;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.internal.durability.Backups;
+import io.minos.checker.internal.durability.BallastCheck;
+import io.minos.checker.internal.durability.BallastWorkload;
 import io.minos.checker.internal.durability.Convergence;
 import io.minos.checker.internal.durability.Durability;
 import io.minos.checker.internal.durability.DurableWrites;
@@ -42,6 +44,8 @@ import io.minos.checker.internal.evidence.FaultsEffective;
 import io.minos.checker.internal.liveness.AvailabilityCheck;
 import io.minos.checker.internal.liveness.LeakCheck;
 import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.liveness.StuckKeys;
+import io.minos.checker.internal.liveness.VanishingWorkload;
 import io.minos.checker.internal.logs.InnerPromises;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.logs.RaftLog;
@@ -102,6 +106,7 @@ public final class CheckRegistry {
     private static final List<CheckDefinition> OF_CLUSTER = List.of(
             of(CheckRegistry::replicaReads, EXCUSABLE, PER_PERIOD, IMPLIED),
             of(new Durability(), EXCUSABLE, PER_KEY, SIMULATED).needing(LINEARIZABLE, DURABLE),
+            of(new BallastCheck(), EXCUSABLE, IMPLIED).judging(BallastWorkload.KIND),
             of(new LongLivedKeys(), EXCUSABLE, IMPLIED).judging(F.SEGMENT_END).needing(LINEARIZABLE, DURABLE),
             of(CheckRegistry::convergence, EXCUSABLE, SIMULATED, NEEDS_TWO_NODES),
             of(new HashCheck(), EXCUSABLE, SIMULATED, NEEDS_TWO_NODES).judging(MaintenanceAction.HASH_KV),
@@ -121,6 +126,7 @@ public final class CheckRegistry {
             of(new InnerPromises(), SIMULATED),
             of(new HeldBackRequests(), IMPLIED).judging(ApiCall.RANGE).needing(STRICT),
             of(new RecoveryCheck(), IMPLIED),
+            of(new StuckKeys(), EXCUSABLE, IMPLIED).judging(VanishingWorkload.KIND),
             of(new LeakCheck(), IMPLIED),
             of(new AvailabilityCheck(), SIMULATED),
             of(new FaultsEffective()),

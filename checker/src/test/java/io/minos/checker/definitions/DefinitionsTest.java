@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.definitions.SmallHistory.SmallFault;
 import io.minos.checker.definitions.SmallTxn.Step;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
+import io.minos.checker.internal.workload.CompanionWorkload;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
@@ -71,6 +72,7 @@ class DefinitionsTest {
                 .map(cell -> cell.workload().kind).distinct();
 
         assertThat(WorkloadRegistry.all().stream().filter(workload -> !(workload instanceof CustomWorkload)
+                && !(workload instanceof CompanionWorkload) // Their checks only compare.
                 && workload.getClass().getName().contains(".internal.")).map(WorkloadDefinition::kind))
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.concat(withCells, WITHOUT_CELLS.keySet().stream()).toList());

@@ -38,6 +38,11 @@ interface ForwardingStore extends Store {
     }
 
     @Override
+    default boolean abort() {
+        return store().abort();
+    }
+
+    @Override
     default void disconnect() {
         store().disconnect();
     }

@@ -93,6 +93,13 @@ public final class EtcdStore implements Store {
     }
 
     @Override
+    public boolean abort() {
+        // A connection to the JSON gateway cannot be closed by itself.
+        endpoint.streams().ifPresent(grpc -> endpoint.close());
+        return endpoint.streams().isPresent();
+    }
+
+    @Override
     public void disconnect() {
         endpoint.close();
     }

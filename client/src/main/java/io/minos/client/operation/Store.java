@@ -46,6 +46,16 @@ public interface Store {
     /** Releases this client's connections, when it has nothing under way and will not be used again. */
     default void disconnect() {}
 
+    /**
+     * Drops the connection of the request under way, as if the client's process had died. Another thread calls it, and
+     * it must not wait for that request, which still has to complete. Only {@link #disconnect} follows a success.
+     *
+     * @return false if this client cannot do that, and continues as before
+     */
+    default boolean abort() {
+        return false;
+    }
+
     /** Returns whether a watch may have {@link WatchOptions}, and start at a negative revision. */
     default boolean supportsWatchOptions() {
         return false;

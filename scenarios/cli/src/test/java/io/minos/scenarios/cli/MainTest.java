@@ -136,7 +136,7 @@ class MainTest {
                         "minos: --toxiproxy, --keep, --nodes and --upgrade-to are for nodes that Minos starts, and those of default run already"),
                 Arguments.of(new String[] {"run", "--time-limit", "soon"}, "minos: --time-limit: \"soon\" is not a duration; write 500ms, 10s or 2m"),
                 Arguments.of(new String[] {"run", "--time-limit", "0s"}, "minos: --time-limit: \"0s\" is not a duration above zero; write 500ms, 10s or 2m"),
-                Arguments.of(new String[] {"run", "--workload", "set,queue"}, "minos: --workload: kind cannot be \"queue\"; allowed are api, auth, bank, counter, election, fifo-queue, kafka, kubernetes, lease, list-append, lock, lock-service, long-fork, maintenance, predicate, readers, register, sessions, set, test-commands, total-queue, txn, unique-ids, watch"),
+                Arguments.of(new String[] {"run", "--workload", "set,queue"}, "minos: --workload: kind cannot be \"queue\"; allowed are api, auth, ballast, bank, counter, election, fifo-queue, kafka, kubernetes, lease, list-append, lock, lock-service, long-fork, long-lived, maintenance, predicate, readers, register, sessions, set, test-commands, total-queue, txn, unique-ids, vanishing, watch"),
                 Arguments.of(new String[] {"run", "--workload", "watch"}, "minos: --workload: workloads must name at least one that writes, such as register or api"),
                 Arguments.of(new String[] {"recheck", "no/such/run"}, "minos: there is no run in no/such/run: it has no history.jsonl"),
                 Arguments.of(new String[] {"recheck"}, "minos: Missing required parameter: 'RUN' (see minos recheck --help)"),

@@ -1,6 +1,7 @@
 package io.minos.scenarios.draw;
 
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.internal.durability.BallastWorkload;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -38,6 +39,8 @@ public final class ScenarioDraw {
     public static final String NAME = "hunt";
     /** Enough for two of etcd's preallocated WAL files and a short load, and quick to fill. */
     private static final long SMALL_DISK_BYTES = 256L << 20;
+    /** The quota is a twelfth of the disk, and a value may take three times its size there. */
+    private static final int DISK_PER_BALLAST = 36;
     /** Held-back requests make a run several seconds longer, and are there to show a bug that is already known. */
     private static final double KEEPS_HELD_BACK = 0.375;
     private static final Duration SWEEP = Duration.ofSeconds(40);
@@ -138,7 +141,7 @@ public final class ScenarioDraw {
 
         Scenario base = subject.scenario();
         var cluster = new Scenario.Cluster(base.cluster().target(), nodes, settings.fitted(flags, faults),
-                diskBytes(faults), base.cluster().hosts(), connections(dice.apply("connections"), setup));
+                diskBytes(faults, load), base.cluster().hosts(), connections(dice.apply("connections"), setup));
         LoadDraw pace = LoadDraw.of(dice.apply("load"), setup, cluster.connections().tls(), slowdown);
         String description = "profile " + profile.text() + ", drawn from seed " + seed
                 + (slowdown > 1 ? " for a slowdown of " + slowdown : "")
@@ -206,11 +209,13 @@ public final class ScenarioDraw {
         return subject.with(flags).promises();
     }
 
-    private long diskBytes(List<FaultSpec> faults) {
+    private long diskBytes(List<FaultSpec> faults, List<Workload> load) {
+        long ballast = load.stream().map(Workload::definition)
+                .mapToLong(workload -> workload instanceof BallastWorkload cold ? cold.bytes() : 0).sum();
         boolean fills = faults.stream().anyMatch(fault -> fault.kind() == FaultKind.DISK_FULL);
         long given = subject.scenario().cluster().diskBytes();
         return fills && subject.program().filter(StoreProgram::hasQuota).isPresent()
-                ? Math.min(given, SMALL_DISK_BYTES) : given;
+                ? Math.min(given, SMALL_DISK_BYTES + (DISK_PER_BALLAST * ballast >> 20 << 20)) : given;
     }
 
     private Connections connections(Dice dice, Setup setup) {

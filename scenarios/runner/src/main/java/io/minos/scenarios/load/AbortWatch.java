@@ -1,5 +1,6 @@
 package io.minos.scenarios.load;
 
+import io.minos.checker.internal.liveness.VanishingWorkload;
 import io.minos.client.Outcome;
 import io.minos.scenarios.scenario.Abort;
 import io.minos.scenarios.scenario.YamlText;
@@ -31,7 +32,8 @@ public final class AbortWatch {
     }
 
     public static boolean isError(Outcome<?> outcome) {
-        return outcome.problem().filter(problem -> !ANSWERS.contains(problem.name())).isPresent();
+        return outcome.problem().filter(problem -> !ANSWERS.contains(problem.name())
+                && !problem.name().equals(VanishingWorkload.ERROR)).isPresent();
     }
 
     /**

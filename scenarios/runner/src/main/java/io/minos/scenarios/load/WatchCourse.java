@@ -24,6 +24,7 @@ public final class WatchCourse {
     private final boolean old;
     private final Workload.Watch workload;
     private int node;
+    private boolean pinned;
     private long startRevision;
     private long seen;
     private long compacted;
@@ -45,6 +46,12 @@ public final class WatchCourse {
         this.prefix = prefixes.get(0);
         this.node = node;
         this.old = old;
+    }
+
+    /** Keeps it on its first node. */
+    WatchCourse pinned() {
+        pinned = true;
+        return this;
     }
 
     public String prefix() {
@@ -85,7 +92,7 @@ public final class WatchCourse {
 
     /** The stream has ended, for whatever reason. */
     public void ended(WatchEnd end) {
-        if (!(end instanceof WatchEnd.Closed)) {
+        if (!pinned && !(end instanceof WatchEnd.Closed)) {
             node++;
         }
         if (!old && seen > 0) {

@@ -65,6 +65,11 @@ public final class WatchGroups {
         return new WatchCourse(inTurn, stream, isOld(stream), workload);
     }
 
+    /** Returns the course of a further stream, which resumes only on this node. */
+    public WatchCourse pinnedCourse(int node) {
+        return new WatchCourse(prefixes.get((workload.streams() + node) % prefixes.size()), node, false).pinned();
+    }
+
     /** Returns whether this stream starts again and again in the past. */
     public boolean isOld(int stream) {
         return stream >= workload.streams() - workload.old();

@@ -27,6 +27,11 @@ public interface Offer {
         return true;
     }
 
+    /** Returns whether clients have real connections, as against simulated ones. */
+    default boolean hasRealClients() {
+        return true;
+    }
+
     /** Returns whether Minos can see the state that a fault's trigger waits for. */
     default boolean reveals(Moment trigger) {
         return true;
@@ -69,6 +74,11 @@ public interface Offer {
             @Override
             public boolean supports(String operation) {
                 return first.supports(operation) && other.supports(operation);
+            }
+
+            @Override
+            public boolean hasRealClients() {
+                return first.hasRealClients() && other.hasRealClients();
             }
 
             @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.internal.workload.CompanionWorkload;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.workload.WorkloadDefinition;
@@ -317,6 +318,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             if (!lacking.isEmpty()) {
                 skipped.put(workload.kind(), "needs " + String.join(", ", lacking) + ", which "
                         + (isWithheld(asked, lacking) ? WITHHELD : "the store does not support"));
+            } else if (workload.definition() instanceof CompanionWorkload && !offer.hasRealClients()) {
+                skipped.put(workload.kind(), "needs a real cluster");
             }
             workload.definition().whyUnjudged(asked.promises(), offer.notJudged(), offer::supports)
                     .ifPresent(reason -> skipped.putIfAbsent(workload.kind(), "no check would apply to it: " + reason));

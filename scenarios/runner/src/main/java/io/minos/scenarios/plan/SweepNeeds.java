@@ -1,7 +1,9 @@
 package io.minos.scenarios.plan;
 
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
+import io.minos.checker.internal.durability.BallastWorkload;
 import io.minos.checker.internal.etcd.EtcdWorkload;
+import io.minos.checker.internal.liveness.VanishingWorkload;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.crash.DiskRecorder;
@@ -18,6 +20,9 @@ final class SweepNeeds {
 
     /** Leases, watches and logins need clients that outlive the crash. */
     static boolean allow(Workload workload) {
+        if (workload.definition() instanceof BallastWorkload || workload.definition() instanceof VanishingWorkload) {
+            return true;
+        }
         return workload instanceof Workload.Operating operating && operating.leases().isZero()
                 && !(workload.definition() instanceof EtcdWorkload)
                 && !(workload.definition() instanceof TestCommandsWorkload);

@@ -52,6 +52,11 @@ final class CommandLoad implements TimedLoad {
         }
 
         @Override
+        public void fill(Recorder recorder, ProcessIds ids, Progress progress) {
+            new GeneratedLoad.Of(scenario, cluster).fill(recorder, ids, progress);
+        }
+
+        @Override
         public TimedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress)
                 throws IOException {
             var launcher = new CommandLauncher(workload, directory, access, recorder, ids, type -> {

@@ -4,11 +4,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.history.Quantity;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.durability.BallastWorkload;
+import io.minos.checker.internal.durability.LongLivedWorkload;
 import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.evidence.WorkloadAnswers;
 import io.minos.checker.internal.facts.FinalReads;
+import io.minos.checker.internal.lease.LeaseWorkload;
 import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.liveness.VanishingWorkload;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.ClusterState;
@@ -19,6 +24,10 @@ import io.minos.scenarios.etcd.internal.run.RunningInformers;
 import io.minos.scenarios.liveness.internal.LeakRounds;
 import io.minos.scenarios.liveness.internal.LivenessClients;
 import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.runner.internal.companion.BallastWriter;
+import io.minos.scenarios.runner.internal.companion.IdleConnections;
+import io.minos.scenarios.runner.internal.companion.LastingLease;
+import io.minos.scenarios.runner.internal.companion.UnansweredRequests;
 import io.minos.scenarios.runner.internal.recovery.FinalState;
 import io.minos.scenarios.runner.internal.recovery.NodeRecovery;
 import io.minos.scenarios.runner.internal.schedule.LoadedState;
@@ -56,6 +65,14 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         }
 
         @Override
+        public void fill(Recorder recorder, ProcessIds ids, Progress progress) {
+            scenario.definitions(BallastWorkload.class).forEach(ballast -> {
+                progress.because("writing " + Quantity.of(ballast.keys(), "key") + " of ballast");
+                BallastWriter.write(ballast, scenario, system, recorder, ids);
+            });
+        }
+
+        @Override
         public GeneratedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress)
                 throws IOException {
             if (scenario.hasUsers()) {
@@ -81,6 +98,8 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
     private final EtcdFinalRequests apiRequests;
     private final Watchers watchers;
     private final RunningInformers informers;
+    private final IdleConnections idle;
+    private @Nullable LastingLease lease;
     private @Nullable Load clients;
     private boolean rateRecorded;
     private @Nullable RandomGenerator random;
@@ -96,7 +115,8 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         withoutCorruption = KnownBugTriggers.of(system.profile(), String.valueOf(facts.get("target")),
                 String.valueOf(facts.get("targetVersion"))).withoutCorruption(scenario);
         recovery = new NodeRecovery(scenario.timeout(), system, recorder, ids);
-        finals = new FinalState(system, recovery, scenario.writtenPrefixes());
+        finals = new FinalState(system, recovery, scenario.writtenPrefixes(), scenario.ballastPrefixes());
+        idle = new IdleConnections(recovery.client());
         apiRequests = new EtcdFinalRequests(system, recovery);
         informers = new RunningInformers(scenario.informers(), system, recorder, ids, random.split());
         watchers = new Watchers(scenario.workloads(Workload.Watch.class).findFirst(), scenario.writtenPrefixes(),
@@ -107,6 +127,16 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
     public void connect(RandomGenerator random) {
         this.random = random;
         clients = new Load(withoutCorruption, system, recorder, ids, random, progress);
+        scenario.definitions(LongLivedWorkload.class).forEach(this::connectLongLived);
+    }
+
+    private void connectLongLived(LongLivedWorkload wanted) {
+        if (wanted.connections()) idle.open(system.nodes());
+        if (wanted.watches()) watchers.addOnePerNode();
+        if (wanted.lease() && !scenario.leaks()) { // Leaks are measured while no client sends anything.
+            scenario.definitions(LeaseWorkload.class)
+                    .forEach(leases -> lease = new LastingLease(leases, system.nodes(), recovery.client()));
+        }
     }
 
     private Load clients() {
@@ -192,6 +222,8 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
     @Override
     public void readFinalState(boolean recovered) throws InterruptedException {
         List<FinalOperations> ofOwnWorkloads = clients().finalOperations();
+        UnansweredRequests unanswered = clients().unanswered();
+        if (recovered) idle.useAgain();
         disconnect();
         for (WorkloadDefinition workload : scenario.definitions()) {
             if (workload instanceof EtcdWorkload own && own.service().isPresent()) {
@@ -211,6 +243,13 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         }
         if (recovered && isLast && !withoutCorruption.equals(scenario)) {
             sendHeldBackRequests();
+        }
+        Optional<VanishingWorkload> vanishing = scenario.definitions(VanishingWorkload.class).findFirst();
+        if (recovered && vanishing.isPresent()) {
+            watchers.close();
+            informers.close();
+            progress.because("repeating the requests that had no response");
+            unanswered.repeat(vanishing.get(), system, recorder);
         }
     }
 
@@ -233,6 +272,8 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
             clients.close();
             clients = null;
         }
+        idle.close();
+        if (lease != null) lease.close();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.minos.scenarios.runner;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.liveness.VanishingWorkload;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.client.Outcome;
@@ -11,6 +12,8 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.load.LoadPlan;
+import io.minos.scenarios.runner.internal.companion.UnansweredRequests;
+import io.minos.scenarios.runner.internal.companion.VanishingClients;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.shape.internal.ShapedGenerator;
@@ -43,6 +46,7 @@ final class Load implements AutoCloseable {
     private final LoadPlan<ClientProcess> plan;
     /** Those that the scenario's rate is for. */
     private final Set<ClientProcess> working;
+    private final UnansweredRequests unanswered = new UnansweredRequests();
     private final DriverGauge gauge;
     private final List<FinalOperations> finalOperations;
     private final long startNanos;
@@ -55,11 +59,14 @@ final class Load implements AutoCloseable {
         finalOperations = scenario.definitions().stream().filter(CustomWorkload.class::isInstance)
                 .map(workload -> new FinalOperations((CustomWorkload) workload)).toList();
         List<String> nodes = system.nodes();
+        Optional<VanishingClients> vanishing = scenario.definitions(VanishingWorkload.class).findFirst()
+                .map(workload -> new VanishingClients(workload, random.nextLong(), unanswered));
         connections = new SharedConnections(scenario.concurrency(), node -> system.connect(node, scenario.timeout()));
         for (int i = 0; i < scenario.concurrency(); i++) {
             int ofNode = i / nodes.size();
             clients.add(new ClientProcess(List.of(nodes.get(i % nodes.size())), recorder, ids,
-                    node -> connections.connect(node, ofNode), completions::add));
+                    node -> vanishing.map(some -> some.wrap(system.connect(node, scenario.timeout())))
+                            .orElseGet(() -> connections.connect(node, ofNode)), completions::add));
         }
         working = Set.copyOf(clients);
         List<ClientProcess> asked = List.copyOf(clients);
@@ -154,6 +161,10 @@ final class Load implements AutoCloseable {
     /** Returns how many requests the clients that share the load have sent. */
     long sent() {
         return worked;
+    }
+
+    UnansweredRequests unanswered() {
+        return unanswered;
     }
 
     List<FinalOperations> finalOperations() {

@@ -181,8 +181,8 @@ public final class LongRun {
             ScenarioCopy.write(directory, plan.scenario(), seed);
             LoadPhase.Result played;
             try {
-                if (number == 1) start(run, facts);
-                else SetupPhase.takeOver(run, cluster, handover);
+                if (number == 1) start(run, facts, loads);
+                else SetupPhase.takeOver(run, cluster, handover, loads);
                 played = play(run, loads, new SplittableRandom(seed));
             } catch (IOException failure) {
                 if (judge != null || !JudgePhase.showsCrashAtStart(run, options.timePerCheck())) throw failure;
@@ -223,8 +223,8 @@ public final class LongRun {
         }
     }
 
-    private void start(RunContext run, ObjectNode facts) throws IOException {
-        SetupPhase.perform(run);
+    private void start(RunContext run, ObjectNode facts, TimedLoad.Source loads) throws IOException {
+        SetupPhase.perform(run, loads);
         judge = newJudge(facts);
         byte[] noise = new byte[RESERVE_BYTES];
         new SplittableRandom(0).nextBytes(noise); // A file system may compress zeros.

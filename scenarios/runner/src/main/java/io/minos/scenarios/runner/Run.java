@@ -94,7 +94,7 @@ public final class Run {
     }
 
     private Judgement runPhases(RunContext run) throws IOException, InterruptedException {
-        SetupPhase.perform(run);
+        SetupPhase.perform(run, loads);
         try (TimedLoad load = loads.open(run.recorder, run.ids, random.split(), progress)) {
             var loadPhase = new LoadPhase(scenario, options.failFast(), clock, () -> false);
             var healPhase = new HealPhase(run, scenario, faults.apply(run.recorder, random.split()));

@@ -12,17 +12,27 @@ final class SetupPhase {
     private SetupPhase() {}
 
     static void perform(RunContext run) throws IOException {
+        perform(run, () -> {});
+    }
+
+    static void perform(RunContext run, TimedLoad.Source loads) throws IOException {
+        perform(run, () -> loads.fill(run.recorder, run.ids, run.progress));
+    }
+
+    private static void perform(RunContext run, Runnable fill) throws IOException {
         run.phases.enter(Phase.SETUP);
         run.cluster.explainSlowStart(run.progress::because);
         run.cluster.start(run.recorder, run.ids);
+        fill.run();
         beginLoad(run);
     }
 
     /** Continues on a cluster that an earlier segment has left running. */
-    static void takeOver(RunContext run, ManagedCluster cluster, Handover handover) {
+    static void takeOver(RunContext run, ManagedCluster cluster, Handover handover, TimedLoad.Source loads) {
         run.phases.enter(Phase.SETUP);
         cluster.continueIn(run.recorder, run.ids);
         handover.open(run.recorder, run.ids);
+        loads.fill(run.recorder, run.ids, run.progress);
         beginLoad(run);
     }
 

@@ -19,6 +19,9 @@ public interface TimedLoad extends LoadDriver, AutoCloseable {
         /** Adds what the judge must know about the load to the run event. */
         void describe(ObjectNode facts);
 
+        /** Writes what the store is to hold before the load begins. */
+        default void fill(Recorder recorder, ProcessIds ids, Progress progress) {}
+
         TimedLoad open(Recorder recorder, ProcessIds ids, SplittableRandom random, Progress progress) throws IOException;
     }
 

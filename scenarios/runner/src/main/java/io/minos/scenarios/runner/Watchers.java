@@ -67,7 +67,7 @@ final class Watchers implements AutoCloseable {
 
     private void add(Workload.Watch workload) {
         for (int i = 0; i < workload.streams(); i++) {
-            var watcher = new Watcher(i);
+            var watcher = new Watcher(i, groups.course(i));
             watchers.add(watcher);
             thread.execute(watcher::open);
             if (groups.needTicks()) {
@@ -78,6 +78,15 @@ final class Watchers implements AutoCloseable {
                 long period = workload.restartEvery().toMillis();
                 thread.scheduleWithFixedDelay(watcher::startAnew, period, period, TimeUnit.MILLISECONDS);
             }
+        }
+    }
+
+    /** Adds a stream for each node that always returns to that node, if anything is watched. */
+    void addOnePerNode() {
+        for (int node = 0; !watchers.isEmpty() && node < system.nodes().size(); node++) {
+            var watcher = new Watcher(watchers.size(), groups.pinnedCourse(node));
+            watchers.add(watcher);
+            thread.execute(watcher::open);
         }
     }
 
@@ -137,9 +146,9 @@ final class Watchers implements AutoCloseable {
         private @Nullable Store store;
         private WatchGroups.@Nullable Group stream;
 
-        Watcher(int number) {
+        Watcher(int number, WatchCourse course) {
             this.number = number;
-            this.course = groups.course(number);
+            this.course = course;
         }
 
         void open() {

@@ -1,5 +1,6 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.checker.internal.workload.CompanionWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 
@@ -7,5 +8,13 @@ import io.minos.checker.workload.WorkloadDefinition;
 record DefinedWorkload(WorkloadDefinition definition) implements Workload.Operating {
     DefinedWorkload {
         WorkloadBounds.positive("share", definition.share());
+    }
+
+    /** One that takes no share of the load. */
+    record Companion(CompanionWorkload definition) implements Workload {
+        @Override
+        public String kind() {
+            return definition.kind();
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.minos.scenarios.scenario;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.internal.durability.BallastWorkload;
 import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.etcd.api.ApiCheck;
 import io.minos.checker.internal.liveness.AvailabilityCheck;
@@ -209,7 +210,8 @@ public record Scenario(
         return workloads.stream().map(Workload::definition).toList();
     }
 
-    private <D extends WorkloadDefinition> Stream<D> definitions(Class<D> family) {
+    /** Returns the definitions of one class. */
+    public <D extends WorkloadDefinition> Stream<D> definitions(Class<D> family) {
         return definitions().stream().filter(family::isInstance).map(family::cast);
     }
 
@@ -220,6 +222,11 @@ public record Scenario(
                 .filter(workload -> !(workload instanceof EtcdWorkload own)
                         || (own.keySpaces().isEmpty() && own.service().isEmpty()))
                 .map(WorkloadDefinition::prefix).toList();
+    }
+
+    /** Returns the prefixes by which its ballast is read; they are not among the {@link #writtenPrefixes}. */
+    public List<String> ballastPrefixes() {
+        return definitions(BallastWorkload.class).flatMap(ballast -> ballast.ranges().stream()).toList();
     }
 
     /** Returns whether it has a workload that needs authentication to be on. */

@@ -4,6 +4,7 @@ import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.lease.LeaseWorkload;
 import io.minos.checker.internal.lease.LockWorkload;
 import io.minos.checker.internal.watch.WatchWorkload;
+import io.minos.checker.internal.workload.CompanionWorkload;
 import io.minos.checker.internal.workload.bank.BankWorkload;
 import io.minos.checker.internal.workload.counter.CounterWorkload;
 import io.minos.checker.internal.workload.listappend.ListAppendWorkload;
@@ -24,9 +25,10 @@ import java.util.function.Predicate;
  * A workload of a scenario. Its {@link #definition} says everything about it. The records here are those of earlier
  * releases: each has the parameters of the definition of its kind, and lets that definition check them.
  */
-public sealed interface Workload {
+public sealed interface Workload permits Workload.Writing, Workload.Watch, Workload.Readers, DefinedWorkload.Companion {
     /** Returns the workload for a scenario. */
     static Workload of(WorkloadDefinition definition) {
+        if (definition instanceof CompanionWorkload companion) return new DefinedWorkload.Companion(companion);
         return ReleasedWorkloads.recordOf(definition).orElseGet(() -> new DefinedWorkload(definition));
     }
 

@@ -55,7 +55,8 @@ public final class Handover {
 
     public Handover(Scenario scenario, SystemUnderTest system) {
         this.system = system;
-        prefixes = Stream.concat(scenario.writtenPrefixes().stream(), Stream.of(SystemUnderTest.OWN_PREFIX)).toList();
+        prefixes = Stream.of(scenario.writtenPrefixes(), scenario.ballastPrefixes(),
+                List.of(SystemUnderTest.OWN_PREFIX)).flatMap(List::stream).toList();
         keySpaces = scenario.keySpaces();
     }
 

@@ -5,6 +5,8 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.internal.liveness.StuckKeys;
+import io.minos.checker.internal.liveness.VanishingWorkload;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.internal.profile.StoreTerms;
 import io.minos.checker.verdict.Anomaly;
@@ -15,6 +17,7 @@ import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Verdict;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.RunFinding;
@@ -252,9 +255,12 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
         List<String> texts = new ArrayList<>(Stream.ofNullable(anomaly.key()).toList());
         lines(anomaly).flatMap(index -> events.line(index).stream()).filter(event -> event.type() == Event.Type.INVOKE)
                 .forEach(event -> collectTexts(event.value(), texts));
-        Set<String> kinds = scenario.workloads(Workload.Writing.class)
+        Set<String> kinds = scenario.definitions().stream().filter(workload -> !workload.prefix().isEmpty())
                 .filter(workload -> texts.stream().anyMatch(text -> text.startsWith(workload.prefix())))
-                .map(Workload::kind).collect(Collectors.toCollection(TreeSet::new));
+                .map(WorkloadDefinition::kind).collect(Collectors.toCollection(TreeSet::new));
+        if (anomaly.kind().equals(StuckKeys.STUCK.id())) {
+            kinds.add(VanishingWorkload.KIND);
+        }
         if (!kinds.isEmpty() && anomaly.operations().stream().anyMatch(index -> is(index, F.WATCH))) {
             scenario.workloads(Workload.Watch.class).forEach(watch -> kinds.add(watch.kind()));
         }

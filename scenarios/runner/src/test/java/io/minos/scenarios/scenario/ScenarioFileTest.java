@@ -139,7 +139,7 @@ class ScenarioFileTest {
                 Arguments.of(SMALL + "checks: [set]\nlimits: {newLeader: 5s}\n", "f.yaml: limits need the check availability, which checks does not name"),
                 Arguments.of(SMALL + "checks: [{a: b}]\n", "f.yaml: checks[0] must be a plain value"),
                 Arguments.of(SMALL + "faults: {kind: kill}\n", "f.yaml: faults must be a list"),
-                Arguments.of("name: x\nworkloads: [{kind: queue}]\n", "f.yaml: workloads[0].kind cannot be \"queue\"; allowed are api, auth, bank, counter, election, fifo-queue, kafka, kubernetes, lease, list-append, lock, lock-service, long-fork, maintenance, predicate, readers, register, sessions, set, test-commands, total-queue, txn, unique-ids, watch"),
+                Arguments.of("name: x\nworkloads: [{kind: queue}]\n", "f.yaml: workloads[0].kind cannot be \"queue\"; allowed are api, auth, ballast, bank, counter, election, fifo-queue, kafka, kubernetes, lease, list-append, lock, lock-service, long-fork, long-lived, maintenance, predicate, readers, register, sessions, set, test-commands, total-queue, txn, unique-ids, vanishing, watch"),
                 Arguments.of("name: x\nworkloads: [{kind: set, keys: 3}]\n", "f.yaml: workloads[0].keys is not a field; there are kind, share, elementsPerSet"),
                 Arguments.of("name: x\nworkloads: [{kind: set, share: 0}]\n", "f.yaml: workloads[0] share must be positive, not 0"),
                 Arguments.of("name: x\nworkloads: [{kind: watch}]\n", "f.yaml: workloads must name at least one that writes, such as register or api"),

@@ -25,6 +25,11 @@ public record SimulatorOffer(String source) implements Offer {
         return simulates(operation);
     }
 
+    @Override
+    public boolean hasRealClients() {
+        return false;
+    }
+
     /** Simulated nodes write no log, and the simulated nemesis does not follow requests. */
     @Override
     public boolean reveals(Moment trigger) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.workload.CompanionWorkload;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.client.Endpoint;
@@ -63,6 +64,7 @@ class GeneratedRequestsTest {
     /** Queues, logs, ids, selects and test commands send no request of etcd's API. */
     private static List<Workload> ofEtcd() {
         return ScenarioFile.workloads().stream().filter(workload -> !(workload.definition() instanceof CustomWorkload)
+                && !(workload.definition() instanceof CompanionWorkload)
                 && !List.of(F.TEST_COMMANDS, "predicate").contains(workload.kind())).toList();
     }
 

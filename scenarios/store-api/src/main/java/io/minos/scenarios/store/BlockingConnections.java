@@ -71,6 +71,7 @@ final class BlockingConnections<C> implements AutoCloseable {
         private final String node;
         private final InetSocketAddress address;
         private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
+        private volatile CompletableFuture<?> latest = CompletableFuture.completedFuture(null);
         private volatile boolean lost;
         private volatile boolean disconnected;
 
@@ -84,6 +85,7 @@ final class BlockingConnections<C> implements AutoCloseable {
             disconnected = false;
             Connection connection = Objects.requireNonNullElseGet(idle.poll(), Connection::new);
             var response = new CompletableFuture<T>();
+            latest = response;
             Future<?> running = threads.submit(() -> {
                 try {
                     response.complete(request.send(connection.openedFor(this)));
@@ -114,6 +116,11 @@ final class BlockingConnections<C> implements AutoCloseable {
                         ? new CallError(TIMEOUT, !wasOpen, "no response within " + timeout.toMillis() + " ms")
                         : error(thrown, !wasOpen));
             }, BlockingConnections.this::inBackground);
+        }
+
+        /** Ends the call under way as its timeout would, and returns whether there was one. */
+        boolean abort() {
+            return latest.completeExceptionally(new TimeoutException("the client was aborted"));
         }
 
         boolean hasLostConnection() {

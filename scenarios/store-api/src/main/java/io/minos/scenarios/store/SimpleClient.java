@@ -85,6 +85,11 @@ record SimpleClient<C>(SimpleStore<C> store, BlockingConnections<C>.Session sess
     }
 
     @Override
+    public boolean abort() {
+        return session.abort();
+    }
+
+    @Override
     public void disconnect() {
         session.disconnect();
     }

@@ -109,6 +109,16 @@ class SimpleStoreTest {
     }
 
     @Test
+    void an_aborted_write_is_indeterminate_and_its_connection_is_closed() throws InterruptedException {
+        Store client = nodes.connect("n1", ADDRESSES, AMPLE);
+        store.onRequest = node -> client.abort();
+
+        assertThat(client.abort()).as("without a request").isFalse();
+        assertThat(client.perform(WRITE).join()).isInstanceOf(Outcome.Info.class);
+        store.closed.acquire();
+    }
+
+    @Test
     void a_store_claims_only_what_it_overrides() {
         assertThat(Stream.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.MEMBERS, F.TXN).filter(store::answers))
                 .containsExactly(F.READ, F.WRITE);

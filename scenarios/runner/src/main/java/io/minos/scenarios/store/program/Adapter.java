@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One client's adapter at work. It is asked one thing at a time, and after one that it does not answer it is {@linkplain #isUsable of no more use}: what it says
@@ -31,6 +32,9 @@ final class Adapter implements Closeable {
     private final TalkingProgram program;
     private long asked;
     private boolean silent;
+    private volatile boolean killed;
+    /** They are listed beforehand, since that takes longer than a request. */
+    private List<ProcessHandle> processes = List.of();
 
     private Adapter(String node, String client, Path log, TalkingProgram program) {
         this.node = node;
@@ -52,6 +56,8 @@ final class Adapter implements Closeable {
             ObjectNode init = Message.body("init").put("node_id", node);
             nodes.forEach(init.putArray("node_ids")::add);
             adapter.ask(init, BEGINS_WITHIN);
+            ProcessHandle root = adapter.program.process().toHandle();
+            adapter.processes = Stream.concat(root.descendants(), Stream.of(root)).toList();
             return adapter;
         } catch (Unanswered e) {
             adapter.close();
@@ -81,6 +87,9 @@ final class Adapter implements Closeable {
         } catch (IOException e) {
             throw unanswered(ENDED, e.getMessage() + " when it was asked to " + request.type());
         } catch (IllegalArgumentException e) {
+            if (killed) {
+                throw unanswered(ENDED, "was killed in the middle of a line");
+            }
             throw complaint(node, log, e.getMessage());
         }
     }
@@ -134,8 +143,14 @@ final class Adapter implements Closeable {
         return new HarnessFailure("the adapter of " + node + " " + what + "; its log " + log + " says last: " + LastError.of(log));
     }
 
+    /** Kills its processes, from any thread. It must still be closed. */
+    void kill() {
+        killed = true;
+        processes.forEach(ProcessHandle::destroyForcibly);
+    }
+
     boolean isUsable() {
-        return !silent && program.isAlive();
+        return !killed && !silent && program.isAlive();
     }
 
     @Override

@@ -37,6 +37,7 @@ final class AdapterStore implements Store {
     /** Started before the first operation, whose time it would take; in a session, also held between operations. */
     private final AtomicReference<@Nullable Adapter> held = new AtomicReference<>();
     private volatile boolean keepsSession;
+    private volatile @Nullable Adapter asking;
 
     AdapterStore(Programs programs, Adapters adapters, Written written, NodePlace node, InetSocketAddress entrance,
             DirectAccess access, Duration timeout) {
@@ -83,6 +84,15 @@ final class AdapterStore implements Store {
     }
 
     @Override
+    public synchronized boolean abort() {
+        Adapter adapter = asking;
+        if (adapter != null) {
+            adapter.kill();
+        }
+        return adapter != null;
+    }
+
+    @Override
     public void disconnect() {
         keepsSession = false;
         Adapter adapter = held.getAndSet(null);
@@ -117,12 +127,18 @@ final class AdapterStore implements Store {
             return Outcome.of(new CallError(NO_ADAPTER, true, e.getMessage()));
         }
         try {
-            Conversation conversation = Conversation.with(adapter, System.nanoTime() + timeout.toNanos());
+            asking = adapter;
+            // A final read has a message for each key, and there may be thousands.
+            Conversation conversation = operation instanceof Operation.FinalRead ? body -> adapter.ask(body, timeout)
+                    : Conversation.with(adapter, System.nanoTime() + timeout.toNanos());
             return Outcome.ok(new Answer(new Requests(conversation, programs.speaks(), written).told(operation)));
         } catch (Unanswered e) {
             CallError error = e.error();
             return Outcome.of(operation.readOnly() ? new CallError(error.name(), true, error.detail()) : error);
         } finally {
+            synchronized (this) {
+                asking = null; // From now on it may serve another client, so no abort must reach it.
+            }
             if (!keepsSession || !held.compareAndSet(null, adapter)) {
                 adapters.giveBack(entrance, adapter);
             } else if (!adapter.isUsable()) {

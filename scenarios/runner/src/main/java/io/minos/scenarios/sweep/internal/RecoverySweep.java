@@ -166,10 +166,12 @@ public final class RecoverySweep {
 
     private Verdict sweep(RecoveryTrial trial, List<DiskJournal> journals, History history, Judgement recorded)
             throws IOException, InterruptedException {
+        long loadNanos = nanosOf(Phase.LOAD, history);
         long fromNanos = originNanos + history.operations().stream()
+                .filter(operation -> originNanos + operation.invokedNanos() >= loadNanos)
                 .filter(operation -> operation.ofLoad() && operation.ok()).limit(OPERATIONS_MIN)
                 .mapToLong(operation -> operation.completedNanos()).max()
-                .orElseGet(() -> nanosOf(Phase.LOAD, history) - originNanos);
+                .orElse(loadNanos - originNanos);
         long toNanos = nanosOf(Phase.HEAL, history);
         var points = new CrashPoints(journals, fromNanos, toNanos,
                 cutsPower() ? List.of(CrashState.values()) : List.of(CrashState.EVERYTHING), limits.posix(),
@@ -194,7 +196,7 @@ public final class RecoverySweep {
             tryState(trial, crash.get(), journals, result);
             if (!hadFinding && result.verdict() == Verdict.INVALID) {
                 // A file that the first start left unsynced would fail every state, and hide all other bugs.
-                journals.forEach(journal -> journal.writeBackAt(nanosOf(Phase.LOAD, history)));
+                journals.forEach(journal -> journal.writeBackAt(loadNanos));
             }
         }
         if (result.outcome() != Verdict.INVALID && !result.isInexact() && points.next().isPresent()) {

@@ -56,15 +56,18 @@ public final class LeaderRedirect {
         private final Store own;
         private final Function<String, Store> connect;
         private final Map<String, Store> others = new ConcurrentHashMap<>();
+        private volatile Store asked;
 
         RedirectedClient(String node, Function<String, Store> connect) {
             this.node = node;
             this.own = connect.apply(node);
             this.connect = connect;
+            asked = own;
         }
 
         @Override
         public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
+            asked = own;
             Outcome<Answer> outcome = own.perform(operation).join();
             rank(node, outcome.success().isPresent());
             boolean refused = isRefusal(outcome);
@@ -72,8 +75,8 @@ public final class LeaderRedirect {
             // A node that is down must not hide the leader behind it, as long as the request certainly had no effect.
             while (refused && next.hasNext() && outcome.problem().filter(CallError::definite).isPresent()) {
                 String other = next.next();
-                Outcome<Answer> latest = others.computeIfAbsent(other, connect).perform(operation).join()
-                        .map(answer -> answer.from(other));
+                asked = others.computeIfAbsent(other, connect);
+                Outcome<Answer> latest = asked.perform(operation).join().map(answer -> answer.from(other));
                 rank(other, latest.success().isPresent());
                 // A follower's refusal must not replace the leader's reason, such as a serialization failure.
                 outcome = isRefusal(latest) && !isRefusal(outcome) ? outcome : latest;
@@ -104,6 +107,11 @@ public final class LeaderRedirect {
         @Override
         public boolean lostSession() {
             return own.lostSession();
+        }
+
+        @Override
+        public boolean abort() {
+            return asked.abort();
         }
 
         @Override

@@ -69,6 +69,11 @@ record ConditionalWrites(Endpoint endpoint, Store others, Duration timeout) impl
     }
 
     @Override
+    public boolean abort() {
+        return others.abort();
+    }
+
+    @Override
     public void disconnect() {
         others.disconnect();
     }

@@ -248,6 +248,15 @@ final class NatsStore implements Store {
     }
 
     @Override
+    public boolean abort() {
+        Bucket bucket = connected;
+        if (bucket != null) {
+            bucket.close();
+        }
+        return bucket != null;
+    }
+
+    @Override
     public void disconnect() {
         Bucket bucket = connected;
         connected = null;

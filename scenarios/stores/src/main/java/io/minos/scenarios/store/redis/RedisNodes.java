@@ -21,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import redis.clients.jedis.Protocol.Command;
@@ -46,7 +47,7 @@ final class RedisNodes implements StoreNodes {
 
     @Override
     public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
-        return new RedisStore(this, node, entrances, timeout, threads);
+        return new RedisStore(this, node, entrances, timeout, threads, new AtomicReference<>());
     }
 
     /** Returns the node that a Sentinel's answer names as the master. Nodes on other hosts may all have one port. */

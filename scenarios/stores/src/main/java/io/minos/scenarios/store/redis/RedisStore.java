@@ -15,12 +15,21 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** A client that turns to one node: it asks the Sentinel there who is the master, and the master for all but serializable reads. */
-record RedisStore(RedisNodes nodes, String node, Map<String, InetSocketAddress> entrances, Duration timeout, Executor threads) implements Store {
+record RedisStore(RedisNodes nodes, String node, Map<String, InetSocketAddress> entrances, Duration timeout,
+        Executor threads, AtomicReference<@Nullable Wire> latest) implements Store {
+    @Override
+    public boolean abort() {
+        Wire wire = latest.get();
+        return wire != null && wire.abort();
+    }
+
     @Override
     public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
         return CompletableFuture.supplyAsync(() -> asked(operation), threads).completeOnTimeout(problem("timeout", false, ""), timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -34,6 +43,7 @@ record RedisStore(RedisNodes nodes, String node, Map<String, InetSocketAddress> 
         }
         boolean own = action instanceof Action.Read read && read.serializable() || action instanceof Action.Range range && range.serializable();
         try (Wire wire = new Wire(entrances.get(own ? node : master.get()), timeout)) {
+            latest.set(wire);
             if (operation instanceof Operation.FinalRead && !hasAll(master.get())) {
                 return problem("behind", true, node + " has not caught up with the cluster");
             }

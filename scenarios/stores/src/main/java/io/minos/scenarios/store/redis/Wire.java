@@ -1,13 +1,17 @@
 package io.minos.scenarios.store.redis;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import redis.clients.jedis.ClientSetInfoConfig;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -18,13 +22,18 @@ import redis.clients.jedis.util.SafeEncoder;
 final class Wire implements AutoCloseable {
     private static final int AROUND = 3;
 
+    private final Socket socket;
     private final Connection connection;
 
     /** @throws JedisConnectionException nobody accepts there */
     Wire(InetSocketAddress address, Duration timeout) {
         int millis = Math.toIntExact(timeout.toMillis());
-        connection = new Connection(new HostAndPort(address.getAddress().getHostAddress(), address.getPort()), DefaultJedisClientConfig.builder()
-                .timeoutMillis(millis).protocol(RedisProtocol.RESP2).clientSetInfoConfig(ClientSetInfoConfig.DISABLED).build());
+        JedisClientConfig config = DefaultJedisClientConfig.builder().timeoutMillis(millis)
+                .protocol(RedisProtocol.RESP2).clientSetInfoConfig(ClientSetInfoConfig.DISABLED).build();
+        var server = new HostAndPort(address.getAddress().getHostAddress(), address.getPort());
+        socket = new DefaultJedisSocketFactory(server, config).createSocket();
+        // After an abort Jedis would connect again, and send the rest of a transaction without its MULTI.
+        connection = new Connection(() -> socket, config);
         connection.connect();
     }
 
@@ -68,6 +77,15 @@ final class Wire implements AutoCloseable {
 
     private static Object decoded(Object reply) {
         return SafeEncoder.encodeObject(reply);
+    }
+
+    /** Closes the socket from any thread, and returns whether it was open. */
+    boolean abort() {
+        try (socket) {
+            return !socket.isClosed();
+        } catch (IOException e) {
+            return true;
+        }
     }
 
     /** Never fails: what became of a request is known by now, and must not be told anew. */

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,7 +45,7 @@ final class ZooKeeperNodes implements StoreNodes {
 
     @Override
     public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
-        return new ZooKeeperStore(sessions, leases, entrances.get(node), timeout);
+        return new ZooKeeperStore(sessions, leases, entrances.get(node), timeout, new ConcurrentLinkedQueue<>());
     }
 
     /** A node has one value, and every request in a session renews it. */

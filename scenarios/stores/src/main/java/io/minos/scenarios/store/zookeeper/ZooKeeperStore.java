@@ -14,10 +14,12 @@ import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.store.PrefixWatch;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /** A client of one server. The caller's thread waits for the answer. */
-record ZooKeeperStore(Sessions sessions, SessionLeases leases, InetSocketAddress server, Duration timeout) implements Store {
+record ZooKeeperStore(Sessions sessions, SessionLeases leases, InetSocketAddress server, Duration timeout,
+        Queue<Session> inUse) implements Store {
     @Override
     public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
         try {
@@ -31,11 +33,24 @@ record ZooKeeperStore(Sessions sessions, SessionLeases leases, InetSocketAddress
 
     private Answer answer(Action request) {
         Session session = sessions.take(server, timeout);
+        inUse.add(session);
         try {
             return new Requests(session, leases::leaseOf).answer(request);
         } finally {
-            sessions.giveBack(server, session);
+            if (inUse.remove(session)) {
+                sessions.giveBack(server, session);
+            }
         }
+    }
+
+    /** The server is left with a session that has no client, until that expires. */
+    @Override
+    public boolean abort() {
+        Session session = inUse.poll();
+        if (session != null) {
+            session.leave();
+        }
+        return session != null;
     }
 
     /** A notification has no value, and before 3.9 no zxid, so a deletion cannot be placed among the other events. */

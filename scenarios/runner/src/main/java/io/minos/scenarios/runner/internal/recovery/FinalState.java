@@ -3,6 +3,7 @@ package io.minos.scenarios.runner.internal.recovery;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Kv;
+import io.minos.checker.internal.durability.Convergence;
 import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
@@ -21,7 +22,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads everything back from every node. By itself it is the driver of a run that has no clients of Minos. */
@@ -32,17 +37,26 @@ public final class FinalState implements LoadDriver {
     public static final Duration LEASES_END_WITHIN = Duration.ofSeconds(10);
     public static final long LOOK_MILLIS = 250;
     private static final long REREAD_MILLIS = 1_000;
+    private static final int BALLAST_READERS_PER_NODE = 2;
 
     private final SystemUnderTest system;
     private final NodeRecovery recovery;
     private final ProbeClient client;
     private final boolean shared;
     private final List<String> prefixes;
+    private final List<String> ballast;
     private final Map<String, Long> lastRevisions = new ConcurrentHashMap<>();
     private boolean nodesDiffer;
 
     /** @param prefixes of all keys that were written, besides those that the recovery writes */
     public FinalState(SystemUnderTest system, NodeRecovery recovery, Collection<String> prefixes) {
+        this(system, recovery, prefixes, List.of());
+    }
+
+    /** @param ballast the prefixes of further keys, which are many and were written long ago */
+    public FinalState(SystemUnderTest system, NodeRecovery recovery, Collection<String> prefixes,
+            List<String> ballast) {
+        this.ballast = ballast;
         this.system = system;
         this.recovery = recovery;
         this.client = recovery.client();
@@ -81,6 +95,7 @@ public final class FinalState implements LoadDriver {
             long deadline = System.nanoTime() + ProbeClient.READ_WITHIN.toNanos();
             readEverywhere(false, deadline);
             awaitAgreement(readEverywhere(true, deadline));
+            awaitAgreement(readBallast());
         } finally {
             client.hangUp();
         }
@@ -104,11 +119,55 @@ public final class FinalState implements LoadDriver {
                 task -> Daemons.start("final-reads", task))).toList();
         for (FinalReads.FinalRead read : due) {
             if (!recovery.down().contains(read.node())) {
-                readUntil(deadline, read.node(), read.operation()).ifPresent(answer -> keep.accept(read, answer));
+                readUntil(deadline, () -> readOnce(read.node(), read.operation()))
+                        .ifPresent(answer -> keep.accept(read, answer));
             }
         }
         ofDownNodes.forEach(CompletableFuture::join);
         return states;
+    }
+
+    /**
+     * Reads all nodes at the same time, and returns their own states by prefix and node. Where those are compared, one
+     * linearizable read of each prefix is enough.
+     */
+    private Map<String, Map<String, Answer>> readBallast() throws InterruptedException {
+        Map<String, Map<String, Answer>> states = new ConcurrentSkipListMap<>();
+        List<String> nodes = system.nodes().stream().filter(node -> !recovery.down().contains(node)).toList();
+        boolean compared = system.answers(new Operation.FinalRead(SystemUnderTest.OWN_PREFIX, true))
+                && !system.notJudged().contains(new Convergence().name());
+        var turns = new ReentrantReadWriteLock(true);
+        int readers = Math.min(BALLAST_READERS_PER_NODE, ballast.size());
+        Concurrently.run("final-reads", readers * nodes.size(), number -> {
+            int node = number / readers;
+            List<String> share = IntStream.range(0, ballast.size()).filter(i -> i % readers == number % readers)
+                    .mapToObj(ballast::get).toList();
+            for (FinalReads.FinalRead read : FinalReads.of(List.of(nodes.get(node)), share)) {
+                String prefix = read.operation().prefix();
+                boolean own = read.operation().serializable();
+                if (own ? !compared : compared && ballast.indexOf(prefix) % nodes.size() != node) continue;
+                Optional<Answer> answer = readHolding(turns.readLock(), Duration.ZERO, read);
+                // The other readers may have overloaded the store, so they wait while this one tries again.
+                if (answer.isEmpty()) answer = readHolding(turns.writeLock(), ProbeClient.READ_WITHIN, read);
+                if (answer.isEmpty()) return;
+                if (own) {
+                    states.computeIfAbsent(prefix, any -> new ConcurrentSkipListMap<>()).put(read.node(), answer.get());
+                }
+            }
+        });
+        return states;
+    }
+
+    private Optional<Answer> readHolding(Lock lock, Duration patience, FinalReads.FinalRead read)
+            throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            return readUntil(System.nanoTime() + patience.toNanos(), () -> client
+                    .send(read.node(), system::connectDirectly, ProbeClient.READ_TIMEOUT, read.operation())
+                    .join().success());
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void readUntilSilent(List<FinalReads.FinalRead> ofNode, BiConsumer<FinalReads.FinalRead, Answer> keep) {
@@ -131,7 +190,7 @@ public final class FinalState implements LoadDriver {
             last = System.nanoTime() > alikeDeadline;
             states.forEach((prefix, byNode) -> byNode.replaceAll((node, before) -> readOnce(node, new Operation.FinalRead(prefix, true)).orElse(before)));
         }
-        nodesDiffer = !states.isEmpty();
+        nodesDiffer |= !states.isEmpty();
     }
 
     @Override
@@ -144,11 +203,11 @@ public final class FinalState implements LoadDriver {
         return byNode.values().stream().map(answer -> List.of(new HashSet<>(kvs(answer.told())), shared ? 0L : answer.facts().revision())).distinct().count() <= 1;
     }
 
-    private Optional<Answer> readUntil(long deadline, String node, Operation.FinalRead read) throws InterruptedException {
-        Optional<Answer> answer = readOnce(node, read);
+    private Optional<Answer> readUntil(long deadline, Supplier<Optional<Answer>> read) throws InterruptedException {
+        Optional<Answer> answer = read.get();
         while (answer.isEmpty() && System.nanoTime() < deadline) {
             Thread.sleep(ProbeClient.REST_MILLIS);
-            answer = readOnce(node, read);
+            answer = read.get();
         }
         return answer;
     }

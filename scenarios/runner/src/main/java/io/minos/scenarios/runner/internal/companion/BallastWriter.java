@@ -1,0 +1,116 @@
+package io.minos.scenarios.runner.internal.companion;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
+import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.durability.BallastWorkload;
+import io.minos.client.Outcome;
+import io.minos.client.operation.Answer;
+import io.minos.client.operation.Operation;
+import io.minos.client.operation.RecordedStore;
+import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.load.LoadPlan;
+import io.minos.scenarios.runner.internal.recovery.Concurrently;
+import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Scenario;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the ballast. Each key has one writer, which leaves it alone after a request that did not succeed. */
+public final class BallastWriter {
+    private static final int WRITERS_MAX = 16;
+    private static final int ERRORS_MAX = 10;
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final BallastWorkload ballast;
+    private final SystemUnderTest system;
+    private final Supplier<RecordedStore> connect;
+    private final ProcessIds ids;
+    private final long pauseMillis;
+    private final Set<Integer> abandoned = new HashSet<>();
+    private @Nullable RecordedStore client;
+    private String process = "";
+
+    private BallastWriter(BallastWorkload ballast, SystemUnderTest system, Supplier<RecordedStore> connect,
+            ProcessIds ids, long pauseMillis) {
+        this.ballast = ballast;
+        this.system = system;
+        this.connect = connect;
+        this.ids = ids;
+        this.pauseMillis = pauseMillis;
+    }
+
+    /** An existing cluster gets no more requests per second than the scenario's load sends. */
+    public static void write(BallastWorkload ballast, Scenario scenario, SystemUnderTest system, Recorder recorder,
+            ProcessIds ids) {
+        int count = Math.min(WRITERS_MAX, scenario.concurrency());
+        long pauseMillis = Endpoints.of(scenario.cluster().target()).isEmpty() ? 0
+                : (long) Math.ceil(1_000.0 * count / scenario.rate());
+        Concurrently.Task writer = first -> {
+            String node = system.nodes().get(first % system.nodes().size());
+            new BallastWriter(ballast, system, () -> new RecordedStore(recorder, system.connect(node, TIMEOUT), node),
+                    ids, pauseMillis).writeKeys(first, count);
+        };
+        try {
+            Concurrently.run("ballast", count, writer);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // The first wait of the load ends the run.
+        }
+    }
+
+    /** Earlier keys are changed between the new ones, so that the versions of a key lie far apart in a log. */
+    private void writeKeys(int first, int stride) throws InterruptedException {
+        long deadline = System.nanoTime() + ballast.within().toNanos();
+        try {
+            for (int i = 0; first + i * stride < ballast.keys() && abandoned.size() < ERRORS_MAX
+                    && System.nanoTime() - deadline < 0; i++) {
+                put(first + i * stride, 0);
+                int earlier = first + i / 2 * stride;
+                // Of eight earlier keys, two are overwritten, two deleted, and one is deleted and written again.
+                if (Set.of(3, 7, 11).contains(i % 16) && system.answers(F.DELETE)) {
+                    send(earlier, new Action.Delete(ballast.key(earlier), null, null));
+                }
+                if (Set.of(5, 11, 15).contains(i % 16)) {
+                    put(earlier, 1);
+                }
+            }
+        } finally {
+            hangUp();
+        }
+    }
+
+    /** The padding is random, so that compression does not undo it and no part of a value resembles another. */
+    private void put(int key, int version) throws InterruptedException {
+        long number = 2L * key + version;
+        var value = new StringBuilder("b" + number);
+        new SplittableRandom(number).ints(Math.max(0, ballast.valueBytes() - value.length()), 'a', 'z' + 1)
+                .forEach(value::appendCodePoint);
+        send(key, new Action.Write(ballast.key(key), value.toString()));
+    }
+
+    private void send(int key, Action request) throws InterruptedException {
+        if (abandoned.contains(key)) return;
+        if (client == null || client.lostSession()) {
+            hangUp();
+            client = connect.get();
+            client.keepSession();
+            process = ids.next();
+        }
+        Outcome<Answer> outcome = client.perform(process, Operation.request(request)).join();
+        if (outcome.success().isEmpty()) {
+            abandoned.add(key);
+            hangUp();
+        }
+        Thread.sleep(pauseMillis + LoadPlan.rest(outcome).toMillis());
+    }
+
+    private void hangUp() {
+        if (client != null) client.disconnect();
+        client = null;
+    }
+}
