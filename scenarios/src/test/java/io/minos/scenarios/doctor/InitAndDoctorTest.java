@@ -116,7 +116,8 @@ class InitAndDoctorTest {
         assertThat(said).contains("text: a read of", "[damaged ", "remove it from accepts");
 
         edit("kv.yaml", "accepts:", "# accepts:");
-        assertThat(doctor()).as(said).isZero();
+        assertThat(minos("doctor", file("kv.yaml").toString(), "--out", directory.resolve("again").toString()))
+                .as(said).isZero();
         assertThat(said).contains("did not work: text;", "accepts: [numbers, wide-numbers, empty, unicode,");
     }
 
