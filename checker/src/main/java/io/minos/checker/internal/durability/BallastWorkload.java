@@ -1,6 +1,7 @@
 package io.minos.checker.internal.durability;
 
 import io.minos.checker.history.F;
+import io.minos.checker.internal.shape.draw.ShapedWorkload;
 import io.minos.checker.internal.workload.CompanionWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
@@ -17,7 +18,7 @@ import java.util.stream.IntStream;
  * @param within the writing ends after this time, so a slow store gets fewer keys
  */
 public record BallastWorkload(int keys, int valueBytes, int keysPerRange, Duration within)
-        implements CompanionWorkload {
+        implements CompanionWorkload, ShapedWorkload {
     public static final String KIND = "ballast";
     static final String PREFIX = KIND + "/";
 

@@ -2,7 +2,7 @@ package io.minos.checker.internal.workload.longfork;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
-import io.minos.checker.internal.shape.ShapedWorkload;
+import io.minos.checker.internal.shape.draw.ShapedWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.RequiredGuarantee;

@@ -3,7 +3,7 @@ package io.minos.checker.internal.workload.objects;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.checker.history.ObjectAction;
-import io.minos.checker.internal.shape.ShapedWorkload;
+import io.minos.checker.internal.shape.draw.ShapedWorkload;
 import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.workload.OperationGenerator;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.minos.checker.txn.internal.check;
 
 import io.minos.checker.history.F;
-import io.minos.checker.internal.shape.ShapedWorkload;
+import io.minos.checker.internal.shape.draw.ShapedWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.Choices;
 import io.minos.checker.workload.OperationGenerator;

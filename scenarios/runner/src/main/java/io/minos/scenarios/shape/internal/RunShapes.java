@@ -2,8 +2,8 @@ package io.minos.scenarios.shape.internal;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.internal.shape.Shape;
-import io.minos.checker.internal.shape.ShapedWorkload;
 import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.internal.shape.draw.ShapedWorkload;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.scenario.Scenario;

@@ -4,6 +4,8 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.durability.BallastWorkload;
+import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.internal.shape.draw.ShapeDraw;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
@@ -14,6 +16,7 @@ import io.minos.scenarios.load.LoadPlan;
 import io.minos.scenarios.runner.internal.recovery.Concurrently;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.shape.internal.RunShapes;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -32,12 +35,14 @@ public final class BallastWriter {
     private final Supplier<RecordedStore> connect;
     private final ProcessIds ids;
     private final long pauseMillis;
+    private final ShapeDraw shapes;
     private final Set<Integer> abandoned = new HashSet<>();
     private @Nullable RecordedStore client;
     private String process = "";
 
     private BallastWriter(BallastWorkload ballast, SystemUnderTest system, Supplier<RecordedStore> connect,
-            ProcessIds ids, long pauseMillis) {
+            ProcessIds ids, long pauseMillis, ShapeDraw shapes) {
+        this.shapes = shapes;
         this.ballast = ballast;
         this.system = system;
         this.connect = connect;
@@ -51,10 +56,13 @@ public final class BallastWriter {
         int count = Math.min(WRITERS_MAX, scenario.concurrency());
         long pauseMillis = Endpoints.of(scenario.cluster().target()).isEmpty() ? 0
                 : (long) Math.ceil(1_000.0 * count / scenario.rate());
+        // So many keys meet every form, whatever the seed. The ballast has its own size of values.
+        Shapes sent = RunShapes.of(scenario, system.capability(Shapes.class).orElse(Shapes.NONE));
+        var shapes = new ShapeDraw(new Shapes(sent.kinds(), 0, sent.keyBytes()), new SplittableRandom(0));
         Concurrently.Task writer = first -> {
             String node = system.nodes().get(first % system.nodes().size());
             new BallastWriter(ballast, system, () -> new RecordedStore(recorder, system.connect(node, TIMEOUT), node),
-                    ids, pauseMillis).writeKeys(first, count);
+                    ids, pauseMillis, shapes).writeKeys(first, count);
         };
         try {
             Concurrently.run("ballast", count, writer);
@@ -101,7 +109,8 @@ public final class BallastWriter {
             client.keepSession();
             process = ids.next();
         }
-        Outcome<Answer> outcome = client.perform(process, Operation.request(request)).join();
+        Outcome<Answer> outcome =
+                client.perform(process, Operation.request(shapes.shaped(request, ballast, false))).join();
         if (outcome.success().isEmpty()) {
             abandoned.add(key);
             hangUp();

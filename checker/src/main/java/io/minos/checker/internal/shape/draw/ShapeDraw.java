@@ -1,9 +1,13 @@
-package io.minos.checker.internal.shape;
+package io.minos.checker.internal.shape.draw;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.ObjectAction;
+import io.minos.checker.internal.shape.ArgumentMap;
+import io.minos.checker.internal.shape.Shape;
+import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.internal.shape.ValueEncoding;
 import io.minos.checker.internal.workload.Magnitudes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +20,7 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Draws the arguments of requests from the whole domain that a store accepts. For one load and one thread. */
+/** Draws the arguments of requests from the whole domain that a store accepts. For one load. */
 public final class ShapeDraw {
     private static final Pattern PLAIN_VALUE = Pattern.compile("[a-z]\\d+");
     private static final Pattern NUMBERED_KEY = Pattern.compile("(.*/)(\\d{1,9})");
@@ -52,7 +56,7 @@ public final class ShapeDraw {
     }
 
     /** @param isElement whether the request adds to a set, whose elements must differ although their keys do */
-    public Action shaped(Action request, ShapedWorkload workload, boolean isElement) {
+    public synchronized Action shaped(Action request, ShapedWorkload workload, boolean isElement) {
         boolean repeats = workload.mayRepeatKeys() && shapes.has(Shape.REPEATED_KEYS)
                 && workload.asks().contains(request.f()) && random.nextInt(6) == 0;
         int bytesMax = request instanceof Action.OfKey && !isElement ? shapes.valueBytes()
@@ -63,7 +67,7 @@ public final class ShapeDraw {
     }
 
     /** Returns a response with the generator's own keys. The values keep their forms, for later comparisons. */
-    public Action withPlainKeys(Action response) {
+    public synchronized Action withPlainKeys(Action response) {
         return new ArgumentMap(key -> plainKeys.getOrDefault(key, key), (key, value) -> value, (key, value) -> value)
                 .apply(response);
     }

@@ -1,4 +1,4 @@
-package io.minos.checker.internal.shape;
+package io.minos.checker.internal.shape.draw;
 
 import io.minos.checker.workload.WorkloadDefinition;
 

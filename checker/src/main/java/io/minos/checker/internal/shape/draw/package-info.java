@@ -1,0 +1,5 @@
+/** Draws the shapes of requests. */
+@NullMarked
+package io.minos.checker.internal.shape.draw;
+
+import org.jspecify.annotations.NullMarked;
