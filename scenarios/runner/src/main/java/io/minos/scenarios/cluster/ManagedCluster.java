@@ -90,8 +90,8 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
 
     private static final Duration ANSWER_WITHIN = Duration.ofMillis(700);
     private static final Duration FIRST_READ_WITHIN = Duration.ofSeconds(5);
-    /** No workload writes below this prefix. */
-    private static final String BALLAST = "ballast/";
+    /** Making room deletes the keys below this prefix, so no workload may have it. */
+    private static final String BALLAST = "minos/recovery/";
 
     private final ClusterSpec spec;
     /** Hashing the program takes as long as setting up the network, so it happens meanwhile. */
