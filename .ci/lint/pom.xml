@@ -17,6 +17,7 @@
     <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.pitest</groupId><artifactId>pitest</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build><plugins>
     <plugin><artifactId>maven-antrun-plugin</artifactId>

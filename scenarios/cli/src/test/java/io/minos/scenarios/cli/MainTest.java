@@ -144,6 +144,7 @@ class MainTest {
                 Arguments.of(new String[] {"serve", "--port", "70000"}, "minos: --port 70000 is not a port; give a number from 0 to 65535"),
                 Arguments.of(new String[] {"run", "--target", "db/mine.yaml"}, "minos: --target cannot be a file; for the store that the file describes, write program:db/mine.yaml"),
                 Arguments.of(new String[] {"bench", "overhead", "--round", "1s"}, "minos: --rounds must be positive, and --round at least 10s"),
+                Arguments.of(new String[] {"bench", "store-mutations", "--pairs"}, "minos: --pairs requires --control"),
                 Arguments.of(new String[] {"bench", "zookeeper"}, "minos: there is no store \"zookeeper\"; there are node, etcd, etcd:PATH"),
                 Arguments.of(new String[] {"bench", "node", "--rounds", "0"}, "minos: --rounds, --nodes and --clients must be positive"),
                 Arguments.of(new String[] {"bench", "grpc", "zookeeper"}, "minos: there is no store \"zookeeper\"; there are node, etcd, etcd:PATH"),
