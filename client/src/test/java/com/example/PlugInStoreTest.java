@@ -50,6 +50,6 @@ class PlugInStoreTest {
 
     @Test
     void every_method_of_a_store_is_forwarded() {
-        assertThat(Stream.of(PlugInStore.class.getMethods()).filter(Method::isDefault)).isEmpty();
+        assertThat(Stream.of(PlugInStore.class.getMethods()).map(Method::getDeclaringClass).toList()).doesNotContain(Store.class);
     }
 }
