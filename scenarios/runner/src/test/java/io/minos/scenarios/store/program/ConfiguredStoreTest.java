@@ -78,7 +78,11 @@ class ConfiguredStoreTest {
     }
 
     private static List<Scenario> drawn(DrawnRuns hunt) {
-        return LongStream.rangeClosed(1, 64)
+        return drawn(hunt, 64);
+    }
+
+    private static List<Scenario> drawn(DrawnRuns hunt, int seeds) {
+        return LongStream.rangeClosed(1, seeds)
                 .mapToObj(seed -> ScenarioFile.parse("drawn", hunt.drawForIdleMachine(seed).text())).toList();
     }
 
@@ -188,7 +192,8 @@ class ConfiguredStoreTest {
     @Tag("long")
     void a_hunt_draws_exactly_the_declared_actions_and_the_plan_accepts_them(String actions, String kinds)
             throws IOException {
-        List<Scenario> drawn = drawn(hunt("operators: {" + actions + "}"));
+        // Only about one run in ten changes the members, and the kinds share those runs.
+        List<Scenario> drawn = drawn(hunt("operators: {" + actions + "}"), 64 * kinds.split(" ", -1).length);
         StoreProgram program = Stores.program(drawn.get(0).cluster().target());
 
         assertThat(drawn.stream().flatMap(run -> run.faultKinds().stream())
