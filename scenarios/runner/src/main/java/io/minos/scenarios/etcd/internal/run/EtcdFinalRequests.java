@@ -23,7 +23,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The requests after the heal that only etcd's API has: users, elections, hashes, learners and lists. */
@@ -107,13 +106,12 @@ public final class EtcdFinalRequests {
     /** Asks every node for its status and its hash, and removes any learner that the workload {@code maintenance} has left. */
     private void endMaintenance() {
         for (String node : system.nodes()) {
-            Function<Action, Optional<Action>> ask = request ->
-                    client.askDirectly(node, Operation.request(request)).map(Answer::told);
-            ask.apply(new MaintenanceAction.Status());
-            ask.apply(new MaintenanceAction.HashKv(0));
-            ask.apply(new Administration.MemberList()).map(list -> ((Administration.MemberList) list).attributes())
-                    .orElse(List.of()).stream().filter(MemberAttributes::neverStarts)
-                    .forEach(learner -> ask.apply(new Administration.MemberRemove(learner.id())));
+            client.askDirectly(node, Operation.request(new MaintenanceAction.Status()));
+            client.askDirectly(node, Operation.request(new MaintenanceAction.HashKv(0)));
+            client.askDirectly(node, Operation.request(new Administration.MemberList()))
+                    .map(list -> ((Administration.MemberList) list.told()).attributes())
+                    .orElse(List.of()).stream().filter(MemberAttributes::neverStarts).forEach(learner ->
+                            client.askDirectly(node, Operation.request(new Administration.MemberRemove(learner.id()))));
         }
     }
 
