@@ -67,7 +67,8 @@ public final class WatchGroups {
 
     /** Returns the course of a further stream, which resumes only on this node. */
     public WatchCourse pinnedCourse(int node) {
-        return new WatchCourse(prefixes.get((workload.streams() + node) % prefixes.size()), node, false).pinned();
+        return new WatchCourse(prefixes.get((workload.streams() + node) % prefixes.size()), node, false, workload)
+                .pinned();
     }
 
     /** Returns whether this stream starts again and again in the past. */
