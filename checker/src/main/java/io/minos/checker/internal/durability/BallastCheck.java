@@ -25,13 +25,13 @@ import java.util.Objects;
  * searched for. {@link Convergence} compares the nodes' own states.
  */
 public final class BallastCheck implements Check {
-    private static final String GUARANTEE = "A key that nobody touches keeps the state that its last write gave it.";
+    private static final String GUARANTEE = "A cold key keeps the state that its last write gave it.";
     private static final AnomalyKind LOST = new AnomalyKind("cold-key-lost", "Lost cold key",
-            "a key that nobody has touched disappears", GUARANTEE);
+            "a cold key disappears", GUARANTEE);
     private static final AnomalyKind REVERTED = new AnomalyKind("cold-key-reverted", "Reverted cold key",
             "a value that was overwritten or deleted comes back", GUARANTEE);
     private static final AnomalyKind DAMAGED = new AnomalyKind("cold-key-damaged", "Damaged cold key",
-            "a key that nobody has touched gets another value", GUARANTEE);
+            "a cold key gets another value", GUARANTEE);
 
     @Override
     public String name() {

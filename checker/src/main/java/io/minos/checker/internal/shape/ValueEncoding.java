@@ -64,7 +64,7 @@ public final class ValueEncoding {
         return value + "~" + new String(filling, StandardCharsets.US_ASCII);
     }
 
-    /** A damaged value becomes a description of the damage. The checks then report a value that nobody wrote. */
+    /** A damaged value becomes a description of the damage. The checks then report a value that no client wrote. */
     public String decode(String key, String received) {
         Map<String, String> ofKey = literals.getOrDefault(key, Map.of());
         String literal = ofKey.get(received);

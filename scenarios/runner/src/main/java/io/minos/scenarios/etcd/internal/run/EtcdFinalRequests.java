@@ -27,9 +27,9 @@ import java.util.function.Supplier;
 
 /** The requests after the heal that only etcd's API has: users, elections, hashes, learners and lists. */
 public final class EtcdFinalRequests {
-    /** A port that is nobody's to listen on. */
-    private static final String NOBODYS_URL = "http://127.0.0.1:1";
-    private static final String NOBODYS_OTHER_URL = "http://127.0.0.1:2";
+    /** These peer URLs are for learners that never start. */
+    private static final String LEARNER_URL = "http://127.0.0.1:1";
+    private static final String SECOND_LEARNER_URL = "http://127.0.0.1:2";
     /** etcd takes no change of members before each of them has been connected for five seconds. */
     private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(20);
 
@@ -79,7 +79,7 @@ public final class EtcdFinalRequests {
         }
     }
 
-    /** Reads who is first in a lock or an election until nobody is, or for longer than its leases may last. */
+    /** Reads the holder of a lock or an election until there is none, or for longer than its leases may last. */
     public void awaitNoLeader(String name, Duration timeToLive) throws InterruptedException {
         long deadline = System.nanoTime() + timeToLive.plus(FinalState.LEASES_END_WITHIN).toNanos();
         Operation read = Operation.request(new ElectionAction.Leader(name, null));
@@ -141,10 +141,10 @@ public final class EtcdFinalRequests {
     }
 
     private Optional<Answer> addLearner(String node) {
-        Outcome<Answer> added = addLearner(node, NOBODYS_URL);
+        Outcome<Answer> added = addLearner(node, LEARNER_URL);
         // etcd derives the id from the URL and the second, and rightly refuses that of the learner that has just left.
         boolean idIsTaken = added.problem().filter(error -> error.definite() && error.name().equals("members")).isPresent();
-        return (idIsTaken ? addLearner(node, NOBODYS_OTHER_URL) : added).success();
+        return (idIsTaken ? addLearner(node, SECOND_LEARNER_URL) : added).success();
     }
 
     private Outcome<Answer> addLearner(String node, String url) {
