@@ -34,7 +34,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -60,9 +59,13 @@ class VanishedClientsTest {
     private final List<ManagedChannel> channels = new ArrayList<>();
     private ChildNode node;
 
-    @BeforeEach
-    void start() throws Exception {
-        node = ChildNode.start(directory, HEAP_MIB, "--grpc-keepalive-interval=1s", "--grpc-keepalive-timeout=1s");
+    private void start(String... flags) throws Exception {
+        node = ChildNode.start(directory, HEAP_MIB, flags);
+    }
+
+    /** On a busy machine a living client can take seconds to answer, so only the tests of keepalives have them. */
+    private void startWithKeepalives() throws Exception {
+        start("--grpc-keepalive-interval=1s", "--grpc-keepalive-timeout=6s");
     }
 
     @AfterEach
@@ -104,6 +107,7 @@ class VanishedClientsTest {
 
     @Test
     void who_is_gone_without_a_word_is_forgotten_and_who_answers_is_not() throws Exception {
+        startWithKeepalives();
         Watching quiet = watch(connect(node.address().getPort()));
         try (Gate gate = new Gate(node.address())) {
             for (int i = 0; i < CLIENTS; i++) {
@@ -129,6 +133,7 @@ class VanishedClientsTest {
     /** Its connection takes nothing any more: what is written to it stands in the way of the ping. */
     @Test
     void who_does_not_read_in_mid_stream_is_forgotten() throws Exception {
+        startWithKeepalives();
         try (Gate gate = new Gate(node.address())) {
             for (int i = 0; i < CLIENTS; i++) {
                 watch(connect(gate.port()));
@@ -145,6 +150,7 @@ class VanishedClientsTest {
 
     @Test
     void clients_that_cancel_in_mid_stream_leave_nothing() throws Exception {
+        start();
         ManagedChannel channel = connect(node.address().getPort());
         for (int round = 0; round < 10; round++) {
             List<Watching> watching = new ArrayList<>();
@@ -164,6 +170,7 @@ class VanishedClientsTest {
 
     @Test
     void connections_that_say_nothing_or_half_of_it_do_not_hinder_the_others() throws Exception {
+        start();
         List<Socket> sockets = new ArrayList<>();
         List<JsonWatching> halfOpen = new ArrayList<>();
         try {
@@ -204,6 +211,7 @@ class VanishedClientsTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void a_machine_that_is_gone_is_asked_for_by_its_kernel() throws Exception {
+        start();
         try (Socket silent = new Socket(node.address().getAddress(), node.address().getPort())) {
             node.await("it is connected", () -> node.metric("minos_client_connections") == 1);
             String server = String.format(":%04X", silent.getPort());
@@ -267,12 +275,11 @@ class VanishedClientsTest {
     /** Many puts at once, whose answers are not taken for a while; the limit on streams is what makes the rest wait at the client. */
     @Test
     void a_flood_of_puts_is_answered_in_bounded_memory() throws Exception {
+        start();
         int puts = FLOOD;
         Counting<PutResponse> outcome = new Counting<>();
         ChildNode.Held before = node.held();
-        node.close();
-        directory = Files.createTempDirectory(directory, "flood");
-        node = ChildNode.start(directory, HEAP_MIB); // nobody is given up here
+nobody is given up here
         try (Gate gate = new Gate(node.address())) {
             KVGrpc.KVStub kv = KVGrpc.newStub(connect(gate.port()));
             kv.put(put(VALUE_BYTES), outcome);
@@ -309,6 +316,7 @@ class VanishedClientsTest {
      */
     @Test
     void who_asks_on_and_reads_nothing_is_cut_off() throws Exception {
+        start();
         ChildNode.Held before = node.held();
         try (Socket rogue = new Socket()) {
             rogue.setReceiveBufferSize(4 << 10);
@@ -335,6 +343,7 @@ class VanishedClientsTest {
     /** Each answer is a tenth of the memory. */
     @Test
     void large_answers_that_nobody_reads_are_refused_before_memory_is_full() throws Exception {
+        start();
         ManagedChannel writer = connect(node.address().getPort());
         for (int i = 0; i < 16; i++) {
             KVGrpc.newBlockingStub(writer).put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("big" + i)).setValue(ByteString.copyFrom(new byte[1 << 20])).build());

@@ -73,7 +73,7 @@ class StoppedWatchersTest {
     @Tag("long")
     void who_does_not_read_is_forgotten_and_who_reads_is_not() throws Exception {
         List<Socket> stopped = new ArrayList<>();
-        try (LocalCluster cluster = new LocalCluster(directory, 1, "--enable-v2", "--grpc-keepalive-interval=1s", "--grpc-keepalive-timeout=1s").startAll()) {
+        try (LocalCluster cluster = new LocalCluster(directory, 1, "--enable-v2", "--grpc-keepalive-interval=1s", "--grpc-keepalive-timeout=6s").startAll()) {
             cluster.leader();
             cluster.awaitPublished(0);
             URI url = cluster.clientUrl(0);

@@ -18,6 +18,7 @@ final class ClientConnector extends RoundConnector {
 
     ClientConnector(Server server, ConnectionFactory... protocols) {
         super(server, protocols);
+        setAcceptQueueSize(Integer.MAX_VALUE); // The kernel lowers it to somaxconn, which etcd uses. Java's default is 50.
     }
 
     /** As etcd does (pkg/transport/keepalive_listener.go): a machine that is gone without a word is noticed within minutes. */
