@@ -1,6 +1,7 @@
 package io.minos.reports;
 
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.internal.evidence.ShapeEvidence;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.SegmentedJudgement;
@@ -48,6 +49,9 @@ public final class Caveats {
                 .ifPresent(differences -> caveats.add(new Caveat("plan", RunFacts.text(differences))));
         Optional.ofNullable(judgement.run().get(SKIPPED_SHAPES)).filter(any -> judgement.verdict() == Verdict.VALID)
                 .ifPresent(shapes -> caveats.add(new Caveat("shapes", "The run drew none of these shapes: " + RunFacts.text(shapes) + ".")));
+        judgement.checks().stream().map(check -> check.facts().get(ShapeEvidence.UNREACHED))
+                .filter(shapes -> shapes != null && judgement.verdict() == Verdict.VALID)
+                .forEach(shapes -> caveats.add(new Caveat("shapes", "No acknowledged write had these shapes: " + shapes + ".")));
         if (judgement.run().containsKey(Judge.RECORDED_WITH)) {
             caveats.add(new Caveat(PROMISES, "The command line replaced the guarantees that the run stated, "
                     + "so this is not the run's own result."));

@@ -10,6 +10,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.internal.response.Responses;
+import io.minos.checker.internal.shape.RawBytes;
 import io.minos.client.CallError;
 import io.minos.client.Endpoint;
 import io.minos.client.Outcome;
@@ -215,7 +216,7 @@ public final class EtcdStore implements Store {
     }
 
     static ByteString bytes(String text) {
-        return ByteString.copyFromUtf8(text);
+        return ByteString.copyFrom(RawBytes.of(text));
     }
 
     /** The first key after all those with the prefix: its last byte below 0xff plus one. All of 0xff: to the end, which is a zero byte. */

@@ -7,6 +7,7 @@ import io.minos.checker.history.Event.Facts;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.shape.RawBytes;
 import io.minos.etcd.api.Event;
 import io.minos.etcd.api.KeyValue;
 import io.minos.etcd.api.RangeResponse;
@@ -62,7 +63,7 @@ public final class Wording {
         if (before != null) {
             return before;
         }
-        Kv words = new Kv(kv.getKey().toStringUtf8(), kv.getValue().toStringUtf8(), kv.getCreateRevision(), kv.getModRevision(), kv.getVersion(), kv.getLease());
+        Kv words = new Kv(kv.getKey().toStringUtf8(), RawBytes.text(kv.getValue().toByteArray()), kv.getCreateRevision(), kv.getModRevision(), kv.getVersion(), kv.getLease());
         if (said != null && (known == null || kv.getModRevision() > known.newest().kv().getModRevision())) {
             said.put(kv.getKey(), new OfKey(new Said(kv, words), known == null ? null : known.newest()));
         }

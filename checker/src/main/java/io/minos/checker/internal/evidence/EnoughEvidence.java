@@ -64,6 +64,7 @@ public final class EnoughEvidence implements Check {
         LoadRequests load = LoadRequests.of(history);
         long ok = requests(history, load, ruling);
         uncheckable(history, load.all(), ruling);
+        ShapeEvidence.check(history, ruling);
         String duringFaults = new FaultCoverage(history, load.all(), ruling).check();
         boolean readInTheEnd = FinalReads.areDue(history);
         if (readInTheEnd) finalReads(history, ruling);

@@ -1,6 +1,7 @@
 package io.minos.checker.internal.shape;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.ObjectAction;
@@ -61,6 +62,8 @@ public record ArgumentMap(UnaryOperator<String> keys, BinaryOperator<String> wri
         } else if (action instanceof ObjectAction.Balances read) {
             return new ObjectAction.Balances(each(read.keys(), keys), read.balances() == null ? null
                     : each(read.balances(), one -> new ObjectAction.Balance(key(one.account()), one.balance())));
+        } else if (action instanceof CustomAction custom && MessageValues.arePartOf(custom)) {
+            return MessageValues.map(custom, written, seen);
         }
         return action;
     }

@@ -9,17 +9,20 @@ public enum Shape {
     WIDE_NUMBERS("2147483648", "-2147483649", "4294967296", "9007199254740993", "-9007199254740993",
             "9223372036854775807", "-9223372036854775808"),
     EMPTY("\"\""),
-    TEXT("blanks", "lines", "quotes", "punctuation", "\"null\"", "\"0012345678901\"", "\"1e10\"", "\" \""),
+    TEXT("blanks", "lines", "quotes", "punctuation", "\"null\"", "\"NULL\"", "\"null \"",
+            "\"0012345678901\"", "\"1e10\"", "\" \""),
     UNICODE("latin", "astral"),
     CONTROL("control"),
+    BYTES("bytes"),
     SIMILAR_KEYS("a", "A", "b", "bb", "c_", "c-"),
     TEXT_KEYS("d", "d ", "e.", "e:", "f%41", "fA", "g+", "g ", "h?", "h#", "i\"*", "i\\,="),
     UNICODE_KEYS("é", "e\u0301", "世", "界"),
+    REPEATED_VALUES,
     REPEATED_KEYS,
     DECREMENTS,
     LEASE_MOVES;
 
-    public static final List<Shape> OF_VALUES = List.of(NUMBERS, WIDE_NUMBERS, EMPTY, TEXT, UNICODE, CONTROL);
+    public static final List<Shape> OF_VALUES = List.of(NUMBERS, WIDE_NUMBERS, EMPTY, TEXT, UNICODE, CONTROL, BYTES);
     public static final List<Shape> OF_KEYS = List.of(SIMILAR_KEYS, TEXT_KEYS, UNICODE_KEYS);
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.

@@ -3,9 +3,11 @@ package io.minos.checker.internal.shape;
 import io.minos.checker.history.Quantity;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,7 +30,8 @@ public final class ValueEncoding {
             "punctuation", "%41%s+&=,;:|/#?*$1<[{()}]>",
             "latin", "é\u00a0ße\u0301İÿ",
             "astral", "\ufeff世\u2028𝄞",
-            "control", "\0\1\32\33\177\0");
+            "control", "\0\1\32\33\177\0",
+            "bytes", RawBytes.text(HexFormat.of().parseHex("fffe80c080eda080e282")));
     private static final String FORMS = String.join("|", new TreeSet<>(TEXTS.keySet())) + "|\\d{2,7}B";
     private static final Pattern SHAPED = Pattern.compile("[a-z]\\d+~(?:(-?\\d+)|\"(.*)\"|(" + FORMS + "))");
     private static final Pattern EMBEDDED = Pattern.compile("([a-z]\\d+~(?:" + FORMS + "))~");
@@ -38,6 +41,12 @@ public final class ValueEncoding {
 
     /** The history's value by the key and the literal. */
     private final Map<String, Map<String, String>> literals = new ConcurrentHashMap<>();
+
+    /** Returns the form of a history's value, if it has one. */
+    public static Optional<String> formOf(String value) {
+        int tilde = value.indexOf('~');
+        return tilde > 0 && SHAPED.matcher(value).matches() ? Optional.of(value.substring(tilde + 1)) : Optional.empty();
+    }
 
     public static boolean isLiteral(String form) {
         return !TEXTS.containsKey(form) && !form.endsWith("B");
@@ -89,7 +98,7 @@ public final class ValueEncoding {
         String shown = text.substring(from, to).chars()
                 .mapToObj(c -> c >= ' ' && c <= '~' ? Character.toString(c) : String.format(Locale.ROOT, "\\u%04x", c))
                 .collect(Collectors.joining());
-        return Quantity.of(text.getBytes(StandardCharsets.UTF_8).length, "byte") + " \"" + (from > 0 ? "..." : "") + shown
+        return Quantity.of(RawBytes.of(text).length, "byte") + " \"" + (from > 0 ? "..." : "") + shown
                 + (to < text.length() ? "..." : "") + "\"";
     }
 }

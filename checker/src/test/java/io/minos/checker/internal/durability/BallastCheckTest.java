@@ -10,6 +10,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.workload.WorkloadDefinition;
@@ -19,6 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The histories are in {@link Notation}, with K for a key of the ballast and END for a final read of it. */
 class BallastCheckTest {
@@ -36,6 +38,9 @@ class BallastCheckTest {
             VALID;             strong;      0 w K 1 | 0? w K 2 | END K=1
             VALID;             strong;      0 w K 1 | 0? w K 2 | END K=2
             VALID;             strong;      0 w K 1 | 0? del K | END
+            VALID;             strong;      0 w K 1 | 0 w K 2 | 0 w K 1 | END K=1
+            cold-key-reverted; strong;      0 w K 1 | 0 w K 2 | 0 w K 1 | END K=2
+            cold-key-lost;     strong;      0 w K 1 | 0 del K 1 | 0 w K 1 | END
             cold-key-lost;     strong;      0 w K 1 | KILL | END
             cold-key-lost;     strong;      0 w K 1 | 0 del K 1 | 0 w K 2 | END
             cold-key-lost;     strong;      0 w K 1 | 0! del K | END
@@ -68,6 +73,19 @@ class BallastCheckTest {
 
         assertThat(result.anomalies().isEmpty() ? result.verdict().name() : result.anomalies().get(0).kind())
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0 w K 1 @3 | END K=1~3 @3", "0? w K 1 | END K=1~3 @3", "0? w K 1 | END K=1~2 @2",
+        "0! w K 1 | END K=1~2 @2", "0 w K 2 @3 | 0? w K 1 | END K=1~4 @4", "0 del K 1 @3 | 0? w K 1 | END K=1~4 @4"})
+    void no_check_objects_to_a_value_that_is_written_again(String line) {
+        List<Event> events = Notation.events(("nodes n1 | 0 w K 1 @2 | " + line).replace("END", "9 final ballast/0/")
+                .replace("K", "ballast/0/0"));
+        PlannedWorkloads.write(new BallastWorkload(), (ObjectNode) events.get(0).value());
+        History history = History.of(events);
+
+        assertThat(CheckRegistry.concerning(history, Map.of())).isNotEmpty()
+                .allSatisfy(check -> assertThat(check.check(history, Budget.unlimited()).anomalies()).isEmpty());
     }
 
     @Test

@@ -50,6 +50,7 @@ final class ShapeTrials {
         List<String> words = new Shapes(Shapes.ALL.kinds(), accepted.valueBytes() > 0 ? 0 : 128 << 10,
                 accepted.keyBytes() > 0 ? 0 : 200).words();
         words.removeAll(accepted.words());
+        words.remove(Shape.BYTES.toString()); // A client that does not translate them would pass.
         if (!cluster.answers(F.TXN) && !cluster.answers(F.TRANSFER)) words.remove(Shape.REPEATED_KEYS.toString());
         if (!cluster.answers(F.COUNTER_ADD)) words.remove(Shape.DECREMENTS.toString());
         if (!cluster.answers(F.LEASE_PUT)) words.remove(Shape.LEASE_MOVES.toString());
@@ -82,6 +83,7 @@ final class ShapeTrials {
             pairs.put(key + "k".repeat(shape.keyBytes() - key.length() - 1) + i, clients.nextValue());
         }
         try {
+            if (shape.has(Shape.REPEATED_VALUES)) return writeAgain(key);
             return shape.has(Shape.DECREMENTS) ? decrement(key) : shape.has(Shape.REPEATED_KEYS) ? repeat(key)
                     : shape.has(Shape.LEASE_MOVES) ? move(key + "/") : writeAndRead(pairs);
         } catch (HarnessFailure e) {
@@ -97,6 +99,14 @@ final class ShapeTrials {
         }
         for (Map.Entry<String, String> pair : pairs.entrySet()) {
             if (failure.isEmpty()) failure = read(pair.getKey(), pair.getValue());
+        }
+        return failure;
+    }
+
+    private Optional<String> writeAgain(String key) throws InterruptedException {
+        Optional<String> failure = Optional.empty();
+        for (String value : List.of("v1", "v1", "v2", "v1")) {
+            if (failure.isEmpty()) failure = writeAndRead(Map.of(key, value));
         }
         return failure;
     }

@@ -8,6 +8,7 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.internal.lease.LeaseWorkload;
+import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -72,6 +74,27 @@ class CompanionWorkloadsTest {
 
         assertThat(check(run(paging, BALLAST), "ballast").anomalies()).extracting(Anomaly::kind)
                 .containsOnly("cold-key-lost");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, VALID", "true, INVALID"})
+    void a_repeated_value_must_not_be_taken_for_a_retry(boolean skips, Verdict expected) throws Exception {
+        Set<Operation> seen = ConcurrentHashMap.newKeySet();
+        var cluster = new MemoryCluster() {
+            @Override
+            Outcome<Answer> intercept(String node, Operation request) {
+                return skips && request.asked() instanceof Action.Write && !seen.add(request)
+                        ? Outcome.ok(new Answer(request.asked())) : null;
+            }
+
+            @Override
+            public <T> Optional<T> capability(Class<T> type) {
+                return type == Shapes.class ? Optional.of(type.cast(Shapes.of(List.of("repeated-values"))))
+                        : super.capability(type);
+            }
+        };
+
+        assertThat(check(run(cluster, BALLAST), "ballast").verdict()).isEqualTo(expected);
     }
 
     @Test

@@ -1,10 +1,12 @@
 package io.minos.checker.internal.shape.draw;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.internal.shape.ArgumentMap;
+import io.minos.checker.internal.shape.MessageValues;
 import io.minos.checker.internal.shape.Shape;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.internal.shape.ValueEncoding;
@@ -26,6 +28,7 @@ public final class ShapeDraw {
     private static final Pattern NUMBERED_KEY = Pattern.compile("(.*/)(\\d{1,9})");
     /** The limit for sets, leases and transactions, whose values are read many at a time. */
     private static final int SMALL_BYTES = 300;
+    private static final int MESSAGE_BYTES = 128 << 10;
     private static final int BYTES_PER_WRITE = 200;
     /** More would make the sums that a weak store may show too many to search. */
     private static final int WIDE_DELTAS_PER_COUNTER = 3;
@@ -34,7 +37,9 @@ public final class ShapeDraw {
     private final Shapes shapes;
     private final RandomGenerator random;
     private final long seed;
-    private final List<Shape> ofValues;
+    private final List<String> forms;
+    /** The forms that each workload has not had in this round, by its prefix. */
+    private final Map<String, List<String>> decks = new HashMap<>();
     private final List<String> endings;
     private final Map<String, String> shapedKeys = new HashMap<>();
     private final Map<String, String> plainKeys = new HashMap<>();
@@ -50,7 +55,7 @@ public final class ShapeDraw {
         this.shapes = shapes;
         this.random = random;
         seed = random.nextLong();
-        ofValues = Shape.OF_VALUES.stream().filter(shapes::has).toList();
+        forms = Shape.OF_VALUES.stream().filter(shapes::has).flatMap(shape -> shape.forms().stream()).toList();
         endings = Shape.OF_KEYS.stream().filter(shapes::has).flatMap(shape -> shape.forms().stream()).toList();
         bytesLeft = 6L * shapes.valueBytes();
     }
@@ -60,10 +65,16 @@ public final class ShapeDraw {
         boolean repeats = workload.mayRepeatKeys() && shapes.has(Shape.REPEATED_KEYS)
                 && workload.asks().contains(request.f()) && random.nextInt(6) == 0;
         int bytesMax = request instanceof Action.OfKey && !isElement ? shapes.valueBytes()
-                : Math.min(SMALL_BYTES, shapes.valueBytes());
+                : Math.min(request instanceof CustomAction ? MESSAGE_BYTES : SMALL_BYTES, shapes.valueBytes());
+        if (request instanceof CustomAction) usedLiterals.add(new Kv(request.firstKey(), MessageValues.AMBIGUOUS_FORM));
+        List<String> deck = decks.computeIfAbsent(workload.prefix(), prefix -> new ArrayList<>());
         return new ArgumentMap(key -> shapedKeys.computeIfAbsent(key, this::key),
-                (key, value) -> value(isElement ? workload.prefix() : key, value, bytesMax), (key, value) -> value)
+                (key, value) -> value(isElement ? workload.prefix() : key, value, bytesMax, deck), (key, value) -> value)
                 .apply(withNumbers(repeats ? withRepeatedKey(request) : withOtherLease(request)));
+    }
+
+    public boolean draws(Shape shape) {
+        return shapes.has(shape);
     }
 
     /** Returns a response with the generator's own keys. The values keep their forms, for later comparisons. */
@@ -92,7 +103,7 @@ public final class ShapeDraw {
         return shaped;
     }
 
-    private String value(String owner, String plain, int bytesMax) {
+    private String value(String owner, String plain, int bytesMax, List<String> deck) {
         bytesLeft += BYTES_PER_WRITE;
         if (!PLAIN_VALUE.matcher(plain).matches()) return plain;
         if (plain.substring(1).equals("0")) usedLiterals.add(new Kv(owner, "0")); // An adapter gets v0 as 0.
@@ -102,10 +113,11 @@ public final class ShapeDraw {
             if (bytes < Shapes.BYTES_MIN || bytes > bytesLeft) return plain;
             bytesLeft -= bytes;
             return plain + "~" + bytes + "B";
-        } else if (choice > 3 || ofValues.isEmpty()) {
+        } else if (choice > 3 || forms.isEmpty()) {
             return plain;
         }
-        String form = oneOf(oneOf(ofValues).forms());
+        if (deck.isEmpty()) deck.addAll(forms);
+        String form = deck.remove(random.nextInt(deck.size()));
         return !ValueEncoding.isLiteral(form) || usedLiterals.add(new Kv(owner, form)) ? plain + "~" + form : plain;
     }
 

@@ -2,13 +2,14 @@ package io.minos.checker.internal.workload.queue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.CustomAction;
+import io.minos.checker.internal.shape.draw.ShapedWorkload;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.Generators;
 import io.minos.checker.workload.OperationGenerator;
 import java.util.Optional;
 
 /** Appends distinct messages to logs and polls them, and reads every log from its start on every node after the load. */
-public record KafkaWorkload(int share, int logs, int operationsPerLog) implements ModelWorkload {
+public record KafkaWorkload(int share, int logs, int operationsPerLog) implements ModelWorkload, ShapedWorkload {
     record Send(long message) {}
 
     @CustomAction.ReadOnly

@@ -1,10 +1,11 @@
 package io.minos.checker.internal.workload.queue;
 
+import io.minos.checker.internal.shape.draw.ShapedWorkload;
 import io.minos.checker.workload.Generators;
 import io.minos.checker.workload.OperationGenerator;
 
 /** Enqueues distinct values and dequeues them. */
-interface QueueWorkload extends ModelWorkload {
+interface QueueWorkload extends ModelWorkload, ShapedWorkload {
     record Enqueue(long value) {}
 
     record Dequeue() {}

@@ -1,6 +1,8 @@
 package io.minos.scenarios.shape.internal;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.internal.durability.BallastWorkload;
+import io.minos.checker.internal.evidence.ShapeEvidence;
 import io.minos.checker.internal.shape.Shape;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.internal.shape.draw.ShapedWorkload;
@@ -48,13 +50,15 @@ public final class RunShapes {
                 .toList();
     }
 
-    /** Adds what the run leaves out to its facts, for the reports. */
+    /** Adds to the facts of the run which shapes it draws, and which it leaves out. */
     public static void describe(Scenario scenario, Shapes accepted, ObjectNode facts) {
         List<ShapedWorkload> workloads = workloads(scenario);
         Shapes possible = workloads.isEmpty() ? Shapes.NONE : Shapes.ALL;
         if (workloads.stream().noneMatch(ShapedWorkload::mayRepeatKeys)) possible = possible.without(Shape.REPEATED_KEYS);
         if (scenario.workloads(Workload.Counter.class).findAny().isEmpty()) possible = possible.without(Shape.DECREMENTS);
         if (scenario.workloads(Workload.Lease.class).findAny().isEmpty()) possible = possible.without(Shape.LEASE_MOVES);
+        if (workloads.stream().noneMatch(BallastWorkload.class::isInstance)) possible = possible.without(Shape.REPEATED_VALUES);
+        of(scenario, accepted).and(possible).words().forEach(word -> facts.withArray(ShapeEvidence.DRAWN).add(word));
         List<String> missing = of(scenario, accepted).missingOf(possible);
         if (!missing.isEmpty()) {
             facts.put(Caveats.SKIPPED_SHAPES, String.join(", ", missing)

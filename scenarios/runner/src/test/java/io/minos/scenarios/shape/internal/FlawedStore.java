@@ -1,26 +1,36 @@
 package io.minos.scenarios.shape.internal;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.CustomAction;
+import io.minos.checker.history.Effects;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Seen;
+import io.minos.checker.internal.shape.RawBytes;
+import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 /** A map with the named flaw, or with none. */
 final class FlawedStore implements Store {
     private final String flaw;
+    private final SplittableRandom random = new SplittableRandom(1);
+    private final Map<String, List<String>> logs = new HashMap<>();
     private final Map<String, String> values = new HashMap<>();
     private final Map<String, Long> numbers = new HashMap<>();
 
@@ -30,11 +40,38 @@ final class FlawedStore implements Store {
 
     @Override
     public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
+        if (operation.asked().effects().writes().stream().anyMatch(this::rejects)) {
+            return CompletableFuture.completedFuture(Outcome.of(new CallError("rejected", true, "")));
+        }
         return CompletableFuture.completedFuture(Outcome.ok(new Answer(
                 operation.asked() instanceof ObjectAction object ? ofNumbers(object) : ofValues(operation.asked()))));
     }
 
+    private boolean rejects(Effects.Write write) {
+        return switch (flaw) {
+            case "rejects-lines" -> write.value() != null && write.value().contains("\n");
+            case "rejects-large" -> write.value() != null && write.value().length() > 1_000;
+            case "rejects-blanks" -> write.key().contains(" ");
+            case "rejects-half" -> random.nextBoolean();
+            default -> false;
+        };
+    }
+
+    private Action ofMessages(CustomAction request) {
+        List<String> messages = logs.computeIfAbsent(request.key(), key -> new ArrayList<>());
+        return request.answered(switch (request.name()) {
+            case "dequeue" -> messages.isEmpty() ? null : messages.remove(0);
+            case "poll" -> IntStream.range(request.value().asInt(), messages.size())
+                    .mapToObj(offset -> List.of(offset, messages.get(offset))).toList();
+            default -> {
+                messages.add(kept(request.value().asText()));
+                yield request.name().equals("send") ? messages.size() - 1 : null;
+            }
+        });
+    }
+
     private Action ofValues(Action request) {
+        if (request instanceof CustomAction custom) return ofMessages(custom);
         if (request instanceof Action.Read read) return new Action.Read(read.key(), false, get(read.key()));
         if (request instanceof Action.Range range) {
             return new Action.Range(range.prefix(), false,
@@ -84,7 +121,12 @@ final class FlawedStore implements Store {
     }
 
     private void put(String key, String value) {
-        values.put(stored(key), switch (flaw) {
+        values.put(stored(key), kept(value));
+    }
+
+    private String kept(String value) {
+        return switch (flaw) {
+            case "decodes" -> new String(RawBytes.of(value), StandardCharsets.UTF_8);
             case "unsigned" -> value.replace("-", "");
             case "doubles" -> value.matches("-?\\d+") ? Long.toString((long) Double.parseDouble(value)) : value;
             case "omits-empty" -> value.isEmpty() ? null : value;
@@ -92,8 +134,8 @@ final class FlawedStore implements Store {
             case "latin-1" -> new String(value.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.ISO_8859_1);
             case "ends-at-nul" -> value.split("\0", 2)[0];
             case "cuts-values" -> value.substring(0, Math.min(4096, value.length()));
-            default -> value;
-        });
+            default -> RawBytes.text(RawBytes.of(value));
+        };
     }
 
     private String stored(String key) {

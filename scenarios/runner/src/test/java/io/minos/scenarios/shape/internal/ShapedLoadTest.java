@@ -8,11 +8,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.internal.evidence.ShapeEvidence;
 import io.minos.checker.internal.shape.Shape;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.internal.shape.ValueEncoding;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.client.internal.EncodedStore;
@@ -48,7 +50,8 @@ class ShapedLoadTest {
         "txn, text, trims", "register, unicode, latin-1", "txn, control, ends-at-nul", "register, 128KiB-values, cuts-values",
         "register, similar-keys, ignores-case", "txn, text-keys, ends-at-separator", "register, unicode-keys, normalizes",
         "txn, 1KiB-keys, cuts-keys", "txn, repeated-keys, first-write-wins", "bank, repeated-keys, reads-both-first",
-        "bank, wide-numbers, 32-bits", "counter, wide-numbers, 32-bits", "counter, decrements, unsigned"})
+        "bank, wide-numbers, 32-bits", "counter, wide-numbers, 32-bits", "counter, decrements, unsigned",
+        "register, bytes, decodes", "fifo-queue, text, trims", "total-queue, wide-numbers, doubles", "kafka, 128KiB-values, cuts-values"})
     @Tag("long")
     void only_its_shape_finds_a_flaw(String workload, String shape, String flaw) throws IOException {
         assertThat(anomalies(run(workload, Shapes.NONE, flaw))).isEmpty();
@@ -63,6 +66,33 @@ class ShapedLoadTest {
         assertThat(anomalies(judgement)).isEmpty();
         assertThat(judgement.checks()).filteredOn(check -> check.check().contains(workload)).isNotEmpty()
                 .allSatisfy(check -> assertThat(check.verdict()).as(check.reason()).isEqualTo(Verdict.VALID));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fifo-queue", "total-queue", "kafka"})
+    void messages_of_all_shapes_come_back(String workload) throws IOException {
+        assertThat(anomalies(run(workload, Shapes.ALL, ""))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rejects-lines, the value ~lines (shape text)", "rejects-large, values above", "rejects-blanks, a key that ends in"})
+    void a_store_that_rejects_a_declared_form_gets_no_pass(String flaw, String form) throws IOException {
+        assertThat(evidence(run("register", Shapes.ALL, flaw)).reason()).contains("writes with " + form);
+    }
+
+    @Test
+    void errors_that_hit_every_form_alike_are_no_rejection() throws IOException {
+        assertThat(evidence(run("register", Shapes.ALL, "rejects-half")).reason()).doesNotContain("writes with");
+    }
+
+    @Test
+    void the_evidence_names_the_shapes_that_no_write_had() throws IOException {
+        assertThat(evidence(run("counter", Shapes.of(List.of("text", "similar-keys", "decrements", "wide-numbers")), "")).facts())
+                .containsEntry(ShapeEvidence.UNREACHED, "text");
+    }
+
+    private static CheckResult evidence(Judgement judgement) {
+        return judgement.checks().stream().filter(check -> check.check().equals("evidence")).findFirst().orElseThrow();
     }
 
     @Test
@@ -114,6 +144,7 @@ class ShapedLoadTest {
                 .generator(f -> !f.equals(F.GUARDED_TXN)), scenario, accepted, random);
         ObjectNode facts = JsonNodeFactory.instance.objectNode();
         scenario.tellJudge(facts);
+        RunShapes.describe(scenario, accepted, facts);
         Path file = Files.createTempDirectory(directory, "run").resolve("history.jsonl");
         try (var history = HistoryWriter.create(file, facts)) {
             var store = new RecordedStore(history, new EncodedStore(new FlawedStore(flaw), new ValueEncoding()), "n1");

@@ -95,4 +95,4 @@ knownBugs:
     words: No address to connect
 
 # The default collation ignores case, accents and trailing blanks.
-accepts: [numbers, wide-numbers, empty, repeated-keys, decrements, 1MiB-values, 200B-keys]
+accepts: [numbers, wide-numbers, empty, repeated-values, repeated-keys, decrements, 1MiB-values, 200B-keys]

@@ -68,4 +68,4 @@ knownBugs:
     after: crash
 
 # The default collation ignores case, accents and trailing blanks.
-accepts: [numbers, wide-numbers, empty, repeated-keys, decrements, 1MiB-values, 200B-keys]
+accepts: [numbers, wide-numbers, empty, repeated-values, repeated-keys, decrements, 1MiB-values, 200B-keys]

@@ -61,4 +61,4 @@ logs:
 terms: {leader: primary}
 
 # A text cannot hold NUL.
-accepts: [numbers, wide-numbers, empty, text, unicode, similar-keys, text-keys, unicode-keys, repeated-keys, decrements, 1MiB-values, 1KiB-keys]
+accepts: [numbers, wide-numbers, empty, text, unicode, similar-keys, text-keys, unicode-keys, repeated-values, repeated-keys, decrements, 1MiB-values, 1KiB-keys]

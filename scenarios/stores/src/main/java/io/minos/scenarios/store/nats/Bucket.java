@@ -1,5 +1,6 @@
 package io.minos.scenarios.store.nats;
 
+import io.minos.checker.internal.shape.RawBytes;
 import io.minos.client.CallError;
 import io.minos.client.CallFailedException;
 import io.minos.scenarios.store.PrefixWatch;
@@ -141,13 +142,13 @@ final class Bucket implements AutoCloseable {
 
     long put(String key, String value) {
         KeyValue bucket = keyValue();
-        return send(true, () -> bucket.put(key, value));
+        return send(true, () -> bucket.put(key, RawBytes.of(value)));
     }
 
     /** @param revision that the key must have; 0 creates a key that was never written */
     long update(String key, String value, long revision) {
         KeyValue bucket = keyValue();
-        return send(true, () -> bucket.update(key, value, revision));
+        return send(true, () -> bucket.update(key, RawBytes.of(value), revision));
     }
 
     /** Sends the request of {@code KeyValue.delete}, which would not return its revision. */

@@ -1,9 +1,9 @@
 package io.minos.scenarios.store.nats;
 
 import io.minos.checker.history.Kv;
+import io.minos.checker.internal.shape.RawBytes;
 import io.nats.client.api.KeyValueEntry;
 import io.nats.client.api.KeyValueOperation;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,7 +32,7 @@ final class NatsKeys {
 
     /** Returns an entry as the history has it, in which a deletion has an empty value. */
     static Kv kv(KeyValueEntry entry) {
-        return new Kv(decode(entry.getKey()), Objects.requireNonNullElse(entry.getValueAsString(), ""), 0,
+        return new Kv(decode(entry.getKey()), entry.getValue() == null ? "" : RawBytes.text(entry.getValue()), 0,
                 entry.getRevision(), 0, 0);
     }
 

@@ -1,5 +1,6 @@
 package io.minos.scenarios.store.redis;
 
+import io.minos.checker.internal.shape.RawBytes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -16,7 +17,6 @@ import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
-import redis.clients.jedis.util.SafeEncoder;
 
 /** A connection to a server or a Sentinel. Nothing is sent twice. */
 final class Wire implements AutoCloseable {
@@ -39,7 +39,7 @@ final class Wire implements AutoCloseable {
 
     /** One command: null, a Long, a text, or a list of such. */
     Object ask(Command command, String... words) {
-        connection.sendCommand(command, words);
+        connection.sendCommand(command, encoded(List.of(words)));
         return decoded(connection.getOne());
     }
 
@@ -63,7 +63,7 @@ final class Wire implements AutoCloseable {
     Told together(List<List<String>> commands) {
         connection.sendCommand(Command.MULTI);
         connection.sendCommand(Command.ROLE);
-        commands.forEach(words -> connection.sendCommand(Command.valueOf(words.get(0)), words.subList(1, words.size()).toArray(String[]::new)));
+        commands.forEach(words -> connection.sendCommand(Command.valueOf(words.get(0)), encoded(words.subList(1, words.size()))));
         connection.sendCommand(Command.EXEC);
         List<Object> replies = connection.getMany(commands.size() + AROUND);
         for (Object reply : replies) {
@@ -76,7 +76,12 @@ final class Wire implements AutoCloseable {
     }
 
     private static Object decoded(Object reply) {
-        return SafeEncoder.encodeObject(reply);
+        return reply instanceof List<?> list ? list.stream().map(Wire::decoded).toList()
+                : reply instanceof byte[] bytes ? RawBytes.text(bytes) : reply;
+    }
+
+    private static byte[][] encoded(List<String> words) {
+        return words.stream().map(RawBytes::of).toArray(byte[][]::new);
     }
 
     /** Closes the socket from any thread, and returns whether it was open. */

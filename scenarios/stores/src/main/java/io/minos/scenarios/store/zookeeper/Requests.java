@@ -5,8 +5,8 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Seen;
+import io.minos.checker.internal.shape.RawBytes;
 import io.minos.client.operation.Answer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -118,7 +118,7 @@ final class Requests {
     }
 
     private void putEphemeral(LeaseAction.Put put) {
-        byte[] data = put.value().getBytes(StandardCharsets.UTF_8);
+        byte[] data = RawBytes.of(put.value());
         Op create = Op.create(path(put.key()), data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         Op update = Op.setData(path(put.key()), data, ANY_VERSION);
         boolean done = false;
@@ -163,7 +163,7 @@ final class Requests {
     /** @param unchanged whether what was seen must still be there; otherwise any value may be */
     private static Op put(String key, String value, Seen seen, boolean unchanged) {
         Kv kv = seen.kv();
-        byte[] data = value.getBytes(StandardCharsets.UTF_8);
+        byte[] data = RawBytes.of(value);
         return kv == null ? create(path(key), data) : Op.setData(path(key), data, unchanged ? version(kv) : ANY_VERSION);
     }
 
@@ -291,7 +291,7 @@ final class Requests {
     /** Versions of znodes begin with 0. */
     private Kv kv(String key, OpResult.GetDataResult found) {
         Stat stat = found.getStat();
-        return new Kv(key, new String(found.getData(), StandardCharsets.UTF_8), stat.getCzxid(), stat.getMzxid(), stat.getVersion() + 1L,
+        return new Kv(key, RawBytes.text(found.getData()), stat.getCzxid(), stat.getMzxid(), stat.getVersion() + 1L,
                 leaseOfSession.applyAsLong(stat.getEphemeralOwner()));
     }
 

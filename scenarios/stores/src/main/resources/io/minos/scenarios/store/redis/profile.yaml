@@ -48,4 +48,4 @@ terms:
     failover can lose acknowledged writes.
 
 # Keys and values are binary safe.
-accepts: [numbers, wide-numbers, empty, text, unicode, control, similar-keys, text-keys, unicode-keys, repeated-keys, 1MiB-values, 1KiB-keys]
+accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, text-keys, unicode-keys, repeated-values, repeated-keys, 1MiB-values, 1KiB-keys]

@@ -47,4 +47,4 @@ logs:
 terms: {from: [etcd]}
 
 # These are etcd's limits.
-accepts: [numbers, wide-numbers, empty, text, unicode, control, similar-keys, text-keys, unicode-keys, lease-moves, 700KiB-values, 1KiB-keys]
+accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, text-keys, unicode-keys, repeated-values, lease-moves, 700KiB-values, 1KiB-keys]

@@ -104,4 +104,4 @@ terms:
     so that it must see every earlier write.
 
 # jute.maxbuffer limits a whole request to just under 1 MiB.
-accepts: [numbers, wide-numbers, empty, text, unicode, control, similar-keys, text-keys, unicode-keys, 900KiB-values, 256B-keys]
+accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, text-keys, unicode-keys, repeated-values, 900KiB-values, 256B-keys]

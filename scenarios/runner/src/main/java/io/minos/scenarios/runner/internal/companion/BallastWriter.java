@@ -4,6 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.durability.BallastWorkload;
+import io.minos.checker.internal.shape.Shape;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.internal.shape.draw.ShapeDraw;
 import io.minos.client.Outcome;
@@ -18,7 +19,9 @@ import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.shape.internal.RunShapes;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
@@ -28,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class BallastWriter {
     private static final int WRITERS_MAX = 16;
     private static final int ERRORS_MAX = 10;
+    private static final int REPEATED_ONE_IN = 5;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final BallastWorkload ballast;
@@ -74,18 +78,21 @@ public final class BallastWriter {
     /** Earlier keys are changed between the new ones, so that the versions of a key lie far apart in a log. */
     private void writeKeys(int first, int stride) throws InterruptedException {
         long deadline = System.nanoTime() + ballast.within().toNanos();
+        Map<Integer, Action> repeats = new HashMap<>(); // By the step that changes their key.
         try {
             for (int i = 0; first + i * stride < ballast.keys() && abandoned.size() < ERRORS_MAX
                     && System.nanoTime() - deadline < 0; i++) {
-                put(first + i * stride, 0);
+                Action original = put(first + i * stride, 0);
+                if (shapes.draws(Shape.REPEATED_VALUES) && (first + i) % REPEATED_ONE_IN == 0) repeats.put(2 * i + 1, original);
                 int earlier = first + i / 2 * stride;
                 // Of eight earlier keys, two are overwritten, two deleted, and one is deleted and written again.
                 if (Set.of(3, 7, 11).contains(i % 16) && system.answers(F.DELETE)) {
-                    send(earlier, new Action.Delete(ballast.key(earlier), null, null));
+                    send(earlier, shapes.shaped(new Action.Delete(ballast.key(earlier)), ballast, false));
                 }
                 if (Set.of(5, 11, 15).contains(i % 16)) {
                     put(earlier, 1);
                 }
+                if (repeats.containsKey(i)) send(earlier, repeats.remove(i));
             }
         } finally {
             hangUp();
@@ -93,12 +100,14 @@ public final class BallastWriter {
     }
 
     /** The padding is random, so that compression does not undo it and no part of a value resembles another. */
-    private void put(int key, int version) throws InterruptedException {
+    private Action put(int key, int version) throws InterruptedException {
         long number = 2L * key + version;
         var value = new StringBuilder("b" + number);
         new SplittableRandom(number).ints(Math.max(0, ballast.valueBytes() - value.length()), 'a', 'z' + 1)
                 .forEach(value::appendCodePoint);
-        send(key, new Action.Write(ballast.key(key), value.toString()));
+        Action write = shapes.shaped(new Action.Write(ballast.key(key), value.toString()), ballast, false);
+        send(key, write);
+        return write;
     }
 
     private void send(int key, Action request) throws InterruptedException {
@@ -109,8 +118,7 @@ public final class BallastWriter {
             client.keepSession();
             process = ids.next();
         }
-        Outcome<Answer> outcome =
-                client.perform(process, Operation.request(shapes.shaped(request, ballast, false))).join();
+        Outcome<Answer> outcome = client.perform(process, Operation.request(request)).join();
         if (outcome.success().isEmpty()) {
             abandoned.add(key);
             hangUp();
