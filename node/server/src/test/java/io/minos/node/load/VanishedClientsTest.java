@@ -279,7 +279,6 @@ class VanishedClientsTest {
         int puts = FLOOD;
         Counting<PutResponse> outcome = new Counting<>();
         ChildNode.Held before = node.held();
-nobody is given up here
         try (Gate gate = new Gate(node.address())) {
             KVGrpc.KVStub kv = KVGrpc.newStub(connect(gate.port()));
             kv.put(put(VALUE_BYTES), outcome);
