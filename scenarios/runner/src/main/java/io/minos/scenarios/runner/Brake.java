@@ -10,6 +10,7 @@ import io.minos.scenarios.scenario.Abort;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ends an experiment that has gone too far, whose heal command has failed, or whose cluster has died: heals at once,
@@ -26,6 +27,8 @@ final class Brake {
     private boolean pulled;
     private long lookedNanos = System.nanoTime();
     private long aliveNanos = lookedNanos;
+    private long unblockedNanos = lookedNanos;
+    private @Nullable Boolean isCrashCertain;
 
     Brake(Abort condition, RunContext run, FaultSchedule schedule) {
         this.run = run;
@@ -42,6 +45,19 @@ final class Brake {
         return pulled;
     }
 
+    /** Returns whether the next fault waits for a dead node, which nothing starts before the load has ended. */
+    boolean isScheduleBlocked() {
+        return lookedNanos - unblockedNanos >= DEAD_NANOS;
+    }
+
+    /** Returns whether no further fault can come, and a crash has made the run INVALID. */
+    boolean isDecided() {
+        if (isCrashCertain == null && isScheduleBlocked()) {
+            isCrashCertain = FailFast.crashIn(run).isPresent();
+        }
+        return Boolean.TRUE.equals(isCrashCertain);
+    }
+
     private Optional<String> healFailed() {
         return run.notices.hasFailedCommand() ? Optional.of("a heal command failed, or its fault still shows")
                 : Optional.empty();
@@ -56,6 +72,9 @@ final class Brake {
         List<String> crashed = run.cluster.nodes().stream().filter(run.cluster::isCrashed).toList();
         if (crashed.size() <= run.cluster.nodes().size() / 2 || schedule.hasFault()) {
             aliveNanos = now;
+        }
+        if (crashed.isEmpty() || schedule.hasFault() || !schedule.awaitsRecovery()) {
+            unblockedNanos = now;
         }
         return now - aliveNanos < DEAD_NANOS ? Optional.empty()
                 : Optional.of("a majority of the nodes has crashed (" + String.join(", ", crashed) + ")");

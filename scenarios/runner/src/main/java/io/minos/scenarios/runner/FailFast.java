@@ -4,17 +4,18 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
-import io.minos.checker.history.HistoryReader;
+import io.minos.checker.history.History;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.scenarios.runner.internal.UnfinishedHistory;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -31,17 +32,17 @@ final class FailFast implements AutoCloseable {
     private static final Duration TIME_PER_CHECK = Duration.ofSeconds(2);
     private static final long WORDS_MAX = 4L << 20;
 
-    private final Path history;
+    private final RunContext run;
     private final Thread thread;
     private final Judge judge;
     private final LongSupplier workClock;
     private volatile @Nullable CheckResult violation;
     private volatile @Nullable String failure;
 
-    /** Begins to judge the file, which another thread appends to. */
-    FailFast(Path history, List<WorkloadDefinition> workloads) {
+    /** Begins to judge the history, which another thread appends to. */
+    FailFast(RunContext run, List<WorkloadDefinition> workloads) {
         judge = new Judge(FailFast::runUnlessClosed, TIME_PER_CHECK, WORDS_MAX).growing().withWorkloads(workloads);
-        this.history = history;
+        this.run = run;
         // A user's model runs on another thread or in another process, where this thread's clock does not see it.
         workClock = workloads.stream().anyMatch(CustomWorkload.class::isInstance) ? System::nanoTime
                 : ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime;
@@ -58,10 +59,16 @@ final class FailFast implements AutoCloseable {
     private void judgeUntilClosed() {
         try {
             long workNanos = 0;
+            Optional<CheckResult> suspected = Optional.empty();
             while (violation == null) {
                 TimeUnit.NANOSECONDS.sleep(Math.max(REST_MIN.toNanos(), REST_PER_WORK * workNanos));
                 long before = workClock.getAsLong();
-                violation = judge.firstViolation(HistoryReader.read(history)).orElse(null);
+                History soFar = run.historySoFar();
+                Optional<CheckResult> crash = UnfinishedHistory.crash(soFar, run.cluster.logs(), judge);
+                // The logs are newer than the history, so a crash counts once a later history has not excused it.
+                violation = suspected.isPresent() && crash.isPresent() ? crash.get()
+                        : judge.firstViolation(soFar).orElse(null);
+                suspected = crash;
                 workNanos = workClock.getAsLong() - before;
             }
         } catch (InterruptedException | CancellationException closed) {
@@ -69,6 +76,28 @@ final class FailFast implements AutoCloseable {
         } catch (RuntimeException | OutOfMemoryError e) {
             failure = e.toString();
         }
+    }
+
+    /** Returns a crash that no fault excuses. No fault may be injected meanwhile. */
+    static Optional<CheckResult> crashIn(RunContext run) {
+        if (run.cluster.nodes().stream().allMatch(node -> run.cluster.crashesNanos(node).isEmpty())) {
+            return Optional.empty();
+        }
+        run.recorder.flush();
+        return UnfinishedHistory.crash(run.historySoFar(), run.cluster.logs(),
+                new Judge(Runnable::run, TIME_PER_CHECK));
+    }
+
+    /** Returns whether a healed run ends without recovery and final reads, because a crash has decided it. */
+    static boolean endsAtCrash(RunContext run, LoadPhase.Result loaded) {
+        Optional<CheckResult> crash = crashIn(run).filter(any -> !UnfinishedHistory.mayBeCrashLoop(run.historySoFar()));
+        crash.filter(any -> loaded.whole() || !loaded.foundViolation()).ifPresent(found ->
+                run.recorder.record(Event.RUNNER, null, Event.Type.INFO, F.FAIL_FAST, note(found), null, null));
+        return crash.isPresent();
+    }
+
+    private static ObjectNode note(CheckResult found) {
+        return JsonNodeFactory.instance.objectNode().put("check", found.check()).put("reason", found.reason());
     }
 
     boolean hasFoundViolation() {
@@ -84,7 +113,7 @@ final class FailFast implements AutoCloseable {
         ObjectNode note = JsonNodeFactory.instance.objectNode();
         CheckResult found = violation;
         if (found != null && stoppedEarly) {
-            note.put("check", found.check()).put("reason", found.reason());
+            note = note(found);
         } else if (failure != null) {
             note.put("gaveUp", failure);
         }

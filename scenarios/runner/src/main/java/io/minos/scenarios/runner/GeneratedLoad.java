@@ -232,7 +232,9 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
                 finals.awaitLeasesEnd(workload.prefix(), workload.leases());
             }
         }
-        Thread.sleep(scenario.promises().waitBeforeFinalReads().toMillis());
+        if (!system.nodes().stream().allMatch(system::isCrashed)) {
+            Thread.sleep(scenario.promises().waitBeforeFinalReads().toMillis());
+        }
         finals.readFinalState(recovered);
         for (FinalOperations operations : ofOwnWorkloads) {
             finals.perform(operations);

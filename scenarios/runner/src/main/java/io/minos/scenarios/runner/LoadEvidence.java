@@ -2,7 +2,6 @@ package io.minos.scenarios.runner;
 
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
-import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.evidence.EnoughEvidence;
 import io.minos.checker.internal.evidence.LoadTally;
@@ -13,7 +12,6 @@ import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.WorkloadDefinition;
-import io.minos.reports.Reports;
 import io.minos.scenarios.load.AbortWatch;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.process.internal.GracePeriod;
@@ -97,7 +95,7 @@ final class LoadEvidence {
         boolean ample = tally.fewestAnswers() >= ANSWERS_AMPLE && tally.successes() >= SUCCESSES_AMPLE;
         if (ample || !hasWorkloads() || tally.requests() > REQUESTS_JUDGED_MAX) return Optional.empty();
         run.recorder.flush();
-        History soFar = HistoryReader.read(run.directory.resolve(Reports.HISTORY));
+        History soFar = run.historySoFar();
         List<CheckResult> results = new Judge(Runnable::run, TIME_PER_CHECK)
                 .judge(soFar, CheckSelection.forRun(soFar, CheckContext.NONE).checks()).checks();
         if (results.stream().anyMatch(result -> result.verdict() == Verdict.INVALID)) return Optional.empty();

@@ -1,7 +1,6 @@
 package io.minos.scenarios.runner;
 
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.reports.Reports;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.liveness.internal.LeakRounds;
 import io.minos.scenarios.load.Phase;
@@ -10,7 +9,6 @@ import io.minos.scenarios.runner.internal.schedule.FaultSchedule;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
 import io.minos.scenarios.runner.internal.schedule.ScheduleEvents;
 import io.minos.scenarios.scenario.Scenario;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,10 +36,11 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
         if (scenario.experiment().isBounded()) heal.faults().keepTo(scenario.experiment().nodesMax());
         load.connect(random);
         Result result = playRound(run, load, heal, scenario.faults());
-        if (result.whole() && scenario.majorityFirst()) heal.healMajority(load);
+        if (result.whole() && scenario.majorityFirst() && !run.progress.isTimeUp()) heal.healMajority(load);
         while (leaks.isPresent()) {
             heal.healAll(Phase.IDLE);
-            if (!result.whole() || run.notices.hasFailedCommand() || !load.liveness().get().endRound(leaks.get())) {
+            if (!result.whole() || run.notices.hasFailedCommand()
+                    || !load.liveness().get().endRound(leaks.get()) || run.progress.isTimeUp()) {
                 break;
             }
             run.phases.enter(Phase.LOAD);
@@ -55,27 +54,28 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
         var schedule = new FaultSchedule(specs, scenario.duration(), heal.faults(), clock,
                 ScheduleEvents.of(load.state(), run.progress::invocations, heal.faults()), run.progress::faults);
         heal.follow(schedule);
-        Path history = run.directory.resolve(Reports.HISTORY);
-        try (FailFast failFast = failsFast ? new FailFast(history, scenario.definitions()) : null) {
+        try (FailFast failFast = failsFast ? new FailFast(run, scenario.definitions()) : null) {
             var brake = new Brake(scenario.experiment().abort(), run, schedule);
             var stopped = new AtomicBoolean();
             BooleanSupplier isOver = () -> {
                 stopped.compareAndSet(false, brake.isPulled() || endsLoad.getAsBoolean()
                         || run.phases.hangs().filter(HangMonitor::hasStuckMember).isPresent()
                         || (failFast != null && failFast.hasFoundViolation()));
-                return stopped.get();
+                return stopped.get() || brake.isDecided() || run.progress.isTimeUp();
             };
+            BooleanSupplier isThrough = () -> isOver.getAsBoolean() || schedule.isThrough()
+                    || brake.isScheduleBlocked();
             double halfway = run.progress.invocations() + scenario.rate() * scenario.duration().toMillis() / 2_000;
             long end = clock.nanos() + scenario.duration().toNanos();
             load.workUntil(end, isOver);
-            if (!isOver.getAsBoolean() && !schedule.isThrough()) {
+            if (!isThrough.getAsBoolean()) {
                 run.phases.enter(Phase.OVERTIME);
                 run.progress.because("the load is longer than planned, so that every fault has its turn");
-                load.workUntil(end + Math.max(scenario.duration().toNanos(), OVERTIME.toNanos()),
-                        () -> isOver.getAsBoolean() || schedule.isThrough());
+                load.workUntil(end + Math.max(scenario.duration().toNanos(), OVERTIME.toNanos()), isThrough);
             }
             // A load that has fallen far behind its rate may not have come to a fault's trigger yet.
-            if (schedule.hasPendingFault() && !Place.of(scenario.cluster()).isAttached()) {
+            if (schedule.hasPendingFault() && !brake.isScheduleBlocked()
+                    && !Place.of(scenario.cluster()).isAttached()) {
                 load.workUntil(clock.nanos() + LoadEvidence.WITHIN.toNanos(),
                         () -> isOver.getAsBoolean() || run.progress.invocations() >= halfway
                                 || !(schedule.hasPendingFault() || schedule.hasFault()));
@@ -84,6 +84,9 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
             var result = new Result(!stopped.get(), failFast != null && failFast.hasFoundViolation());
             if (failFast != null) failFast.recordIn(run.recorder, stopped.get());
             return result;
+        } catch (InterruptedException e) {
+            schedule.abort();
+            throw e;
         }
     }
 }

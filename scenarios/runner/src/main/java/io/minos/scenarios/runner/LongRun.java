@@ -216,6 +216,7 @@ public final class LongRun {
                 healPhase.perform();
             }
             if (!run.canRecover()) return new LoadPhase.Result(false, loaded.foundViolation());
+            if (options.failFast() && FailFast.endsAtCrash(run, loaded)) return new LoadPhase.Result(false, true);
             boolean recovered = RecoveryPhase.perform(run.phases, load);
             if (recovered && loaded.whole()) evidence.complete();
             ReadBackPhase.perform(run.phases, load, recovered);

@@ -7,6 +7,7 @@ import io.minos.scenarios.load.AbortWatch;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,7 @@ public final class Progress {
     private volatile String remark = "";
     private final Consumer<String> notices;
     private volatile Runnable afterStop = () -> { };
+    private volatile BooleanSupplier timeUp = () -> false;
     private long rateAtNanos = startNanos;
     private long rateAtOk;
     private long rate;
@@ -44,6 +46,15 @@ public final class Progress {
     /** Sets what is called when the run has stopped its nodes, and only its judgement is left. */
     public void whenNodesStop(Runnable listener) {
         afterStop = listener;
+    }
+
+    /** Lets the load end early. The run then recovers and reads back as usual, and its later faults are missed. */
+    public void endLoadWhen(BooleanSupplier isTimeUp) {
+        timeUp = isTimeUp;
+    }
+
+    boolean isTimeUp() {
+        return timeUp.getAsBoolean();
     }
 
     void nodesStopped() {

@@ -105,7 +105,7 @@ public final class Run {
             } finally {
                 healPhase.perform();
             }
-            if (run.canRecover()) {
+            if (run.canRecover() && !(options.failFast() && FailFast.endsAtCrash(run, loaded))) {
                 boolean recovered = RecoveryPhase.perform(run.phases, load);
                 if (recovered && loaded.whole()) evidence.complete();
                 ReadBackPhase.perform(run.phases, load, recovered);

@@ -1,6 +1,8 @@
 package io.minos.scenarios.runner;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.History;
+import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.reports.Reports;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
@@ -61,6 +63,10 @@ final class RunContext implements Closeable {
 
     boolean hasBegunLoad() {
         return probe != null;
+    }
+
+    History historySoFar() {
+        return HistoryReader.read(directory.resolve(Reports.HISTORY));
     }
 
     boolean isRecording() {

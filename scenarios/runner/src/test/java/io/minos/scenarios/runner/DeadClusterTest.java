@@ -3,7 +3,11 @@ package io.minos.scenarios.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.events.ExitFacts;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.client.CallError;
@@ -23,8 +27,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -116,6 +125,84 @@ class DeadClusterTest {
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(judgement.experiment().abort().reason()).isEqualTo("a majority of the nodes has crashed (n1, n2)");
+    }
+
+    /** Its node n3 exits with this line when the load begins, and is started by the recovery. */
+    private static final class Crashing extends MemoryCluster {
+        private final String line;
+        private final int status;
+        private volatile boolean dead = true;
+
+        Crashing(String line, int status) {
+            this.line = line;
+            this.status = status;
+        }
+
+        @Override
+        public void start(Recorder recorder, ProcessIds ids) {
+            recorder.record(Event.RUNNER, null, Event.Type.INFO, F.NODE_STATE, ExitFacts.of(false, status)
+                    .writeTo(JsonNodeFactory.instance.objectNode().put("node", "n3")), null, null);
+        }
+
+        @Override
+        public void recover() {
+            dead = false;
+        }
+
+        @Override
+        public boolean isCrashed(String node) {
+            return dead && node.equals("n3");
+        }
+
+        @Override
+        public List<Long> crashesNanos(String node) {
+            return node.equals("n3") ? List.of(0L) : List.of();
+        }
+
+        @Override
+        @Nullable Outcome<Answer> intercept(String node, Operation operation) {
+            return isCrashed(node) ? Outcome.of(new CallError("refused", true, "")) : null;
+        }
+
+        @Override
+        public Map<String, Supplier<Stream<String>>> logs() {
+            return Map.of("n1", Stream::empty, "n2", Stream::empty, "n3", () -> Stream.of(line));
+        }
+    }
+
+    private Judgement run(MemoryCluster cluster, String fields, boolean failFast, Progress progress) throws Exception {
+        Scenario scenario = ScenarioFile.parse("test", "name: dead\nworkloads: [{kind: register}]\n" + fields);
+        var options = new Options(scenario, 1, "./minos run", directory, false, failFast, Duration.ofSeconds(30));
+        return new Run(options, cluster, (recorder, random) -> new RunTest.Idle(), progress).perform();
+    }
+
+    @Test
+    void fail_fast_ends_the_run_at_a_panic_without_a_recovery() throws Exception {
+        var cluster = new Crashing("panic: nil map", 2);
+
+        assertThat(run(cluster, "duration: 10m", true, new Progress()).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(cluster.dead).isTrue();
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"panic: nil map, 2, 10m, false, INVALID", "shutting down, 143, 1s, true, UNKNOWN"})
+    void no_fault_waits_for_the_recovery_of_a_dead_node(String line, int status, String duration, boolean failFast,
+            Verdict verdict) throws Exception {
+        var cluster = new Crashing(line, status);
+        String faults = "faults: [{kind: pause, target: n1, at: 100ms, for: 100ms, when: {recovered: true}}]";
+
+        assertThat(run(cluster, faults + "\nduration: " + duration, failFast, new Progress()).verdict())
+                .isEqualTo(verdict);
+        assertThat(cluster.dead).isFalse();
+    }
+
+    @Test
+    void a_load_whose_time_is_up_is_read_back_and_judged() throws Exception {
+        var progress = new Progress();
+        progress.endLoadWhen(() -> progress.invocations() > 100);
+
+        assertThat(run(new MemoryCluster(), "duration: 10m", false, progress).verdict()).isEqualTo(Verdict.VALID);
     }
 
     @Test

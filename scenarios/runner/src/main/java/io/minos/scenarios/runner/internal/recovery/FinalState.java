@@ -78,8 +78,8 @@ public final class FinalState implements LoadDriver {
      */
     public void awaitLeasesEnd(String prefix, Duration timeToLive) throws InterruptedException {
         long deadline = System.nanoTime() + timeToLive.plus(LEASES_END_WITHIN).toNanos();
-        List<String> nodes = system.nodes();
-        for (int look = 0; !recovery.hasLostQuorum() && System.nanoTime() < deadline; look++) {
+        List<String> nodes = recoveredNodes();
+        for (int look = 0; !nodes.isEmpty() && !recovery.hasLostQuorum() && System.nanoTime() < deadline; look++) {
             Optional<Answer> answer = client.attempt(nodes.get(look % nodes.size()), Operation.request(new Action.Range(prefix)));
             if (answer.isPresent() && answer.get().told() instanceof Action.Range range && range.kvs() != null && range.kvs().stream().allMatch(kv -> kv.lease() == 0)) {
                 return;
@@ -119,7 +119,7 @@ public final class FinalState implements LoadDriver {
                 task -> Daemons.start("final-reads", task))).toList();
         for (FinalReads.FinalRead read : due) {
             if (!recovery.down().contains(read.node())) {
-                readUntil(deadline, () -> readOnce(read.node(), read.operation()))
+                readUntil(read.node(), deadline, () -> readOnce(read.node(), read.operation()))
                         .ifPresent(answer -> keep.accept(read, answer));
             }
         }
@@ -133,7 +133,7 @@ public final class FinalState implements LoadDriver {
      */
     private Map<String, Map<String, Answer>> readBallast() throws InterruptedException {
         Map<String, Map<String, Answer>> states = new ConcurrentSkipListMap<>();
-        List<String> nodes = system.nodes().stream().filter(node -> !recovery.down().contains(node)).toList();
+        List<String> nodes = recoveredNodes();
         boolean compared = system.answers(new Operation.FinalRead(SystemUnderTest.OWN_PREFIX, true))
                 && !system.notJudged().contains(new Convergence().name());
         var turns = new ReentrantReadWriteLock(true);
@@ -158,11 +158,15 @@ public final class FinalState implements LoadDriver {
         return states;
     }
 
+    private List<String> recoveredNodes() {
+        return system.nodes().stream().filter(node -> !recovery.down().contains(node)).toList();
+    }
+
     private Optional<Answer> readHolding(Lock lock, Duration patience, FinalReads.FinalRead read)
             throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            return readUntil(System.nanoTime() + patience.toNanos(), () -> client
+            return readUntil(read.node(), System.nanoTime() + patience.toNanos(), () -> client
                     .send(read.node(), system::connectDirectly, ProbeClient.READ_TIMEOUT, read.operation())
                     .join().success());
         } finally {
@@ -203,9 +207,11 @@ public final class FinalState implements LoadDriver {
         return byNode.values().stream().map(answer -> List.of(new HashSet<>(kvs(answer.told())), shared ? 0L : answer.facts().revision())).distinct().count() <= 1;
     }
 
-    private Optional<Answer> readUntil(long deadline, Supplier<Optional<Answer>> read) throws InterruptedException {
+    /** Nothing starts a node that crashes now, so it is not asked again. */
+    private Optional<Answer> readUntil(String node, long deadline, Supplier<Optional<Answer>> read)
+            throws InterruptedException {
         Optional<Answer> answer = read.get();
-        while (answer.isEmpty() && System.nanoTime() < deadline) {
+        while (answer.isEmpty() && !system.isCrashed(node) && System.nanoTime() < deadline) {
             Thread.sleep(ProbeClient.REST_MILLIS);
             answer = read.get();
         }

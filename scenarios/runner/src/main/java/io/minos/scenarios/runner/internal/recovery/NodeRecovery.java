@@ -30,12 +30,14 @@ public final class NodeRecovery {
     private final Set<String> down = recovery.down();
     /** How often each node had crashed when the recovery began. */
     private final Map<String, Integer> crashesBefore = new HashMap<>();
+    /** Whether the recovery has ended with a node in a crash loop. */
+    private volatile boolean hasDeadNode;
     private int written;
 
     /** @param timeout of a request that goes by the way clients go */
     public NodeRecovery(Duration timeout, SystemUnderTest system, Recorder recorder, ProcessIds ids) {
         this.system = system;
-        client = new ProbeClient(timeout, system, recorder, ids, this::hasLostQuorum);
+        client = new ProbeClient(timeout, system, recorder, ids, this::isHopeless);
     }
 
     public ProbeClient client() {
@@ -53,6 +55,7 @@ public final class NodeRecovery {
      * @return whether every node served
      */
     public boolean awaitRecovery() throws InterruptedException {
+        hasDeadNode = false;
         reads.settle();
         recovery.begin(system.nodes());
         down.forEach(node -> crashesBefore.put(node, system.crashesNanos(node).size()));
@@ -67,6 +70,7 @@ public final class NodeRecovery {
             probe();
             recovery.settle().forEach(this::readBack);
         }
+        hasDeadNode = down.stream().anyMatch(this::isInCrashLoop);
         return down.isEmpty();
     }
 
@@ -163,6 +167,12 @@ public final class NodeRecovery {
     /** Returns whether a majority is dead for good, so that nothing is left to wait for. */
     public boolean hasLostQuorum() {
         return down.stream().filter(this::isInCrashLoop).count() > system.nodes().size() / 2;
+    }
+
+    /** Returns whether a request is sent only for the record, because nodes that it needs are dead for good. */
+    private boolean isHopeless(String node, Operation request) {
+        boolean isGivenUp = hasDeadNode && down.contains(node);
+        return request.asked().serializable() ? isGivenUp && isInCrashLoop(node) : isGivenUp || hasLostQuorum();
     }
 
     private boolean isInCrashLoop(String node) {

@@ -14,31 +14,31 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
+import java.util.function.BiPredicate;
 
 /** Sends and records single requests, each under a new process id. */
 public final class ProbeClient {
     public static final Duration READ_WITHIN = Duration.ofSeconds(30);
     public static final long REST_MILLIS = 100;
     static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
-    /** For a request that needs a quorum, when a majority is dead for good. */
-    private static final Duration NO_QUORUM_TIMEOUT = Duration.ofSeconds(1);
+    /** For a request that needs nodes which are dead for good. */
+    private static final Duration HOPELESS_TIMEOUT = Duration.ofSeconds(1);
 
     private final Duration timeout;
     private final SystemUnderTest system;
     private final Recorder recorder;
     private final ProcessIds ids;
-    private final BooleanSupplier lostQuorum;
+    private final BiPredicate<String, Operation> isHopeless;
     /** By node, the direct connection on which the last request succeeded. Connecting costs more than most requests. */
     private final Map<String, RecordedStore> connections = new ConcurrentHashMap<>();
 
     ProbeClient(Duration timeout, SystemUnderTest system, Recorder recorder, ProcessIds ids,
-            BooleanSupplier lostQuorum) {
+            BiPredicate<String, Operation> isHopeless) {
         this.timeout = timeout;
         this.system = system;
         this.recorder = recorder;
         this.ids = ids;
-        this.lostQuorum = lostQuorum;
+        this.isHopeless = isHopeless;
     }
 
     /** Opens a connection by the way clients go, for a series of requests. The caller closes the connection. */
@@ -61,7 +61,7 @@ public final class ProbeClient {
 
     CompletableFuture<Outcome<Answer>> send(String node, BiFunction<String, Duration, Store> connection,
             Duration timeout, Operation operation) {
-        Duration within = !operation.asked().serializable() && lostQuorum.getAsBoolean() ? NO_QUORUM_TIMEOUT : timeout;
+        Duration within = isHopeless.test(node, operation) ? HOPELESS_TIMEOUT : timeout;
         var client = new RecordedStore(recorder, connection.apply(node, within), node);
         return client.perform(ids.next(), operation).whenComplete((outcome, failure) -> client.disconnect());
     }
@@ -71,7 +71,7 @@ public final class ProbeClient {
     }
 
     public Outcome<Answer> sendDirectly(String node, Operation operation) {
-        if (lostQuorum.getAsBoolean()) {
+        if (isHopeless.test(node, operation)) {
             return send(node, system::connectDirectly, READ_TIMEOUT, operation).join();
         }
         Outcome<Answer> outcome = connections

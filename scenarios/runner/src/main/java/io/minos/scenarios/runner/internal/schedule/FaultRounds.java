@@ -211,6 +211,10 @@ final class FaultRounds {
                 .map(one -> new MajorityHeal.OpenFault(one.spec(), one.fault().targets(), one.fault()::heal));
     }
 
+    boolean awaitsRecovery() {
+        return awaitingRecovery.isPresent();
+    }
+
     boolean anyInForce() {
         return !inForce.isEmpty();
     }

@@ -34,6 +34,7 @@ public final class FaultSchedule {
         private volatile boolean through;
         private volatile boolean inForce;
         private volatile boolean pending;
+        private volatile boolean awaitsRecovery;
         private volatile String shown = "";
 
         Lane(List<FaultSpec> specs, Faults all, ClusterState state, Duration load) {
@@ -55,6 +56,7 @@ public final class FaultSchedule {
                     rounds.next(() -> ended);
                     inForce = rounds.anyInForce();
                     pending = rounds.neverInjected().stream().anyMatch(spec -> !spec.optional());
+                    awaitsRecovery = rounds.awaitsRecovery();
                     afterRound.run();
                     through = rounds.areThrough();
                     clock.sleepUntil(startNanos + period.toNanos());
@@ -134,6 +136,11 @@ public final class FaultSchedule {
     /** Returns whether a fault is being injected, is in force or is being healed. */
     public boolean hasFault() {
         return lanes.stream().anyMatch(lane -> lane.inForce || lane.faults.isInjecting());
+    }
+
+    /** Returns whether the next fault waits until every node serves. */
+    public boolean awaitsRecovery() {
+        return timed.awaitsRecovery;
     }
 
     /** Heals everything now, whatever is under way, and injects nothing more. */
