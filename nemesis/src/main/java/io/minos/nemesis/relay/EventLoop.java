@@ -1,6 +1,7 @@
 package io.minos.nemesis.relay;
 
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.nemesis.internal.threads.Waits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,6 +56,7 @@ public final class EventLoop implements AutoCloseable {
     public EventLoop(String name) throws IOException {
         selector = Selector.open();
         thread = Daemons.named(name).newThread(this::serve);
+        ProcessorMeter.assignToProxies(thread);
         thread.start();
     }
 

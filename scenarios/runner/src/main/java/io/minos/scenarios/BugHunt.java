@@ -65,7 +65,7 @@ public final class BugHunt {
         return new BugHunt(Optional.of(scenario.toString()), List.of());
     }
 
-    /** Starts no run after this time. It is half an hour if {@link #runs} is not set either. */
+    /** Ends the hunt after this time. It is half an hour if {@link #runs} is not set either. */
     public BugHunt timeLimit(Duration limit) {
         time = Optional.of(limit);
         return this;

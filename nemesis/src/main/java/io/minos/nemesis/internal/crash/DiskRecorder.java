@@ -3,6 +3,7 @@ package io.minos.nemesis.internal.crash;
 import io.minos.nemesis.disk.Mounts;
 import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.nemesis.process.Commands;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -52,6 +53,7 @@ public final class DiskRecorder {
         builder.environment().keySet().removeIf(name -> name.startsWith("PERL"));
         builder.environment().put("LC_ALL", "C");
         recorder = builder.start();
+        ProcessorMeter.assign(recorder, ProcessorMeter.Role.RECORDERS);
         recorder.getOutputStream().write((pid + "\n").getBytes(StandardCharsets.US_ASCII));
         recorder.getOutputStream().flush();
         reading = new FutureTask<>(() -> {

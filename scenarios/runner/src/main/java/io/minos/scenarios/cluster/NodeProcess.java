@@ -3,6 +3,7 @@ package io.minos.scenarios.cluster;
 import io.minos.checker.internal.profile.LineKind;
 import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.profile.OlderProfiles;
+import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.ProcessTable;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
@@ -91,6 +92,7 @@ class NodeProcess {
         builder.environment().keySet().removeAll(unset);
         TiedProcess started = launch(builder, secrets.get());
         process = started;
+        ProcessorMeter.assign(started.root(), ProcessorMeter.Role.NODES);
         started.root().onExit().thenAccept(ended -> exited(started));
         return true;
     }

@@ -21,8 +21,11 @@ final class DeadlineThread<T> {
         }
     }
 
+    private static final Duration POLL = Duration.ofMillis(200);
+
     private final FutureTask<T> task;
     private final Thread thread;
+    private final long startNanos = System.nanoTime();
 
     DeadlineThread(String name, Callable<T> step) {
         task = new FutureTask<>(step);
@@ -36,13 +39,31 @@ final class DeadlineThread<T> {
      */
     T await(Duration deadline, Duration grace) throws ExecutionException, InterruptedException {
         try {
-            return task.get(deadline.toNanos(), TimeUnit.NANOSECONDS);
+            return task.get(deadline.minus(age()).toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             var hung = new HungException(deadline);
             hung.setStackTrace(thread.getStackTrace());
             stop(grace);
             throw new ExecutionException(hung);
         }
+    }
+
+    /** Returns whether the step has ended, after a short wait for that. */
+    boolean awaitBriefly() throws InterruptedException {
+        thread.join(POLL.toMillis());
+        return isDone();
+    }
+
+    Duration age() {
+        return Duration.ofNanos(System.nanoTime() - startNanos);
+    }
+
+    void interrupt() {
+        thread.interrupt();
+    }
+
+    void join(Duration grace) throws InterruptedException {
+        thread.join(grace.toMillis());
     }
 
     private void stop(Duration grace) throws InterruptedException {

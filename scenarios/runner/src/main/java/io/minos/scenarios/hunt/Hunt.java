@@ -1,12 +1,15 @@
 package io.minos.scenarios.hunt;
 
+import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
 import io.minos.scenarios.scenario.Passwords;
+import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignState;
@@ -30,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -46,6 +50,8 @@ public final class Hunt implements AutoCloseable {
     public static final long PREPARATION_SEED = 0;
     /** More failures in a row than chance explains: the store does not start, or the disk is full. */
     static final int FAILURES_IN_A_ROW_MAX = 3;
+    /** A hunt with less time than this needs all of it for its runs. */
+    private static final Duration PREPARED_FROM = Duration.ofMinutes(1);
 
     /**
      * How a hunt measures and bounds time.
@@ -65,6 +71,10 @@ public final class Hunt implements AutoCloseable {
         private final long startNanos;
         private Optional<DrawnScenario> scenario = Optional.empty();
         private volatile boolean hasNodes = true;
+        private volatile long stoppedNanos;
+        /** Whether it still had its nodes when the time was up. */
+        private volatile boolean late;
+        private volatile boolean cut;
         private volatile @Nullable Throwable failure;
         private volatile boolean ended;
 
@@ -82,9 +92,12 @@ public final class Hunt implements AutoCloseable {
     private final Timing timing;
     /** Guards the directory and the fields below. {@link #perform} holds it except while it waits for a step. */
     private final ReentrantLock lock = new ReentrantLock();
+    private final Baseline baseline;
+    private final ProcessorMeter processors = new ProcessorMeter();
     private HuntLimits limits;
+    private volatile HuntClock clock;
     private volatile boolean stopped;
-    private volatile String status = "";
+    private volatile String status;
     private volatile boolean stuck;
     private final List<DeadlineThread<?>> steps = new ArrayList<>();
     private final List<OpenRun> open = new ArrayList<>();
@@ -99,6 +112,11 @@ public final class Hunt implements AutoCloseable {
         this.limits = limits;
         this.console = console;
         this.timing = timing;
+        HuntState hunt = directory.state();
+        baseline = hunt.triage().baseline();
+        markNanos = timing.nanos().getAsLong();
+        clock = new HuntClock(timing.nanos(), hunt.spent(), limits.time());
+        status = HuntText.status(hunt, limits);
     }
 
     /**
@@ -130,6 +148,44 @@ public final class Hunt implements AutoCloseable {
     /** Lets the time limit count from now. Call it before {@link #perform}, on the same thread. */
     public void extend() {
         limits = limits.longerBy(directory.state().spent());
+        clock = new HuntClock(timing.nanos(), clock.spent(), limits.time());
+        status = HuntText.status(directory.state(), limits);
+    }
+
+    /** Returns whether the runs under way have to end their loads. Any thread may ask. */
+    public boolean isTimeUp() {
+        return clock.isTimeUp();
+    }
+
+    public boolean hasTimeToPrepare() {
+        return clock.hasLeft(PREPARED_FROM);
+    }
+
+    /**
+     * Performs a run that prepares the hunt, within the hunt's time.
+     *
+     * @param run its directory
+     * @throws ExecutionException if it failed or was cut off; it may have a violation to {@link #adopt} all the same
+     */
+    public <T> T prepare(Path run, Scenario scenario, Callable<T> work)
+            throws ExecutionException, InterruptedException {
+        var preparation = new OpenRun(PREPARATION_SEED, timing.nanos().getAsLong());
+        var step = new DeadlineThread<>("hunt-run", work);
+        try {
+            if (cutsOff(preparation, step, run, scenario)) {
+                throw new ExecutionException(new TimeoutException("the hunt's time ran out"));
+            }
+            return await(step, scenario.expectedRunTime());
+        } catch (InterruptedException e) {
+            DeadlineThread.stopAll(List.of(step), timing.grace());
+            throw e;
+        } finally {
+            addEffort(HuntEffort.ofPhase("learning", since(preparation.startNanos)));
+        }
+    }
+
+    private void addEffort(HuntEffort phases) {
+        directory.addEffort(phases.plus(new HuntEffort(0, Map.of(), processors.take())));
     }
 
     /** Returns the seeds of a shard. Those of different shards are disjoint, whichever first seed each has. */
@@ -140,7 +196,7 @@ public final class Hunt implements AutoCloseable {
 
     /** Returns one line with the runs an hour, the coverage and the findings. */
     public String status() {
-        return status;
+        return HuntText.time(clock.spent()) + status;
     }
 
     /**
@@ -161,6 +217,7 @@ public final class Hunt implements AutoCloseable {
             Files.copy(scenario, Files.createDirectories(run).resolve(HuntDirectory.SCENARIO));
             DrawnScenario prepared = stored(PREPARATION_SEED, Optional.empty());
             HuntedRun adopted = directory.end(PREPARATION_SEED, Optional.of(prepared), took, limits.keepHistories());
+            markNanos = timing.nanos().getAsLong();
             HuntText.ofRun(adopted, took, directory.state(), directory.path()).forEach(console);
             foundNew |= !HuntText.newFindings(adopted, directory.state()).isEmpty();
         } finally {
@@ -193,7 +250,7 @@ public final class Hunt implements AutoCloseable {
             console.accept(HuntText.opening(directory.state(), directory.path()));
             UntestedFaults.onThisMachine(directory.state().subject().machineLacks()).forEach(console);
             status = HuntText.status(directory.state(), limits);
-            markNanos = timing.nanos().getAsLong();
+            directory.replaceEffort(directory.state().effort().plus(HuntEffort.outsideRuns(sinceMark())));
             String why = hunt(jobs);
             return stopped ? Optional.empty() : Optional.of(HuntResult.of(directory.state(), directory.path(), why));
         } catch (IOException | InterruptedException | RuntimeException e) {
@@ -259,8 +316,7 @@ public final class Hunt implements AutoCloseable {
         } else if (foundNew && limits.failFast()) {
             return Optional.of("--fail-fast ended the hunt at a new finding.");
         }
-        Duration unrecorded = open.isEmpty() ? Duration.ZERO : since(markNanos);
-        return limits.isTimeUp(directory.state(), unrecorded) ? Optional.of("The time is up.") : Optional.empty();
+        return clock.isTimeUp() ? Optional.of("The time is up.") : Optional.empty();
     }
 
     /** As in a campaign, a run that an earlier process left without a judgement is done again first. */
@@ -284,27 +340,53 @@ public final class Hunt implements AutoCloseable {
             DrawnScenario drawn = runner.draw(seed);
             run.scenario = Optional.of(drawn);
             directory.writeScenario(seed, drawn);
-            Duration expected = drawn.scenario().expectedRunTime();
             DeadlineThread<Path> step = start("hunt-run", () -> {
-                runner.run(file, seed, () -> {
-                    run.hasNodes = false;
-                    news.release();
-                });
+                runner.run(file, seed, () -> nodesStopped(run));
                 return file;
             });
-            Daemons.start("hunt-deadline", () -> supervise(run, step, expected));
+            Daemons.start("hunt-deadline", () -> supervise(run, step, drawn.scenario()));
         } catch (RuntimeException e) {
             run.failure = e;
             run.ended = true;
         }
     }
 
-    private void supervise(OpenRun run, DeadlineThread<?> step, Duration expected) {
+    private void nodesStopped(OpenRun run) {
+        if (run.hasNodes) {
+            run.stoppedNanos = timing.nanos().getAsLong();
+            run.late = clock.isTimeUp();
+            run.hasNodes = false;
+            news.release();
+        }
+    }
+
+    /** Follows a run for as long as it has nodes, and returns whether it was cut off at the time limit. */
+    private boolean cutsOff(OpenRun run, DeadlineThread<?> step, Path place, Scenario scenario)
+            throws ExecutionException, InterruptedException {
+        Duration deadline = timing.deadline().apply(scenario.expectedRunTime());
+        // The checks of Maelstrom's workloads need a whole history.
+        while (!scenario.cluster().isMaelstrom() && !step.awaitBriefly() && step.age().compareTo(deadline) < 0) {
+            Optional<CutRun> cut = run.hasNodes && clock.isOverrun() ? CutRun.of(place, baseline) : Optional.empty();
+            if (cut.isPresent() && !stopped) {
+                run.cut = true;
+                cut.get().end(step, timing.grace(), scenario, baseline);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void supervise(OpenRun run, DeadlineThread<?> step, Scenario scenario) {
         try {
-            await(step, expected);
+            if (!cutsOff(run, step, directory.place(run.seed), scenario)) {
+                await(step, scenario.expectedRunTime());
+            }
         } catch (ExecutionException | InterruptedException e) {
             run.failure = Objects.requireNonNullElse(e.getCause(), e);
         } finally {
+            if (run.hasNodes) {
+                run.late = clock.isTimeUp();
+            }
             run.ended = true;
             news.release();
         }
@@ -313,20 +395,32 @@ public final class Hunt implements AutoCloseable {
     private void recordEndedRuns() throws IOException {
         for (OpenRun run : open.stream().filter(each -> each.ended).toList()) {
             open.remove(run);
+            measure(run);
             Throwable failure = run.failure;
             if (failure != null) {
                 writeFailure(failure, directory.place(run.seed));
+            } else if (run.late && directory.judgement(run.seed)
+                    .map(judged -> !judged.failed() && baseline.verdict(judged) == Verdict.UNKNOWN).orElse(run.cut)) {
+                directory.drop(run.seed, sinceMark());
+                console.accept("The time ran out before seed " + run.seed + " had a verdict, so it does not count.");
+                continue;
             }
             HuntedRun recorded = directory.end(run.seed, run.scenario, sinceMark(), limits.keepHistories());
             HuntState after = directory.state();
             HuntText.ofRun(recorded, since(run.startNanos), after, directory.path()).forEach(console);
             status = HuntText.status(after, limits);
-            if (after.runsEnded() % HuntText.RUNS_PER_STATUS == 0) {
-                console.accept(status);
-            }
             failuresInARow = recorded.ending() == Ending.FAILED ? failuresInARow + 1 : 0;
             foundNew |= !HuntText.newFindings(recorded, after).isEmpty();
         }
+    }
+
+    private void measure(OpenRun run) {
+        Duration judging = run.hasNodes ? Duration.ZERO : since(run.stoppedNanos);
+        clock.judged(judging);
+        boolean sweeps = run.scenario.filter(drawn -> !drawn.scenario().sweep().isZero()).isPresent();
+        addEffort(HuntEffort.ofPhase("judging", judging).plus(HuntEffort.ofRun(
+                directory.place(run.seed).resolve(Reports.HISTORY), since(run.startNanos).minus(judging),
+                sweeps ? "sweep" : "other")));
     }
 
     /** What a run wrote about its own failure stays, unless it only reacted to the deadline. */
@@ -371,6 +465,7 @@ public final class Hunt implements AutoCloseable {
             return;
         }
         findingUnderWay = null;
+        addEffort(HuntEffort.ofPhase("shrinking", since(markNanos)));
         Map<String, String> files = new LinkedHashMap<>();
         output.files().forEach((title, file) -> files.put(title, out.relativize(file).toString()));
         directory.endShrinking(finding,
@@ -426,7 +521,7 @@ public final class Hunt implements AutoCloseable {
         news.release();
         lock.lock();
         try {
-            List<OpenRun> unjudged = open.stream().filter(run -> !directory.isJudged(run.seed)).toList();
+            List<OpenRun> unjudged = open.stream().filter(run -> run.cut || !directory.isJudged(run.seed)).toList();
             DeadlineThread.stopAll(steps, timing.grace());
             for (OpenRun run : unjudged) {
                 directory.discard(run.seed);
@@ -441,6 +536,7 @@ public final class Hunt implements AutoCloseable {
 
     @Override
     public void close() {
+        processors.close();
         directory.close();
     }
 }

@@ -40,6 +40,7 @@ final class HuntDirectory implements AutoCloseable {
     private final long firstSeed;
     private final Map<String, HuntedRun> runs = new LinkedHashMap<>();
     private final Map<String, ShrunkFinding> shrunk = new TreeMap<>();
+    private HuntEffort effort = HuntEffort.NONE;
 
     private HuntDirectory(Path directory, CampaignDirectory campaign, HuntSubject subject, long firstSeed) {
         this.directory = directory;
@@ -97,6 +98,9 @@ final class HuntDirectory implements AutoCloseable {
     }
 
     private void load() throws IOException {
+        if (Files.exists(directory.resolve(HuntJson.FILE))) {
+            effort = HuntJson.origin(directory).effortSoFar();
+        }
         campaign.campaign().runs().forEach(run -> runs.put(run.name(), read(run)));
         for (Path finding : FileTrees.entries(directory.resolve(FINDINGS))) {
             if (Files.exists(finding.resolve(ShrunkFinding.FILE))) {
@@ -124,7 +128,7 @@ final class HuntDirectory implements AutoCloseable {
         }
     }
 
-    private Optional<Judgement> judgement(long seed) {
+    Optional<Judgement> judgement(long seed) {
         return Optional.of(place(seed).resolve(Reports.RESULT)).filter(Files::exists).map(JudgementFile::read);
     }
 
@@ -142,7 +146,7 @@ final class HuntDirectory implements AutoCloseable {
 
     HuntState state() {
         return new HuntState(subject, firstSeed, campaign.campaign(), List.copyOf(runs.values()), campaign.triage(),
-                Map.copyOf(shrunk), campaign.coverage(), campaign.untested());
+                Map.copyOf(shrunk), campaign.coverage(), campaign.untested(), effort);
     }
 
     /** Returns the seeds of runs that were judged just before the process was killed, and so lack their features. */
@@ -193,6 +197,24 @@ final class HuntDirectory implements AutoCloseable {
     void discard(long seed) throws IOException {
         Files.deleteIfExists(place(seed).resolve(Reports.RESULT));
         FileTrees.delete(place(seed));
+    }
+
+    /** Removes a run that the time limit has kept from a verdict. A longer hunt draws its seed again. */
+    void drop(long seed, Duration took) throws IOException {
+        discard(seed);
+        runs.remove(CampaignRun.drawnName(seed));
+        campaign.dropDrawn(seed);
+        replaceEffort(effort.plus(HuntEffort.outsideRuns(took)));
+    }
+
+    /** It is written with the next change. */
+    void addEffort(HuntEffort more) {
+        effort = effort.plus(more);
+    }
+
+    void replaceEffort(HuntEffort all) throws IOException {
+        effort = all;
+        write();
     }
 
     /** Returns the finding's new, empty directory. */

@@ -27,7 +27,13 @@ final class HuntJson {
             .enable(SerializationFeature.INDENT_OUTPUT).disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /** The fields that are read back. */
-    record Origin(int formatVersion, long firstSeed, HuntSubject subject, @Nullable JsonNode counts) {
+    record Origin(int formatVersion, long firstSeed, HuntSubject subject, @Nullable JsonNode counts,
+            @Nullable HuntEffort effort) {
+        /** An older hunt has not measured any. */
+        HuntEffort effortSoFar() {
+            return effort == null ? HuntEffort.NONE : effort;
+        }
+
         long runs() {
             return counts == null ? 0 : counts.properties().stream().mapToLong(each -> each.getValue().asLong()).sum();
         }
@@ -63,7 +69,8 @@ final class HuntJson {
                 .putPOJO("triage", TriageJson.of(hunt.triage())).put("sentence", HuntText.verdict(hunt))
                 .put("shard", hunt.campaign().shard().toString()).put("firstSeed", hunt.firstSeed())
                 .put("spentMillis", hunt.spent().toMillis()).put("shrinkingMillis", hunt.spentShrinking().toMillis())
-                .put("runsPerHour", hunt.runsPerHour()).putPOJO("counts", hunt.campaign().counts());
+                .put("runsPerHour", hunt.runsPerHour()).putPOJO("counts", hunt.campaign().counts())
+                .putPOJO("effort", hunt.effort());
         ArrayNode findings = json.putArray("findings");
         hunt.fresh().forEach(finding -> findings.add(finding(hunt, finding)));
         hunt.known().stream().filter(finding -> finding.item().finding().knownBug() == null)

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * When a hunt ends, and what it keeps. Time and runs are totals, across resumptions.
  *
- * @param time no run begins after it
+ * @param time the hunt ends within seconds of it
  * @param runs at most {@link Suite#RUNS_MAX}
  * @param shrink the most that one finding is shrunk for; zero turns shrinking off
  * @param failFast whether the first new finding ends the hunt
@@ -29,11 +29,6 @@ public record HuntLimits(Optional<Duration> time, int runs, Duration shrink, boo
 
     HuntLimits longerBy(Duration more) {
         return new HuntLimits(time.map(more::plus), runs, shrink, failFast, keepHistories);
-    }
-
-    /** @param unrecorded the time since the last step ended */
-    boolean isTimeUp(HuntState hunt, Duration unrecorded) {
-        return time.filter(limit -> hunt.spent().plus(unrecorded).compareTo(limit) >= 0).isPresent();
     }
 
     /** Returns how long the next finding may be shrunk; empty if too little is left. */

@@ -70,6 +70,8 @@ public final class HuntMerge {
         }
         try (var directory = HuntDirectory.open(out, first.subject(), joined, OptionalLong.empty(), first::firstSeed,
                 baseline)) {
+            directory.replaceEffort(hunts.values().stream().map(Origin::effortSoFar)
+                    .reduce(HuntEffort.NONE, HuntEffort::plus));
             return HuntResult.of(directory.state(), out, "The hunts are joined.");
         }
     }

@@ -23,9 +23,9 @@ import java.util.stream.Collectors;
  * @param shrunk by the names of their directories
  */
 record HuntState(HuntSubject subject, long firstSeed, CampaignState campaign, List<HuntedRun> runs, Triage triage,
-        Map<String, ShrunkFinding> shrunk, ApiCoverage apiCoverage, UntestedFaults untested) {
+        Map<String, ShrunkFinding> shrunk, ApiCoverage apiCoverage, UntestedFaults untested, HuntEffort effort) {
     Duration spent() {
-        return spentRunning().plus(spentShrinking());
+        return spentRunning().plus(spentShrinking()).plusMillis(effort.otherMillis());
     }
 
     Duration spentRunning() {

@@ -22,9 +22,6 @@ import java.util.TreeMap;
 
 /** What a hunt says on the console. The page and {@code hunt.json} use the same sentences. */
 final class HuntText {
-    /** A log has no line that changes, so the status is also printed after so many runs. */
-    static final int RUNS_PER_STATUS = 10;
-
     private static final int COLUMN_WIDTH = 34;
     private static final String INDENT = "    ";
 
@@ -39,10 +36,10 @@ final class HuntText {
                                 + " and " + time(hunt.spent()));
     }
 
-    /** It fits into 80 columns, since a terminal cannot rewrite a line that wraps. */
+    /** Follows the time spent. Both fit into 80 columns, since a terminal cannot rewrite a line that wraps. */
     static String status(HuntState hunt, HuntLimits limits) {
         FeatureCoverage coverage = hunt.coverage();
-        return time(hunt.spent()) + limits.time().map(limit -> " of " + time(limit)).orElse("") + ": "
+        return limits.time().map(limit -> " of " + time(limit)).orElse("") + ": "
                 + Units.count(hunt.runsEnded(), "run") + ", " + hunt.runsPerHour() + " an hour, "
                 + coverage.reached().size() + "/" + coverage.possible().size() + " features, "
                 + hunt.triage().counts();

@@ -261,6 +261,12 @@ public final class CampaignDirectory implements AutoCloseable {
         return begin(drawn.name());
     }
 
+    /** Takes a run that has not ended out of a hunt. */
+    public void dropDrawn(long seed) {
+        campaign = campaign.withRuns(without(CampaignRun.drawnName(seed)).toList());
+        write();
+    }
+
     private Stream<CampaignRun> without(String name) {
         return campaign.runs().stream().filter(run -> !run.name().equals(name));
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.internal.assertion.AssertionCoverage;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Anomaly;
@@ -31,6 +32,8 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The course of a hunt. */
 @Timeout(120)
@@ -50,6 +53,63 @@ class HuntTest extends HuntFixture {
         assertThat(run(41).resolve("scenario.yaml")).hasContent(FakeHuntRunner.DRAWN.text());
         assertThat(printed()).contains("seed 41  VALID    20 s  swarm ",
                 "VALID: No violation was found in 6 checked runs.");
+    }
+
+    @Test
+    void a_run_that_the_time_limit_leaves_undecided_does_not_count_but_its_time_does() throws Exception {
+        runner.behaviours.put(3L, ending(Verdict.UNKNOWN));
+
+        assertThat(hunt(minutes(1, 0))).isZero();
+        assertThat(hunt(minutes(1, 0))).isZero();
+
+        assertThat(run(3)).doesNotExist();
+        assertThat(runner.performed).containsExactly(1L, 2L, 3L);
+        assertThat(json().path("spentMillis").asLong()).isEqualTo(60_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"all is well, 0", "panic: nil map, 1"})
+    void a_run_that_overruns_the_limit_is_judged_as_it_was_before_its_nodes_were_killed(String logged, int findings)
+            throws Exception {
+        runner.behaviours.put(2L, (run, seed) -> {
+            Path log = Files.writeString(Files.createDirectory(run.resolve("nodes")).resolve("n1.log"), logged + "\n");
+            writePhases(run);
+            runner.nanos.addAndGet(Duration.ofSeconds(30).toNanos());
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException nodesAreKilled) {
+                violating("gap").perform(run, seed);
+                Files.writeString(log, "panic: my peer is gone\n");
+            }
+        });
+
+        assertThat(hunt(minutes(1, 0))).isEqualTo(findings);
+        assertThat(json().path("findings")).hasSize(findings).allMatch(found -> found.toString().contains("nil map"));
+    }
+
+    private static void writePhases(Path run) throws IOException {
+        Files.writeString(run.resolve("history.jsonl"), """
+                {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"nodes":["n1"]}}
+                {"index":1,"time":2000000000,"process":"runner","type":"info","f":"phase","value":{"name":"load"}}
+                {"index":2,"time":9000000000,"process":"runner","type":"info","f":"phase","value":{"name":"heal"}}
+                {"index":3,"ti""");
+    }
+
+    @Test
+    void the_effort_adds_up_across_resumptions_also_of_a_hunt_that_has_measured_none() throws Exception {
+        hunt(runs(1));
+        Files.writeString(out.resolve("hunt.json"), ((ObjectNode) json()).without("effort").toString());
+        for (int count = 2; count <= 3; count++) {
+            runner.behaviours.put((long) count, (run, seed) -> {
+                ending(Verdict.VALID).perform(run, seed);
+                writePhases(run);
+            });
+            hunt(runs(count));
+        }
+
+        assertThat(json().at("/effort/secondsByPhase"))
+                .hasToString("{\"judging\":0.0,\"load\":14.0,\"other\":22.0,\"setup\":4.0}");
+        assertThat(json().at("/effort/processorSeconds").has("minos")).isTrue();
     }
 
     @Test

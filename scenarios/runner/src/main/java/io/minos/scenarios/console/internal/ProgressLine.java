@@ -1,10 +1,13 @@
 package io.minos.scenarios.console.internal;
 
+import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.runner.Progress;
 import io.minos.scenarios.runner.ProgressPrinter;
 import java.io.Closeable;
 import java.io.PrintWriter;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Progress, for the person who watches: on a terminal one line that changes, which takes what {@link PlainText} shows and does not do. */
 public final class ProgressLine {
     private static final String CLEAR = "\r\u001b[K";
+    private static final long PLAIN_SECONDS = 10;
     private static final AtomicBoolean TAKEN = new AtomicBoolean();
 
     private static volatile java.io.@Nullable Console console;
@@ -29,11 +33,22 @@ public final class ProgressLine {
         return new ProgressPrinter(line, terminal == null ? out : terminal.writer(), terminal != null);
     }
 
-    /** Shows this line on a terminal, and nowhere else. Until it is closed, no run shows its own progress there. */
-    public static Closeable exclusive(Supplier<String> line) {
+    /**
+     * Shows this line on a terminal. Until it is closed, no run shows its own progress there.
+     *
+     * @param out gets the line every {@value #PLAIN_SECONDS} seconds where there is no terminal
+     */
+    public static Closeable exclusive(Supplier<String> line, PrintWriter out) {
         var terminal = console;
         if (terminal == null) {
-            return () -> { };
+            Thread plain = Daemons.start("progress", () -> Waits.unlessInterrupted(() -> {
+                while (true) {
+                    TimeUnit.SECONDS.sleep(PLAIN_SECONDS);
+                    out.println(line.get());
+                    out.flush();
+                }
+            }));
+            return plain::interrupt;
         }
         TAKEN.set(true);
         var printer = new ProgressPrinter(line, terminal.writer(), true);

@@ -63,6 +63,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -94,6 +96,7 @@ public final class DrawnRuns implements HuntRunner {
     private volatile ScenarioDraw draw;
     private Optional<Path> previous = Optional.empty();
     private int jobs = 1;
+    private BooleanSupplier isTimeUp = () -> false;
 
     private DrawnRuns(RunEnvironment environment, Scenario subject, List<Integer> nodeCounts,
             List<String> otherVersions, Map<String, String> set, boolean failFast) {
@@ -209,7 +212,7 @@ public final class DrawnRuns implements HuntRunner {
 
     /** Aims the faults {@code io-point} at the store's points, which are learned once for each build. */
     private void learnIoPoints(Hunt hunt, HuntSubject store, Path directory, Consumer<String> console)
-            throws IOException {
+            throws IOException, InterruptedException {
         if (!draw.possible().contains(Feature.of(FaultKind.IO_POINT))) {
             return; // the hunt lists it among what it cannot reach, with the reason
         }
@@ -222,16 +225,19 @@ public final class DrawnRuns implements HuntRunner {
         if (kept.isPresent()) {
             console.accept("Using the I/O points that an earlier hunt learned from this build.");
             kept.get().write(file);
+        } else if (!Files.exists(file) && !hunt.hasTimeToPrepare()) {
+            console.accept("There is too little time to learn the store's I/O points, so io-point aims at any call.");
         } else if (!Files.exists(file)) {
             console.accept("Learning the store's I/O points, which takes about 15 s.");
             long startNanos = System.nanoTime();
             try {
-                IoPoints learned = IoPointLearning.cached(environment, subject, directory);
+                IoPoints learned = hunt.prepare(directory.resolve(IoPointLearning.RUN), subject,
+                        () -> IoPointLearning.cached(environment, subject, directory));
                 // A violation may have cut the run short, and the next hunt must be able to find it too.
                 if (!isInvalid(directory.resolve(IoPointLearning.RUN).resolve(Reports.RESULT))) {
                     cache.ifPresent(entry -> entry.write(learned));
                 }
-            } catch (IOException | RuntimeException e) {
+            } catch (ExecutionException | RuntimeException e) {
                 console.accept("No I/O points were learned, so io-point aims at any call: " + FailureLog.line(e));
             }
             clearLearningRun(hunt, directory, Duration.ofNanos(System.nanoTime() - startNanos));
@@ -289,7 +295,8 @@ public final class DrawnRuns implements HuntRunner {
         RunSeries.Part run = new RunRequest(environment).failFast(failFast)
                 .unsegmented(scenarioFile.toString(), seed);
         try (var transcript = PlainText.on(Console.on(Files.newOutputStream(directory.resolve(TRANSCRIPT)), UTF_8))) {
-            run.perform(directory, transcript, usesOtherHosts() ? () -> { } : nodesStopped);
+            run.perform(directory, transcript,
+                    new RunControl(usesOtherHosts() ? () -> { } : nodesStopped, isTimeUp, true));
         }
         Optional.of(directory.resolve(Reports.RESULT)).filter(Files::exists)
                 .ifPresent(result -> speed.observe(JudgementFile.read(result).performance()));
@@ -360,10 +367,11 @@ public final class DrawnRuns implements HuntRunner {
         try (var hunt = Hunt.open(directory, store, shard, seed, RunRequest::freshSeed, this, limits,
                         environment.baseline(), line -> print(line, terminal));
                 var interruption = new Interruption(terminal, () -> stopped(hunt) + resumption);
-                var status = ProgressLine.exclusive(hunt::status)) {
+                var status = ProgressLine.exclusive(hunt::status, terminal)) {
             if (previous.isPresent()) {
                 hunt.extend();
             }
+            isTimeUp = hunt::isTimeUp;
             learnIoPoints(hunt, store, directory, line -> print(line, terminal));
             result = hunt.perform(jobs);
         }

@@ -76,7 +76,7 @@ public final class IoPointLearning {
                 .toString();
         new PlannedRun(environment, Plan.of(scenario, program, false), 1, SEED, again, program, Optional.empty(), false,
                 false, RunRequest.TIME_PER_CHECK, scenario)
-                .perform(run, new PrintWriter(Writer.nullWriter()));
+                .perform(run, new PrintWriter(Writer.nullWriter()), RunControl.ABANDONABLE);
         IoPoints points = IoPoints.ofTraces(run.resolve("commands"));
         if (points.points().isEmpty()) {
             throw new ScenarioException("the store changed no file in the data directory that Minos gave it; see " + run);

@@ -54,6 +54,11 @@ public record MaelstromSession(RunEnvironment environment, MaelstromScenario sce
 
     @Override
     public Judgement perform(Path directory, PrintWriter terminal) {
+        return perform(directory, terminal, RunControl.NONE);
+    }
+
+    @Override
+    public Judgement perform(Path directory, PrintWriter terminal, RunControl control) {
         Scenario planned = scenario.plan().scenario();
         MaelstromProgram program = scenario.program();
         environment.logInto(directory);
@@ -65,7 +70,7 @@ public record MaelstromSession(RunEnvironment environment, MaelstromScenario sce
         try (var interruption = new Interruption(terminal,
                 () -> "the nodes are stopped, and what was recorded is in " + directory)) {
             judgement = run(new Options(planned, seed, again, directory, keep, false, RunRequest.TIME_PER_CHECK,
-                    written), terminal);
+                    written), terminal, control);
         } catch (HarnessFailure ofProgram) {
             FailureLog.written(ofProgram, directory); // a campaign reads the reason there
             throw ofProgram;
@@ -79,13 +84,16 @@ public record MaelstromSession(RunEnvironment environment, MaelstromScenario sce
         return judgement;
     }
 
-    private Judgement run(Options options, PrintWriter terminal) throws Exception {
+    private Judgement run(Options options, PrintWriter terminal, RunControl control) throws Exception {
         if (file.isPresent()) {
             ScenarioCopy.write(options.directory(), file.get());
         } else {
             ScenarioCopy.write(options.directory(), options.scenario(), seed);
         }
         var progress = ProgressLine.withNotices(terminal);
+        if (scenario.program().test().availability() == 0) { // A share of successes holds only for the whole load.
+            progress.endLoadWhen(control.isTimeUp());
+        }
         List<String> followed = logging.stderr() ? scenario.program().names() : List.of();
         try (var follower = new NodeLogFollower(options.directory().resolve(RunLogs.NODES), followed, terminal::println);
                 var run = scenario.open(options, progress);

@@ -2,6 +2,7 @@ package io.minos.scenarios.launch.internal;
 
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.cluster.BypassRestart;
 import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
@@ -14,6 +15,7 @@ import io.minos.scenarios.runner.LongRun;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
+import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
@@ -28,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
 
 /**
  * One scenario with one seed, against real processes.
@@ -54,11 +57,11 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
 
     @Override
     public Judgement perform(Path directory, PrintWriter terminal) {
-        return perform(directory, terminal, () -> { });
+        return perform(directory, terminal, RunControl.NONE);
     }
 
     @Override
-    public Judgement perform(Path directory, PrintWriter terminal, Runnable nodesStopped) {
+    public Judgement perform(Path directory, PrintWriter terminal, RunControl control) {
         PrintWriter out = RootlessRun.isChild() ? new PrintWriter(Writer.nullWriter()) : terminal;
         List<String> remarks = new ArrayList<>(plan.differences());
         if (segments > 1) {
@@ -71,7 +74,7 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
             try (var interruption = new Interruption(out, () -> "the nodes are stopped, and what was recorded is in " + directory)) {
                 var spec = new ClusterSpec(program, plan.scenario(), recording(directory).resolve("nodes"), toxiproxy,
                         new SplittableRandom(seed).split());
-                judgement = placeCluster(RootlessRun.inherited(spec), directory, terminal, nodesStopped);
+                judgement = placeCluster(RootlessRun.inherited(spec), directory, terminal, control);
                 saveScenario(directory, judgement, out); // not before: a second JVM needs an empty directory
             }
             return narration.end(judgement);
@@ -81,7 +84,7 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
     }
 
     /** Runs in this JVM, or in a second one if namespaces need that. A bypass of the proxies leads here again. */
-    private Judgement placeCluster(ClusterSpec spec, Path directory, PrintWriter terminal, Runnable nodesStopped)
+    private Judgement placeCluster(ClusterSpec spec, Path directory, PrintWriter terminal, RunControl control)
             throws Exception {
         if (RootlessRun.isNeededFor(spec.cluster())) {
             return environment.ownsProcess() ? RootlessRun.perform(spec, options(directory), terminal)
@@ -92,15 +95,24 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
             throw new ScenarioException("a long run cannot be swept; remove sweep, or shorten the run");
         }
         return BypassRestart.perform(sweeps ? spec.withPowerCuts() : spec, terminal::println,
-                cluster -> environment.supervise(() -> sweeps ? sweep(cluster, directory, terminal)
-                        : run(cluster, options(directory), terminal, nodesStopped), cluster),
-                inNamespaces -> placeCluster(inNamespaces, directory, terminal, nodesStopped));
+                cluster -> supervise(control, () -> sweeps ? sweep(cluster, directory, terminal, control)
+                        : run(cluster, options(directory), terminal, control), cluster),
+                inNamespaces -> placeCluster(inNamespaces, directory, terminal, control));
     }
 
-    private Judgement run(ManagedCluster cluster, Options options, PrintWriter terminal, Runnable nodesStopped)
+    /** Commands and faults on other hosts may outlast the nodes, so they are healed in order. */
+    private Judgement supervise(RunControl control, Callable<Judgement> run, ManagedCluster cluster) throws Exception {
+        boolean endsWithNodes = !plan.scenario().faultKinds().contains(FaultKind.COMMAND)
+                && plan.scenario().cluster().hosts().map(Hosts::areNamespaces).orElse(true);
+        return control.mayAbandon() && endsWithNodes ? Interrupts.heeding(run, cluster)
+                : environment.supervise(run, cluster);
+    }
+
+    private Judgement run(ManagedCluster cluster, Options options, PrintWriter terminal, RunControl control)
             throws Exception {
         var progress = ProgressLine.withNotices(terminal);
-        progress.whenNodesStop(nodesStopped);
+        progress.whenNodesStop(control.nodesStopped());
+        progress.endLoadWhen(control.isTimeUp());
         try (var printer = ProgressLine.printer(progress::line, terminal)) {
             if (segments > 1) {
                 return new LongRun(plan, options, segments, cluster, progress, line -> {
@@ -112,10 +124,12 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
         }
     }
 
-    private Judgement sweep(ManagedCluster cluster, Path directory, PrintWriter terminal) throws Exception {
+    private Judgement sweep(ManagedCluster cluster, Path directory, PrintWriter terminal, RunControl control)
+            throws Exception {
         var sweep = new RecoverySweep(plan, options(recording(directory)),
                 new RecoverySweep.Limits(plan.scenario().sweep(), RecoverySweep.STATES_MAX, true, false),
                 environment.baseline(), new SweepConsole(terminal));
+        sweep.endWhen(control.isTimeUp());
         sweep.perform(cluster);
         cluster.close();
         return sweep.moveTo(directory);
@@ -127,7 +141,8 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
 
     /** Returns where the cluster runs, which for a sweep is not where the result goes. */
     private Path recording(Path directory) {
-        return plan.scenario().sweep().isZero() ? directory : directory.resolve("sweep").resolve(RecoverySweep.RECORDING);
+        return plan.scenario().sweep().isZero() ? directory
+                : directory.resolve(RecoverySweep.IN_RUN).resolve(RecoverySweep.RECORDING);
     }
 
     /** A full disk must not turn a violation into a failure of Minos. */

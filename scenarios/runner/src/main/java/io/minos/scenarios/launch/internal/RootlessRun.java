@@ -2,6 +2,7 @@ package io.minos.scenarios.launch.internal;
 
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
@@ -83,7 +84,9 @@ public final class RootlessRun {
         try {
             var errors = new FutureTask<>(() -> child.errorReader(StandardCharsets.UTF_8).lines().toList());
             new Thread(errors, "rootless-errors").start();
-            child.inputReader(StandardCharsets.UTF_8).lines().forEach(terminal::println);
+            // Reading a pipe cannot be interrupted.
+            Daemons.start("rootless-output",
+                    () -> child.inputReader(StandardCharsets.UTF_8).lines().forEach(terminal::println)).join();
             return exitCode(child.waitFor(), errors.get(), directory);
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());

@@ -52,8 +52,7 @@ public final class RunSeries {
         /** @param directory new, and this run's own */
         Judgement perform(Path directory, PrintWriter terminal);
 
-        /** @param nodesStopped may be called before the judgement, as soon as another cluster can start */
-        default Judgement perform(Path directory, PrintWriter terminal, Runnable nodesStopped) {
+        default Judgement perform(Path directory, PrintWriter terminal, RunControl control) {
             return perform(directory, terminal);
         }
     }

@@ -19,7 +19,7 @@ public record ShrinkRuns(RunEnvironment environment) implements ScenarioRunner {
     public Judgement run(Path file, Path directory, boolean failFast) {
         RunRequest request = new RunRequest(environment).failFast(failFast);
         return request.unsegmented(file.toString(), request.scenario(file.toString()).seed().orElseThrow())
-                .perform(directory, new PrintWriter(Writer.nullWriter()));
+                .perform(directory, new PrintWriter(Writer.nullWriter()), RunControl.ABANDONABLE);
     }
 
     /** @throws ScenarioException if the store of a run is no longer here, or is another version now */

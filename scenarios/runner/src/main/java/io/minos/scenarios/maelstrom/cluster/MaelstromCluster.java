@@ -14,6 +14,7 @@ import io.minos.nemesis.cluster.Messages;
 import io.minos.nemesis.cluster.Nodes;
 import io.minos.nemesis.cluster.Processes;
 import io.minos.nemesis.disk.StoppedFiles;
+import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.HostProcess;
 import io.minos.scenarios.cluster.ClusterLifecycle;
@@ -139,6 +140,7 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
             Path data = Files.createDirectories(data(node));
             TalkingProgram process = TalkingProgram.start(program.command(), log(node), program.directory(),
                     Map.of(MaelstromProgram.DATA_VARIABLE, data.toString()));
+            ProcessorMeter.assign(process.process(), ProcessorMeter.Role.NODES);
             running.put(node, NodeProgram.awaitingInit(node, process, log(node), network, failure::fail));
             recordState(node, "started", "pid " + process.process().pid());
         }

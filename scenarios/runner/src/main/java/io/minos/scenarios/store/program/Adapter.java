@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.internal.response.Responses;
 import io.minos.client.CallError;
+import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.Message;
@@ -51,7 +52,9 @@ final class Adapter implements Closeable {
      * @throws IOException it does not begin
      */
     static Adapter start(List<String> command, Path log, String node, String client, List<String> nodes) throws IOException {
-        var adapter = new Adapter(node, client, log, TalkingProgram.start(command, log));
+        TalkingProgram program = TalkingProgram.start(command, log);
+        ProcessorMeter.assign(program.process(), ProcessorMeter.Role.ADAPTERS);
+        var adapter = new Adapter(node, client, log, program);
         try {
             ObjectNode init = Message.body("init").put("node_id", node);
             nodes.forEach(init.putArray("node_ids")::add);

@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -40,10 +41,12 @@ import java.util.stream.Stream;
 public final class RecoverySweep {
     /** The directory of the recorded run, in the sweep's. */
     public static final String RECORDING = "recording";
+    public static final String STATES = "states";
+    /** The sweep's directory in that of a run which sweeps, until it has ended. */
+    public static final String IN_RUN = "sweep";
     public static final int STATES_MAX = 10_000;
     /** An earlier crash leaves the checks nothing to judge. */
     private static final int OPERATIONS_MIN = 30;
-    private static final String STATES = "states";
     private static final String NOT_SWEPT = "No crash state was tried, because the recorded run has a violation of its"
             + " own. Another seed or other workloads may avoid it.";
     private static final String SAVED_LOGS = "recording-logs";
@@ -72,6 +75,7 @@ public final class RecoverySweep {
     private final Display display;
     private List<RecordedDisk> disks = List.of();
     private long originNanos;
+    private BooleanSupplier isTimeUp = () -> false;
     private Optional<SweepResult> ended = Optional.empty();
 
     /** @param options of the recorded run, whose directory is {@link #RECORDING} in the sweep's */
@@ -121,6 +125,11 @@ public final class RecoverySweep {
         }
     }
 
+    /** Sets a further reason to end the recorded load, and to begin no more states. */
+    public void endWhen(BooleanSupplier timeUp) {
+        isTimeUp = timeUp;
+    }
+
     /** Prints the findings of a sweep that has been performed. */
     public void conclude() throws IOException {
         if (ended.isPresent()) {
@@ -151,6 +160,7 @@ public final class RecoverySweep {
 
     private Judgement record(ManagedCluster cluster) throws IOException, InterruptedException {
         return display.follow(progress -> new Run(plan, options, cluster, (recorder, random) -> {
+            progress.endLoadWhen(isTimeUp);
             originNanos = ((HistoryWriter) recorder).originNanos();
             return Faults.of(cluster.nemesis(recorder, random));
         }, progress));
@@ -186,7 +196,7 @@ public final class RecoverySweep {
         var result = new SweepResult(options.command(), points.count(), notes(journals, toNanos), doubts, baseline);
         display.print("The recorded run has " + Quantity.of(points.count(), "crash point") + ".");
         long endNanos = System.nanoTime() + limits.time().toNanos();
-        while (result.size() < limits.states() && System.nanoTime() - endNanos < 0
+        while (result.size() < limits.states() && System.nanoTime() - endNanos < 0 && !isTimeUp.getAsBoolean()
                 && !result.isInexact() && !(limits.failFast() && result.hasNewFinding())) {
             Optional<ClusterCrash> crash = points.next();
             if (crash.isEmpty()) {

@@ -51,7 +51,7 @@ public final class HuntCommand extends StoreCommand {
     private List<String> targets = List.of();
 
     @Option(names = "--time-limit", paramLabel = "TIME",
-            description = "Start no new run after this much time, summed over all invocations (default: 30m; no limit "
+            description = "End the hunt after this much time, summed over all invocations (default: 30m; no limit "
                     + "with --runs).")
     private @Nullable String timeLimit;
 

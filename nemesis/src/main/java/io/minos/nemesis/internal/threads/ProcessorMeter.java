@@ -1,0 +1,117 @@
+package io.minos.nemesis.internal.threads;
+
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.WeakHashMap;
+
+/**
+ * Measures the processor time of this JVM and of all that it starts, by role. A role is sampled, so the last moments of
+ * a process count as {@code other}, and those of a thread as {@code minos}. Thread-safe.
+ */
+public final class ProcessorMeter implements AutoCloseable {
+    public enum Role { MINOS, PROXIES, NODES, ADAPTERS, RECORDERS, OTHER }
+
+    private static final long SAMPLE_MILLIS = 500;
+    /** Linux's USER_HZ is 100. */
+    private static final long NANOS_PER_TICK = 10_000_000;
+    /** The places of utime and cutime in {@code /proc/PID/stat}, after the name. The system's time follows each. */
+    private static final int OWN = 11;
+    private static final int OF_ENDED_CHILDREN = 13;
+    /** By process or thread. */
+    private static final Map<Object, Role> ROLES = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private final Map<Object, Long> sampledNanos = new WeakHashMap<>();
+    private final Map<Role, Long> nanos = new EnumMap<>(Role.class);
+    private final Thread sampler;
+    private long ownNanos;
+    private long childrenNanos;
+
+    public ProcessorMeter() {
+        take();
+        sampler = Daemons.start("processor-meter", () -> Waits.unlessInterrupted(() -> {
+            while (true) {
+                Thread.sleep(SAMPLE_MILLIS);
+                sample();
+            }
+        }));
+    }
+
+    /** Counts a process and its descendants for this role. */
+    public static void assign(Process process, Role role) {
+        ROLES.put(process, role);
+    }
+
+    public static void assignToProxies(Thread thread) {
+        ROLES.put(thread, Role.PROXIES);
+    }
+
+    /** Returns the seconds since the last call, by the names of the roles. */
+    public synchronized Map<String, Double> take() {
+        sample();
+        long self = ProcessHandle.current().pid();
+        long own = statNanos(self, OWN);
+        long children = treeNanos(self) - own;
+        long proxies = nanos.getOrDefault(Role.PROXIES, 0L);
+        long assigned = nanos.values().stream().mapToLong(Long::longValue).sum() - proxies;
+        nanos.put(Role.MINOS, own - ownNanos - proxies);
+        nanos.put(Role.OTHER, children - childrenNanos - assigned);
+        ownNanos = own;
+        childrenNanos = children;
+        Map<String, Double> seconds = new TreeMap<>();
+        nanos.forEach((role, used) -> seconds.put(role.name().toLowerCase(Locale.ROOT), Math.max(0, used) / 1e9));
+        nanos.clear();
+        return seconds;
+    }
+
+    private synchronized void sample() {
+        Map<Object, Role> roles = new HashMap<>();
+        ROLES.forEach(roles::put);
+        roles.forEach((user, role) -> {
+            long now = user instanceof Process process ? (process.isAlive() ? treeNanos(process.pid()) : 0)
+                    : ManagementFactory.getThreadMXBean().getThreadCpuTime(((Thread) user).getId());
+            nanos.merge(role, Math.max(0, now - sampledNanos.getOrDefault(user, 0L)), Long::sum);
+            sampledNanos.merge(user, Math.max(0, now), Math::max);
+        });
+    }
+
+    /** Walking down costs less than {@link ProcessHandle#descendants}, which reads every process of the machine. */
+    private static long treeNanos(long pid) {
+        long sum = statNanos(pid, OWN) + statNanos(pid, OF_ENDED_CHILDREN);
+        for (String task : Objects.requireNonNullElse(new File("/proc/" + pid + "/task").list(), new String[0])) {
+            for (String child : read(pid, "task/" + task + "/children").split(" ", -1)) {
+                sum += child.isBlank() ? 0 : treeNanos(Long.parseLong(child));
+            }
+        }
+        return sum;
+    }
+
+    private static long statNanos(long pid, int field) {
+        String stat = read(pid, "stat");
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
+        return fields.length <= field + 1 ? 0
+                : (Long.parseLong(fields[field]) + Long.parseLong(fields[field + 1])) * NANOS_PER_TICK;
+    }
+
+    private static String read(long pid, String file) {
+        try (var in = new FileInputStream("/proc/" + pid + "/" + file)) {
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+        } catch (IOException ended) {
+            return "";
+        }
+    }
+
+    @Override
+    public void close() {
+        sampler.interrupt();
+    }
+}

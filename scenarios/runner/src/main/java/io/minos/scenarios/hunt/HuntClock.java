@@ -1,0 +1,56 @@
+package io.minos.scenarios.hunt;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/** Says when the runs of a hunt have to end, so that their verdicts are there at its time limit. Thread-safe. */
+final class HuntClock {
+    /** About what the heal, the recovery and the final reads take. */
+    private static final Duration AFTER_LOAD = Duration.ofSeconds(10);
+    private static final Duration OVERRUN = Duration.ofSeconds(5);
+    /** Runs end early by at most one part in so many of the limit. */
+    private static final int PARTS_PER_MARGIN = 6;
+
+    private final LongSupplier nanos;
+    private final long originNanos;
+    private final Optional<Duration> limit;
+    private final AtomicLong judgingNanosMax = new AtomicLong();
+
+    /** @param spent before this process */
+    HuntClock(LongSupplier nanos, Duration spent, Optional<Duration> limit) {
+        this.nanos = nanos;
+        this.originNanos = nanos.getAsLong() - spent.toNanos();
+        this.limit = limit;
+    }
+
+    Duration spent() {
+        return Duration.ofNanos(nanos.getAsLong() - originNanos);
+    }
+
+    void judged(Duration took) {
+        judgingNanosMax.accumulateAndGet(took.toNanos(), Math::max);
+    }
+
+    boolean hasLeft(Duration time) {
+        return limit.map(all -> spent().plus(time).compareTo(all) < 0).orElse(true);
+    }
+
+    /** Returns whether no run may begin any more, and the loads have to end. */
+    boolean isTimeUp() {
+        return !hasLeft(margin(AFTER_LOAD));
+    }
+
+    /** Returns whether a run that still has its nodes has to be cut off. */
+    boolean isOverrun() {
+        return !hasLeft(margin(Duration.ZERO).minus(OVERRUN));
+    }
+
+    private Duration margin(Duration beforeJudging) {
+        return Collections.min(List.of(beforeJudging.plusNanos(judgingNanosMax.get()),
+                limit.orElse(Duration.ZERO).dividedBy(PARTS_PER_MARGIN)));
+    }
+}
