@@ -152,6 +152,12 @@ public final class Hunt implements AutoCloseable {
         status = HuntText.status(directory.state(), limits);
     }
 
+    /** Counts the time that it took to open the hunt. Call it before {@link #perform}, on the same thread. */
+    public void countStartUp(Duration took) {
+        markNanos -= took.toNanos();
+        clock = new HuntClock(timing.nanos(), clock.spent().plus(took), limits.time());
+    }
+
     /** Returns whether the runs under way have to end their loads. Any thread may ask. */
     public boolean isTimeUp() {
         return clock.isTimeUp();

@@ -10,10 +10,10 @@ import java.util.function.LongSupplier;
 /** Says when the runs of a hunt have to end, so that their verdicts are there at its time limit. Thread-safe. */
 final class HuntClock {
     /** About what the heal, the recovery and the final reads take. */
-    private static final Duration AFTER_LOAD = Duration.ofSeconds(10);
+    private static final Duration AFTER_LOAD = Duration.ofSeconds(15);
     private static final Duration OVERRUN = Duration.ofSeconds(5);
     /** Runs end early by at most one part in so many of the limit. */
-    private static final int PARTS_PER_MARGIN = 6;
+    private static final int PARTS_PER_MARGIN = 4;
 
     private final LongSupplier nanos;
     private final long originNanos;

@@ -93,6 +93,7 @@ public final class DrawnRuns implements HuntRunner {
     private final boolean failFast;
     private final String set;
     private final MachineSpeed speed = new MachineSpeed(MachineSpeed::freeProcessors);
+    private final long createdNanos = System.nanoTime();
     private volatile ScenarioDraw draw;
     private Optional<Path> previous = Optional.empty();
     private int jobs = 1;
@@ -371,6 +372,7 @@ public final class DrawnRuns implements HuntRunner {
             if (previous.isPresent()) {
                 hunt.extend();
             }
+            hunt.countStartUp(Duration.ofNanos(System.nanoTime() - createdNanos));
             isTimeUp = hunt::isTimeUp;
             learnIoPoints(hunt, store, directory, line -> print(line, terminal));
             result = hunt.perform(jobs);
