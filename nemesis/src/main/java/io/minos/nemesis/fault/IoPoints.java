@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.nemesis.disk.IoRule;
 import io.minos.nemesis.disk.IoTrace;
+import io.minos.nemesis.internal.IoPointSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +30,7 @@ public record IoPoints(List<Point> points) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9]+");
     private static final Pattern HEXADECIMAL = Pattern.compile("(?=.*\\d)\\p{XDigit}+|\\p{XDigit}{8,}");
-    /** Digits and letters take turns, or small letters and capitals do. */
-    private static final Pattern RANDOM = Pattern.compile("(?=.{6})(.*\\d[A-Za-z]+\\d.*|.*([a-z][A-Z].*){2})");
+    private static final Pattern RANDOM = Pattern.compile(IoPointSpec.RANDOM_WORD);
     private static final Pattern TEMPORARY = Pattern.compile("(.+)([._-])[A-Za-z0-9]{6}");
     private static final Comparator<Point> ORDER =
             Comparator.comparing(Point::activity).thenComparing(Point::file).thenComparing(Point::call);

@@ -22,6 +22,13 @@ import java.util.stream.Stream;
 public record IoPointSpec(List<String> calls, String file, int count, boolean after, IoAction action, Duration delay,
         IoActivity activity, int keep, Duration down) {
 
+    /**
+     * Matches a word of a file's name that looks drawn: a letter follows a digit, or small letters and capitals mix in
+     * another way than in the syllables of {@code acceptedEpoch}.
+     */
+    public static final String RANDOM_WORD = "(?<!\\p{Alnum})(?=\\p{Alnum}{6})"
+            + "(?=\\p{Alnum}*(?:\\d\\p{Alpha}|[a-z][A-Z]|[A-Z][a-z]))"
+            + "(?!(?:(?=\\p{Alpha}?[a-z]*[aeiouy])\\p{Alpha}[a-z]{2,}+)+\\d*(?!\\p{Alnum}))\\p{Alnum}+";
     private static final String ANY = "any";
     private static final Duration WAIT_MAX = Duration.ofSeconds(60);
     private static final Parameter<IoAction> ACTION = choice("action", IoAction.values(), IoAction::text);

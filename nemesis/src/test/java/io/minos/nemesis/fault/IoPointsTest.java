@@ -23,7 +23,9 @@ final class IoPointsTest {
     @ParameterizedTest
     @CsvSource({"member/wal/000000000000000a-00000000000003ef.wal, member/wal/*-*.wal",
         "member/snap/db.tmp.1247456023, member/snap/db.tmp.*", "member/snap/tmp8812, member/snap/tmp*",
-        "member/snap/db, member/snap/db", "log/metadata.cq4t, log/metadata.cq4t", "tmp.Xk3fQ9, tmp.*", "., ."})
+        "member/snap/db, member/snap/db", "log/metadata.cq4t, log/metadata.cq4t", "tmp.Xk3fQ9, tmp.*", "., .",
+        "obs/BtyKFnql, obs/*", "obs/RrdbXrg1, obs/*", "obs/awUGe42u, obs/*", "S-R3F-VvbqTv7R/msgs, S-R3F-*/msgs",
+        "acceptedEpoch.tmp, acceptedEpoch.tmp", "MANIFEST, MANIFEST", "ib_logfile0, ib_logfile0"})
     void numbers_and_random_words_in_a_path_are_generalised(String file, String pattern) {
         assertThat(IoPoints.pattern(file)).isEqualTo(pattern);
     }

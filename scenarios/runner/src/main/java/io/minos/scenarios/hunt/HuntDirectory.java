@@ -12,6 +12,7 @@ import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignRun;
 import io.minos.scenarios.suite.CampaignState;
 import io.minos.scenarios.suite.Suite;
+import io.minos.scenarios.sweep.internal.SweptPoints;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -169,8 +170,11 @@ final class HuntDirectory implements AutoCloseable {
         return place;
     }
 
+    /** A sweep goes on with the crash points that the hunt has not tried yet. */
     void writeScenario(long seed, DrawnScenario drawn) throws IOException {
-        Files.writeString(place(seed).resolve(SCENARIO), drawn.text(), StandardCharsets.UTF_8);
+        List<String> swept = drawn.scenario().sweep().isZero() ? List.of() : SweptPoints.in(directory).ids();
+        String text = drawn.text() + (swept.isEmpty() ? "" : "swept: " + swept + "\n");
+        Files.writeString(place(seed).resolve(SCENARIO), text, StandardCharsets.UTF_8);
     }
 
     /** @param scenario empty if none could be drawn */
@@ -179,6 +183,10 @@ final class HuntDirectory implements AutoCloseable {
         HuntJson.write(place(seed).resolve(RunFeatures.FILE), scenario
                 .map(drawn -> RunFeatures.of(took.toMillis(), drawn, judgement(seed), subject.machineLacks()))
                 .orElse(new RunFeatures(took.toMillis(), List.of(), List.of(), subject.machineLacks())));
+        SweptPoints swept = SweptPoints.in(place(seed));
+        if (!swept.ids().isEmpty()) {
+            SweptPoints.in(directory).then(swept).writeTo(directory);
+        }
         campaign.end(name);
         HuntedRun run = read(campaign.campaign().runs().stream().filter(each -> each.name().equals(name)).findFirst()
                 .orElseThrow());

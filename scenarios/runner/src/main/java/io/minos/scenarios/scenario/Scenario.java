@@ -47,6 +47,7 @@ import java.util.stream.Stream;
  * @param leaks whether the load and its faults are repeated for as long as the nodes' resources grow
  * @param sweep how long the cluster is restarted on crash states of the run, after the run; zero for not at all
  * @param shapes of keys and values, as far as the store accepts them; empty for the usual ones
+ * @param swept the ids of the crash points that earlier sweeps have tried, and which its sweep tries last
  */
 public record Scenario(
         String name,
@@ -68,7 +69,8 @@ public record Scenario(
         boolean majorityFirst,
         boolean leaks,
         Duration sweep,
-        Optional<List<String>> shapes) {
+        Optional<List<String>> shapes,
+        List<String> swept) {
     public static final int NODES_MAX = 9;
     /** The key of scenario and suite files. */
     public static final String AVOID_KNOWN_BUGS = "avoidKnownBugs";
@@ -124,6 +126,7 @@ public record Scenario(
         workloads = List.copyOf(workloads);
         faults = List.copyOf(faults);
         checks = List.copyOf(checks);
+        swept = List.copyOf(swept);
         shapes = shapes.map(List::copyOf);
         require(name.matches("[A-Za-z0-9-]+"), "name must consist of letters, digits and dashes, not \"" + name + "\"");
         require(name.length() <= NAME_LENGTH_MAX, "name must have at most " + NAME_LENGTH_MAX + " characters, since it is part of a directory's name");
@@ -147,7 +150,8 @@ public record Scenario(
             List<String> checks, Map<Measure, Duration> limits, OptionalLong seed, Experiment experiment,
             Guarantees promises, boolean avoidKnownBugs, boolean majorityFirst, boolean leaks, Duration sweep) {
         this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks,
-                limits, seed, experiment, promises, avoidKnownBugs, majorityFirst, leaks, sweep, Optional.empty());
+                limits, seed, experiment, promises, avoidKnownBugs, majorityFirst, leaks, sweep, Optional.empty(),
+                List.of());
     }
 
     /** Creates a scenario of one round, after which all faults are healed together. */

@@ -50,6 +50,7 @@ public final class ScenarioFile {
     static final String LEAKS = "leaks";
     static final String SHAPES = "shapes";
     static final String SWEEP = "sweep";
+    static final String SWEPT = "swept";
     private static final String REPEAT = "repeat";
     /** The most runs that a scenario file may ask for. */
     public static final int REPEAT_MAX = 1_000;
@@ -57,7 +58,7 @@ public final class ScenarioFile {
 
     private static final List<String> TOP = Stream.of(List.of("name", "description", "cluster", "workloads", "faults", "duration",
             "rate", "concurrency", "timeout", "compactEvery", "checks", Scenario.AVOID_KNOWN_BUGS, Guarantees.FIELD, LIMITS),
-            List.of(HEAL, LEAKS, SWEEP, SHAPES),
+            List.of(HEAL, LEAKS, SWEEP, SWEPT, SHAPES),
             Experiment.FIELDS, List.of("seed", REPEAT, ScenarioParameters.FIELD, SIMULATION)).flatMap(List::stream).toList();
     private static final String ATTACH = "attach";
     private static final String MAELSTROM = "maelstrom";
@@ -191,7 +192,8 @@ public final class ScenarioFile {
                 healsMajorityFirst(top),
                 top.truth(LEAKS, false),
                 top.duration(SWEEP, Duration.ZERO),
-                top.has(SHAPES) ? Optional.of(shapes(top, SHAPES)) : Optional.empty()));
+                top.has(SHAPES) ? Optional.of(shapes(top, SHAPES)) : Optional.empty(),
+                top.list(SWEPT, Fields.Element::text)));
     }
 
     static List<String> shapes(Fields fields, String name) {

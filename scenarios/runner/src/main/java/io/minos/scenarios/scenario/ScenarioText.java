@@ -53,6 +53,9 @@ public final class ScenarioText {
         if (!s.sweep().isZero()) {
             text.field(ScenarioFile.SWEEP, YamlText.duration(s.sweep()));
         }
+        if (!s.swept().isEmpty()) {
+            text.field(ScenarioFile.SWEPT, s.swept());
+        }
         if (s.leaks()) {
             text.field(ScenarioFile.LEAKS, "true");
         }

@@ -52,6 +52,7 @@ final class FakeHuntRunner implements HuntRunner {
     final Map<Long, Runnable> nodeStops = new ConcurrentHashMap<>();
     final List<Duration> shrinkBudgets = new ArrayList<>();
     boolean shrinkingFails;
+    boolean sweeps;
 
     private static DrawnScenario drawn(String text) {
         return new DrawnScenario(text, ScenarioFile.parse("hunt.yaml", text), Optional.of("swarm"));
@@ -105,7 +106,7 @@ final class FakeHuntRunner implements HuntRunner {
 
     @Override
     public DrawnScenario draw(long seed) {
-        return DRAWN;
+        return sweeps ? drawn(DRAWN.text() + "sweep: 40s\n") : DRAWN;
     }
 
     @Override

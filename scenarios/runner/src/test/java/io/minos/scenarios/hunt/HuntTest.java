@@ -16,8 +16,10 @@ import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.shrink.LostWriteRun;
 import io.minos.scenarios.suite.Shard;
+import io.minos.scenarios.sweep.internal.SweptPoints;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +91,7 @@ class HuntTest extends HuntFixture {
 
     private static void writePhases(Path run) throws IOException {
         Files.writeString(run.resolve("history.jsonl"), """
-                {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"nodes":["n1"]}}
+                {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"historyVersion":1}}
                 {"index":1,"time":2000000000,"process":"runner","type":"info","f":"phase","value":{"name":"load"}}
                 {"index":2,"time":9000000000,"process":"runner","type":"info","f":"phase","value":{"name":"heal"}}
                 {"index":3,"ti""");
@@ -110,6 +112,20 @@ class HuntTest extends HuntFixture {
         assertThat(json().at("/effort/secondsByPhase"))
                 .hasToString("{\"judging\":0.0,\"load\":14.0,\"other\":22.0,\"setup\":4.0}");
         assertThat(json().at("/effort/processorSeconds").has("minos")).isTrue();
+    }
+
+    @Test
+    void the_scenario_of_a_sweep_names_the_points_of_the_sweeps_before_it() throws Exception {
+        runner.sweeps = true;
+        for (int count = 1; count <= 3; count++) {
+            runner.behaviours.put((long) count, (run, seed) -> {
+                ending(Verdict.VALID).perform(run, seed);
+                new SweptPoints(List.of("p" + seed)).writeTo(run);
+            });
+            hunt(runs(count));
+        }
+
+        assertThat(ScenarioFile.read(run(3).resolve("scenario.yaml")).swept()).containsExactly("p1", "p2");
     }
 
     @Test

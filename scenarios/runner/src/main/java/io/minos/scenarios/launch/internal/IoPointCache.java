@@ -1,6 +1,7 @@
 package io.minos.scenarios.launch.internal;
 
 import io.minos.nemesis.fault.IoPoints;
+import io.minos.nemesis.internal.IoPointSpec;
 import io.minos.scenarios.files.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,10 +22,11 @@ record IoPointCache(Path file) {
      * @param identity covers the store's build and all else on which its points depend
      */
     static Optional<IoPointCache> of(Map<String, String> environment, String identity) {
+        String name = Sha256.ofText(identity + IoPointSpec.RANDOM_WORD); // The points depend on that rule too.
         return Stream.of(Path.of(environment.getOrDefault("XDG_CACHE_HOME", "")),
                         Path.of(environment.getOrDefault("HOME", ""), ".cache"))
                 .filter(Path::isAbsolute).findFirst()
-                .map(cache -> new IoPointCache(cache.resolve("minos/io-points/" + Sha256.ofText(identity) + ".json")));
+                .map(cache -> new IoPointCache(cache.resolve("minos/io-points/" + name + ".json")));
     }
 
     Optional<IoPoints> read() {

@@ -1,5 +1,6 @@
 package io.minos.scenarios.sweep.internal;
 
+import io.minos.nemesis.internal.IoPointSpec;
 import io.minos.nemesis.internal.crash.CrashState;
 import io.minos.nemesis.internal.crash.CrashedDisk;
 import io.minos.nemesis.internal.crash.DiskJournal;
@@ -26,7 +27,8 @@ import java.util.stream.Collectors;
  */
 final class CrashPoints {
     /** The parts of files' names that vary: those that mkstemp(3) and its like draw, and numbers. */
-    private static final Pattern NUMBER = Pattern.compile("(?<=[._-])(?=[a-z]*[A-Z\\d])\\p{Alnum}{6}\\b"
+    private static final Pattern NUMBER = Pattern.compile(IoPointSpec.RANDOM_WORD
+            + "|(?<=[._-])(?=[a-z]*[A-Z\\d])\\p{Alnum}{6}\\b"
             + "|(?<=tmp)\\w{6,}|(?i)(?<![a-z])[0-9a-f]*\\d[0-9a-f]*|\\d+");
     private static final int ALL_NODES_ONE_IN = 3;
     private static final int UNIFORM_ONE_IN = 3;
@@ -51,9 +53,12 @@ final class CrashPoints {
     /** The kinds of loss that each point has had in this pass. */
     private final Set<List<Object>> losses = new HashSet<>();
 
-    /** @param states those that the store guarantees to recover from; half of the points begin with the first */
+    /**
+     * @param states those that the store guarantees to recover from; half of the points begin with the first
+     * @param swept these points come last
+     */
     CrashPoints(List<DiskJournal> journals, long fromNanos, long toNanos, List<CrashState> states, boolean posix,
-            long seed) {
+            long seed, SweptPoints swept) {
         this.journals = journals;
         this.posix = posix;
         random = new Random(new SplittableRandom(seed).nextLong());
@@ -69,7 +74,7 @@ final class CrashPoints {
         }
         order = new ArrayList<>(points.values());
         Collections.shuffle(order, random);
-        order.sort(Comparator.comparingInt(Point::rank));
+        order.sort(Comparator.comparingInt((Point point) -> swept.recency(point.name())).thenComparingInt(Point::rank));
         order.forEach(point -> Collections.shuffle(point.states().subList(random.nextInt(2), states.size()), random));
         queue = new ArrayDeque<>(order);
     }

@@ -152,6 +152,7 @@ public final class RecoverySweep {
             }
         }
         FileTrees.delete(directory);
+        if (ended.isPresent()) ended.get().swept().writeTo(run);
         Judgement moved = JudgementFile.read(run.resolve(Reports.RESULT));
         Judgement judgement = ended.map(result -> result.addedTo(moved)).orElse(moved);
         Run.report(run, judgement, RunLogs.in(run));
@@ -185,7 +186,7 @@ public final class RecoverySweep {
         long toNanos = nanosOf(Phase.HEAL, history);
         var points = new CrashPoints(journals, fromNanos, toNanos,
                 cutsPower() ? List.of(CrashState.values()) : List.of(CrashState.EVERYTHING), limits.posix(),
-                options.seed());
+                options.seed(), new SweptPoints(plan.scenario().swept()));
         List<String> doubts = new ArrayList<>();
         if (points.count() == 0) {
             doubts.add("Minos saw no node change a file in its data directory during the load.");

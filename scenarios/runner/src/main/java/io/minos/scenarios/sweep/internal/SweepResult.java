@@ -76,6 +76,10 @@ final class SweepResult {
         notes.add(sentence);
     }
 
+    SweptPoints swept() {
+        return SweptPoints.named(states.stream().map(State::point));
+    }
+
     int size() {
         return states.size();
     }
