@@ -21,10 +21,12 @@ import io.minos.nemesis.testkit.TcpClient;
 import io.minos.nemesis.toxiproxy.ToxiproxyServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -112,6 +114,22 @@ final class NemesisTest {
         assertThat(cluster.pid("n2")).isEmpty();
         nemesis.heal(second);
         assertThat(cluster.pid("n2")).isPresent();
+    }
+
+    @Test
+    void a_brief_partition_is_probed_while_the_schedule_goes_on() throws Exception {
+        ActiveFault fault = nemesis.inject(new FaultSpec(FaultKind.CLIENT_PARTITION, Target.parse("n1"), Map.of(),
+                new Trigger.After(Duration.ZERO), Duration.ofMillis(30)));
+        assertThat(probes(fault)).isEmpty();
+
+        try (var client = new Socket()) {
+            client.connect(fabric.clientProxy("n1"));
+            client.getOutputStream().write(1);
+            nemesis.heal(fault);
+        }
+
+        assertThat(probes(fault)).hasSize(1);
+        assertThat(fault.effective()).isTrue();
     }
 
     // What is written down

@@ -20,6 +20,7 @@ import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.NamedWays;
 import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.network.Disturbance;
 import io.minos.nemesis.network.Network;
 import io.minos.nemesis.network.Passage;
@@ -27,12 +28,14 @@ import io.minos.nemesis.network.Traffic;
 import io.minos.nemesis.network.Way;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -76,6 +79,9 @@ public final class Cut implements Fault {
     private final Set<Way> leaking = new LinkedHashSet<>();
     /** The ways that a probe passed during the cut. Bytes that have not come out of them yet are only late. */
     private final Set<Way> open = new LinkedHashSet<>();
+    /** The length of a cut that is too short for the usual probes, whose own probes run beside the schedule. */
+    private Optional<Duration> brief = Optional.empty();
+    private Optional<CompletableFuture<List<Evidence>>> probing = Optional.empty();
     private boolean healed;
 
     /** @param blocking makes that nothing passes any more, by this interference */
@@ -94,7 +100,10 @@ public final class Cut implements Fault {
 
     private static Fault fault(Injection it) {
         Disturbance interference = it.network().interference(it.id(), it.ways());
-        return new Cut(it, interference, interference::blackhole);
+        var cut = new Cut(it, interference, interference::blackhole);
+        cut.brief = Optional.of(it.spec().duration())
+                .filter(length -> !length.isZero() && length.compareTo(DURING_MIN) < 0);
+        return cut;
     }
 
     /** The targets are one side, the others the other; when all are targets each is alone. */
@@ -126,9 +135,13 @@ public final class Cut implements Fault {
         boolean countsProbes = network.countsProbes(ways);
         if (!countsProbes) {
             ownTraffic.start();
+            // Bytes in flight may arrive throughout a brief cut, so it does not count those that come out.
+            probing = brief.map(length -> CompletableFuture.supplyAsync(() -> probe(before, within(before, length)),
+                    task -> Daemons.start("cut-probes", task)));
+            if (probing.isPresent()) return;
         }
         awaitQuiet();
-        Duration within = within(before);
+        Duration within = within(before, DURING_MIN);
         List<Passage> during = network.probe(ways, within);
         // Only now: what was on its way at the cut has had the time of a probe to arrive.
         atCut.putAll(network.traffic(ways));
@@ -147,9 +160,22 @@ public final class Cut implements Fault {
         return sharesCutLink.getAsBoolean() ? DURING_MIN : usual;
     }
 
-    private static Duration within(List<Passage> before) {
+    private List<Evidence> probe(List<Passage> before, Duration within) {
+        List<Evidence> seen = new ArrayList<>();
+        try {
+            List<Passage> during = network.probe(ways, within);
+            for (int i = 0; i < during.size(); i++) {
+                judge(before.get(i), during.get(i), within, seen::add);
+            }
+        } catch (IOException | RuntimeException e) {
+            seen.add(Evidence.against("probe", "the probes failed: " + e.getMessage()));
+        }
+        return seen;
+    }
+
+    private static Duration within(List<Passage> before, Duration least) {
         long slowestNanos = before.stream().filter(Passage::returned).mapToLong(passage -> passage.upNanos() + passage.downNanos()).max().orElse(0);
-        return Duration.ofNanos(Math.max(DURING_MIN.toNanos(), TIMES_SLOWEST * slowestNanos));
+        return Duration.ofNanos(Math.max(least.toNanos(), TIMES_SLOWEST * slowestNanos));
     }
 
     /** What Toxiproxy had already let through before the cut may still be on its way. */
@@ -224,6 +250,8 @@ public final class Cut implements Fault {
 
     @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
+        probing.ifPresent(probes -> probes.join().forEach(seen));
+        probing = Optional.empty();
         ownTraffic.conclude(seen);
         lift(seen);
     }

@@ -1,5 +1,6 @@
 package io.minos.scenarios.runner.internal.schedule;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Evidence;
@@ -213,6 +214,17 @@ final class FaultRounds {
 
     boolean awaitsRecovery() {
         return awaitingRecovery.isPresent();
+    }
+
+    /** Returns how long it is until the next heal, or the bound if that is less. */
+    long nanosUntilHeal(long boundNanos) {
+        long now = clock.read().nanos();
+        return inForce.stream().mapToLong(fault -> fault.healAtNanos() - now).reduce(boundNanos, Math::min);
+    }
+
+    boolean hasCutShorterThan(Duration length) {
+        return inForce.stream().map(InForce::spec).filter(spec -> spec.facts().has(FaultTrait.CUTS_LINKS))
+                .map(FaultSpec::duration).anyMatch(own -> !own.isZero() && own.compareTo(length) < 0);
     }
 
     boolean anyInForce() {

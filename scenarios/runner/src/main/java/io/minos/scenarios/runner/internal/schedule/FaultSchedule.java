@@ -24,6 +24,8 @@ public final class FaultSchedule {
     /** A thread with a sensor spends its time waiting for that, and rests only while its fault is not due. */
     private static final Duration POLL_WITH_SENSOR = Duration.ofMillis(10);
     private static final long OBSERVE_NANOS = Duration.ofSeconds(1).toNanos();
+    /** Asking who leads may take a second, which would prolong a shorter cut than this many times over. */
+    private static final Duration BRIEF = Duration.ofMillis(400);
     /** A heal may restart every node and free a disk, and is tried three times; each step has a deadline of its own. */
     private static final Duration END_WITHIN = Duration.ofMinutes(10);
 
@@ -59,7 +61,8 @@ public final class FaultSchedule {
                     awaitsRecovery = rounds.awaitsRecovery();
                     afterRound.run();
                     through = rounds.areThrough();
-                    clock.sleepUntil(startNanos + period.toNanos());
+                    long now = clock.nanos();
+                    clock.sleepUntil(now + rounds.nanosUntilHeal(startNanos + period.toNanos() - now));
                 }
             } catch (InterruptedException e) {
                 // aborted; healing is all that is left to do
@@ -195,7 +198,8 @@ public final class FaultSchedule {
     }
 
     private void observe() {
-        if (lanes.stream().anyMatch(lane -> lane.inForce) && clock.nanos() - observedNanos >= OBSERVE_NANOS) {
+        if (lanes.stream().anyMatch(lane -> lane.inForce) && clock.nanos() - observedNanos >= OBSERVE_NANOS
+                && !timed.rounds.hasCutShorterThan(BRIEF)) {
             observedNanos = clock.nanos();
             timed.faults.observe();
         }

@@ -6,11 +6,14 @@ import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 class FaultScheduleTest implements Faults {
     private final VirtualClock clock = new VirtualClock();
     private final List<String> calls = new CopyOnWriteArrayList<>();
+    private volatile boolean observed;
 
     @Test
     void an_event_triggers_its_fault_while_a_timed_fault_is_in_force() throws InterruptedException {
@@ -32,6 +36,23 @@ class FaultScheduleTest implements Faults {
     void a_fault_whose_event_never_comes_is_reported() throws InterruptedException {
         assertThat(play(Duration.ofHours(1))).extracting(FaultSpec::kind).containsExactly(FaultKind.KILL);
         assertThat(calls).containsExactly("10 pause", "20 heal pause");
+    }
+
+    @Test
+    void a_brief_partition_waits_neither_for_the_next_poll_nor_for_an_observation() throws InterruptedException {
+        var cut = new FaultSpec(FaultKind.PARTITION, new Target.Any(), Map.of(),
+                new Trigger.After(Duration.ofSeconds(1)), Duration.ofMillis(20));
+        var schedule = new FaultSchedule(List.of(cut), Duration.ofSeconds(2), this, clock,
+                new ScheduleEvents(ClusterState.UNKNOWN, () -> 0, event -> Optional.empty()), text -> {});
+
+        clock.advance(Duration.ofSeconds(1));
+        clock.advance(Duration.ofMillis(20));
+        List<String> byThen = List.copyOf(calls);
+        clock.release();
+        schedule.end();
+
+        assertThat(byThen).containsExactly("1 partition", "1 heal partition");
+        assertThat(observed).isFalse();
     }
 
     private List<FaultSpec> play(Duration eventAt) throws InterruptedException {
@@ -76,7 +97,9 @@ class FaultScheduleTest implements Faults {
     }
 
     @Override
-    public void observe() {}
+    public void observe() {
+        observed = true;
+    }
 
     @Override
     public void healAll() {}
