@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Check;
+import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.internal.durability.Convergence;
+import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.checker.internal.watch.WatchCheck;
@@ -72,6 +74,24 @@ class OwnFindingsTest {
         String log = "00:00:" + second + ".000 \"closing old backend file\"";
 
         assertThat(names("etcd", "3.7.5", History.of(events), log, new Convergence())).containsOnly(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, etcd-auth-snapshot-panic", "false, 0, -", "true, 5, -"})
+    void a_nil_pointer_needs_users_and_a_snapshot_that_is_being_installed(boolean hasUsers, int later, String name)
+            throws IOException {
+        List<Event> events = new ArrayList<>(Notation.history(STARTED + "0 w x 1").events());
+        if (hasUsers) {
+            events.add(new Event(events.size(), Duration.ofSeconds(1).toNanos(), "9", "n1", Event.Type.INVOKE,
+                    AuthCall.CHANGE, new ObjectMapper().readTree("{\"rpc\":\"AuthEnable\",\"request\":{}}"), null,
+                    null));
+        }
+        String entry = "{\"level\":\"info\",\"ts\":\"2026-01-01T00:00:02.000000Z\",\"msg\":";
+        String log = entry + "\"closing old backend file\"}\n" + (entry + "\"saved snapshot\"}\n").repeat(later)
+                + "panic: runtime error: invalid memory address or nil pointer dereference";
+
+        assertThat(names("etcd", "3.7.5", History.of(events), log, new NodeLogs(Map.of("n2", log::lines))))
+                .containsOnly(name);
     }
 
     @ParameterizedTest

@@ -101,6 +101,7 @@ circumstances:
   snapshot: {logged: 'applying snapshot'}
   # The cache of permissions is stale from this line on, which comes before the snapshot is reported as applied.
   snapshot-with-auth: {logged: '"restoring auth store"|recovering auth store', sent: auth-change}
+  old-backend-closed-with-auth: {logged: '"closing old backend file"', sent: auth-change}
   alarm-with-auth: {logged: 'alarm NOSPACE raised|"alarm raised".*"NOSPACE"', sent: auth-change}
   clock-fault: {faults: [skews-clock]}
   lost-snapshot-rename: {faults: [loses-unsynced-data], evidence: 'rename of \S+\.snap\.db to \S*snap/db\b'}
@@ -140,6 +141,14 @@ knownBugs:
     symptoms: [node-logs/panic]
     words: 'failed to update; member unknown'
     after: ext4-power-cut-after-snapshot
+    atSameMember: true
+  # The installation goes on until the process has ended, so its next steps may be the last entries.
+  - name: Minos finding etcd-auth-snapshot-panic
+    what: a member panics if it checks the permissions of a read while it installs a snapshot
+    versions: [3.7 to 3.7.99]
+    symptoms: [node-logs/panic]
+    words: 'nil pointer dereference(?s:.*)(old backend file|(alarm|auth) store|old peers from|stopping remote peer)'
+    after: old-backend-closed-with-auth
     atSameMember: true
   - name: Minos finding etcd-watch-start
     what: a watch without a start revision receives a concurrent write from before the revision of its creation
