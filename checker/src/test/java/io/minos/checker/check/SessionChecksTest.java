@@ -73,6 +73,7 @@ class SessionChecksTest {
             valid;                 0! grant 7 2
             valid;                 +3000 | 0 grant 7 2 | 0 put 7 l/c @8 | 0 alive 7 2
             valid;                 0 grant 8 9 | 0 put 8 l/a 2 @7 | 0 revoke 7 @8 | 0 range l/ l/a=2~7^8 @8
+            unrevoked;             0 grant 8 9 | 0 put 8 l/a 2 @7 | 0 revoke 8 @7 | 0 range l/ l/a=2~7^8 l/b=1~6^7 @7
             gone;                  0 grant 8 9 | 0 put 8 l/a 2 @7 | 0 revoke 7 @8 | 0 range l/ @8
             valid;                 0 grant 8 9 | 1? put 7 l/a 3 | 0 put 8 l/a 2 @7 | 0 revoke 7 @9 | 0 range l/ @9
             valid;                 +3000 | (1 alive 7 2 | 0 grant 7 2 | 1) | 0 put 7 l/c @8

@@ -3,6 +3,7 @@ package io.minos.checker.internal.evidence;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
+import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.internal.shape.ShapesFound;
@@ -37,8 +38,8 @@ public final class ShapeEvidence {
     private final List<Operation> writes;
 
     private ShapeEvidence(History history) {
-        writes = history.operations().stream().filter(one -> one.ok() ? one.effects().mayChange() : !one.action().readOnly())
-                .toList();
+        writes = history.operations().stream().filter(one -> one.ok() && !(one.action() instanceof LeaseAction)
+                ? one.effects().mayChange() : !one.action().readOnly()).toList();
         var found = new ShapesFound();
         Map<String, List<Operation>> byNode = new HashMap<>();
         for (Operation write : writes) {

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class Leases {
     /** The field of the run event that is true if every request on a lease may renew it, as in a session. */
     public static final String RENEWED_BY_USE = "leasesRenewedByUse";
+    /** The error of a request that was refused because its lease does not exist. */
+    public static final String NO_LEASE = "lease-not-found";
 
     /** A lease by its id. Lists are in order of invocation and hold nothing that certainly failed, refusals aside. */
     public static final class Lease {
@@ -87,14 +89,13 @@ public final class Leases {
      */
     public record Cover(Operation by, long untilNanos) {
         private Cover(Operation by, long seconds, double drift) {
-            this(by, by.invokedNanos() + (long) (seconds * 1e9 * (1 - drift)));
+            this(by, by.invokedNanos()
+                    + Math.min(Long.MAX_VALUE - by.invokedNanos(), (long) (seconds * 1e9 * (1 - drift))));
         }
     }
 
     /** That a key which hangs on a lease is gone, as a watcher was told. */
     public record Deletion(WatchStream stream, WatchStream.Response response, WatchStream.WatchEvent event, Lease lease) {}
-
-    private static final String NO_LEASE = "lease-not-found";
 
     private final Map<Long, Lease> leases = new TreeMap<>();
     /** By key, the lease it hangs on. */

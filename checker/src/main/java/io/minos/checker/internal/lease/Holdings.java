@@ -28,22 +28,31 @@ final class Holdings {
     private final Leases leases;
     /** By lock, in order of the answers. */
     private final Map<String, List<Operation>> acquired = new TreeMap<>();
-    /** By contender's key: when he first began to let go of it, if he did. */
-    private final Map<String, Long> released = new HashMap<>();
+    /** By contender's key, the releases that did not fail, in order of invocation. */
+    private final Map<String, List<Operation>> releases = new HashMap<>();
     private long count;
 
     Holdings(History history) {
         this.leases = Leases.of(history);
         Map<String, Operation> first = new HashMap<>();
-        for (Operation operation : history.operations(LockAction.class)) {
-            if (operation.action() instanceof LockAction.Release release && !operation.failed()) released.merge(release.key(), operation.invokedNanos(), Math::min);
+        history.operations(LockAction.Release.class).stream().filter(release -> !release.failed()).forEach(release ->
+                releases.computeIfAbsent(release.action().firstKey(), absent -> new ArrayList<>()).add(release));
+        for (Operation operation : history.operations(LockAction.Try.class)) {
             if (operation.ok() && operation.action() instanceof LockAction.Try attempt && attempt.owns()) {
-                first.merge(attempt.key(), operation, (one, other) -> one.completed() < other.completed() ? one : other);
+                // A contender that takes the lock again after a release begins another holding.
+                first.merge(attempt.key() + " " + releasesAfter(operation).size(), operation,
+                        (one, other) -> one.completed() < other.completed() ? one : other);
             }
         }
         first.values().stream().sorted(Comparator.comparingLong(Operation::completed)).forEach(operation ->
                 acquired.computeIfAbsent(((LockAction.Try) operation.action()).lock(), absent -> new ArrayList<>()).add(operation));
         count = first.size();
+    }
+
+    /** Returns the contender's releases that may have taken effect after this try, in order of invocation. */
+    List<Operation> releasesAfter(Operation attempt) {
+        return releases.getOrDefault(((LockAction) attempt.action()).key(), List.of()).stream()
+                .filter(release -> release.completed() > attempt.index()).toList();
     }
 
     /** How many times a lock went from one to another. */
@@ -95,7 +104,8 @@ final class Holdings {
         @Nullable Lease lease = leases.byId(attempt.lease());
         long until = lease == null ? 0 : lease.cover(drift).map(Cover::untilNanos).orElse(0L);
         if (lease != null && !lease.revokes.isEmpty()) until = Math.min(until, lease.revokes.get(0).invokedNanos());
-        return new Holding(operation, attempt, Math.min(until, released.getOrDefault(attempt.key(), Long.MAX_VALUE)));
+        return new Holding(operation, attempt, releasesAfter(operation).stream().mapToLong(Operation::invokedNanos)
+                .reduce(until, Math::min));
     }
 
     private static void overlap(Holding one, Holding other, Ruling ruling) {

@@ -29,6 +29,8 @@ import java.time.Duration;
  *   <li>unrevoked: a key was there at or after the revision at which its lease was revoked.
  *   <li>partial, split: some of a lease's keys were gone and others there, at one revision, or deleted at several.
  *   <li>renewed-after-revoke, renewed-after-gone: a keep-alive was told that the lease lives on, after it had ended.
+ *   <li>used-after-end: any other request succeeded with a lease that had ended, in a store that declares it refuses
+ *       them.
  *   <li>granted-twice: an id was granted while the lease of that id lived.
  *   <li>never-granted, wrong-ttl: a request succeeded with a lease that does not exist, or a time to live is not the granted one.
  *   <li>impossible-ttl, wrong-keys, wrong-list: see {@link LeaseQueries}.

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** That a lease ends, and all its keys with it, at one revision. */
 final class LeaseEnds {
@@ -51,12 +52,19 @@ final class LeaseEnds {
     private void look(Look look) {
         Set<Lease> there = new HashSet<>();
         for (Kv kv : look.there().values()) {
-            Lease lease = leases.ofKey(kv.key());
+            Lease lease = leaseOf(kv);
             if (lease == null || kv.lease() != lease.id || lease.until() < look.operation().completed() || broken.contains(lease)) continue;
             unrevoked(lease, kv, look);
             if (there.add(lease) && look.revision() > 0) partial(lease, look);
             outlives(lease, kv, look);
         }
+    }
+
+    /** A key that has moved must go with the lease of its last put. */
+    private @Nullable Lease leaseOf(Kv kv) {
+        Lease named = leases.byId(kv.lease());
+        Operation put = named == null ? null : named.keys.get(kv.key());
+        return put != null && leases.isLastPut(kv.key(), put) ? named : leases.ofKey(kv.key());
     }
 
     private void partial(Lease lease, Look look) {

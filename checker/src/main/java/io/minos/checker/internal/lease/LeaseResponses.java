@@ -7,9 +7,12 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.evidence.ShapeEvidence;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.Leases;
 import io.minos.checker.internal.facts.Leases.Lease;
+import io.minos.checker.internal.shape.Shape;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the ids and the times to live in the responses about leases. */
@@ -19,6 +22,7 @@ public final class LeaseResponses {
     public static void check(History history, Ruling ruling) {
         Leases leases = Leases.of(history);
         leases.all().forEach(lease -> timesToLive(lease, ruling));
+        usesAfterEnd(history, ruling);
         // A history without a grant uses leases that were granted outside it.
         if (!history.isWhole() || history.operations(LeaseAction.Grant.class).isEmpty()) return;
         for (Operation operation : history.operations(LeaseAction.class, LockAction.Try.class)) {
@@ -30,6 +34,34 @@ public final class LeaseResponses {
                 afterRevocation(operation, leases.byId(id), ruling);
             }
         }
+    }
+
+    /** Once a response has shown that a lease has ended, no later request may succeed with it. */
+    static void usesAfterEnd(History history, Ruling ruling) {
+        // Other stores may take a second revocation for a success.
+        boolean declared = history.run().path(ShapeEvidence.DRAWN).valueStream()
+                .anyMatch(word -> word.asText().equals(Shape.ENDED_LEASES.toString()));
+        if (!declared || !Guarantees.of(history).hasLinearizableReads()) return;
+        for (Operation use : history.operations(LeaseAction.class, LockAction.Try.class)) {
+            // Any member may answer a query from its own state.
+            if (!use.ok() || use.action() instanceof LeaseAction.TimeToLive) continue;
+            Lease lease = Leases.of(history).byId(existingLease(use));
+            if (lease == null || lease.ttlSeconds() == 0 || lease.until() < use.completed()) continue;
+            ends(lease, use)
+                    .filter(end -> lease.grants.get(0).completed() < end.index() && end.completed() < use.index())
+                    .findFirst().ifPresent(end -> ruling.anomaly("used-after-end", "#" + use.index() + " (" + use.says()
+                            + ") succeeded after #" + end.index() + " had shown that lease " + lease.id + " has ended.",
+                            null, end, use));
+        }
+    }
+
+    /**
+     * Returns the responses that show the end of a lease. {@link LeaseLives} compares renewals with all but refusals.
+     */
+    private static Stream<Operation> ends(Lease lease, Operation use) {
+        return use.action() instanceof LeaseAction.KeepAlive ? lease.refused.stream()
+                : Stream.concat(lease.refused.stream(), Stream.concat(lease.revokes.stream().filter(Operation::ok),
+                        lease.keepAlives.stream().filter(Leases::toldGone)));
     }
 
     /** Returns the lease that must exist for this response to be given, or 0. */

@@ -16,7 +16,7 @@ import io.minos.checker.verdict.CheckResult;
  * <ul>
  *   <li>two-holders: two contenders had been told that they own a lock, at a time when an answered renewal covered the leases of
  *       both and neither had begun to let go of it.
- *   <li>wrong-refusal, not-held: see {@link LockRefusals}.
+ *   <li>wrong-refusal, not-held, foreign-unlock: see {@link LockRefusals}.
  *   <li>fence: a fenced write took effect after its holder had lost the lock.
  *   <li>unfenced: an unfenced write did so. etcd does not promise otherwise: whoever is paused for longer than his lease, or whose
  *       request is, finds out too late. So this is a finding, told in the reason and the facts, and breaks the promise only where
@@ -79,9 +79,10 @@ public final class LockCheck implements Check {
     /** Judges a store that only has locks: besides mutual exclusion, that its fencing tokens rise, if it has any. */
     private CheckResult withoutData(History history, Holdings holdings, long handovers, Ruling ruling) {
         long tokens = holdings.risingTokens(ruling);
-        new LockRefusals(history, ruling).judge(drift);
+        new LockRefusals(history, holdings, ruling).judge(drift);
         if (!new LeaseCheck().concerns(history)) {
             Leases.of(history).all().forEach(new LeaseLives(history, drift, ruling)::judge);
+            LeaseResponses.usesAfterEnd(history, ruling);
         }
         long refusals = history.operations(LockAction.Try.class).stream()
                 .filter(operation -> operation.ok() && !((LockAction.Try) operation.action()).owns()).count();

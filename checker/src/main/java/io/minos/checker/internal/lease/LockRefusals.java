@@ -10,16 +10,17 @@ import io.minos.checker.internal.facts.Leases;
 import io.minos.checker.internal.facts.Leases.Lease;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Judges the refusals of a store that does not name the holder of a lock. A refusal is a read: a refused {@code lock}
- * needs a possible holder, and a refused {@code unlock} needs a lease that may have ended.
+ * needs a possible holder, and a refused {@code unlock} needs a lease that may have ended. An {@code unlock} that
+ * succeeds needs a lease that may hold the lock.
  */
 final class LockRefusals {
 
@@ -36,19 +37,17 @@ final class LockRefusals {
     private final Ruling ruling;
     private final Leases leases;
     private final boolean current;
-    /** By contender's key, the releases that did not fail, in order of invocation. */
-    private final Map<String, List<Operation>> releases = new HashMap<>();
+    private final Holdings holdings;
     /** A refusal that only a late expiry or a stale read explains. */
     private @Nullable Operation overdue;
     private boolean freedLate;
 
-    LockRefusals(History history, Ruling ruling) {
+    LockRefusals(History history, Holdings holdings, Ruling ruling) {
         this.history = history;
         this.ruling = ruling;
         this.leases = Leases.of(history);
         this.current = Guarantees.of(history).hasLinearizableReads();
-        history.operations(LockAction.Release.class).stream().filter(release -> !release.failed()).forEach(release ->
-                releases.computeIfAbsent(release.action().firstKey(), absent -> new ArrayList<>()).add(release));
+        this.holdings = holdings;
     }
 
     /** @param drift see {@link LeaseCheck} */
@@ -60,6 +59,7 @@ final class LockRefusals {
             if (current && isGranted(request)) judgeRelease(request, drift);
         }
         byLock.values().forEach(this::judgeLock);
+        if (current) judgeUnlocks();
         if (overdue != null && !freedLate) {
             ruling.doubt("#" + overdue.index() + " was refused a lock that should have been free, and no client got that"
                     + " lock afterwards; a longer run shows whether it is ever freed");
@@ -110,7 +110,7 @@ final class LockRefusals {
         if (request.ok() && !isGranted(request)) return new Claim(request, request.completed(), 0, 0);
         Lease lease = leases.byId(attempt(request).lease());
         if (lease == null || lease.grants.size() != 1) return new Claim(request, Operation.NEVER, 0, 0);
-        List<Operation> released = releases.getOrDefault(attempt(request).key(), List.of());
+        List<Operation> released = holdings.releasesAfter(request);
         // A request without an answer may take effect after a release, but not after the end of its lease.
         long end = Stream.concat(lease.revokes.stream(),
                         released.stream().filter(release -> release.index() > request.completed()))
@@ -128,10 +128,11 @@ final class LockRefusals {
 
     private void judgeRelease(Operation granted, double drift) {
         LockAction.Try attempt = attempt(granted);
-        List<Operation> released = releases.getOrDefault(attempt.key(), List.of());
+        List<Operation> released = holdings.releasesAfter(granted);
         Lease lease = leases.byId(attempt.lease());
-        if (lease == null || released.size() != 1) return;
+        if (lease == null || released.isEmpty()) return;
         Operation release = released.get(0);
+        if (released.size() > 1 && released.get(1).index() < release.completed()) return;
         boolean refused = release.ok() && Long.valueOf(0).equals(((LockAction.Release) release.action()).deleted());
         if (refused && granted.completed() < release.index() && release.completed() < lease.mayBeRevokedFrom()
                 && lease.cover(drift).filter(cover -> release.completedNanos() < cover.untilNanos()).isPresent()) {
@@ -139,6 +140,27 @@ final class LockRefusals {
                     + attempt.lock() + ", which #" + granted.index() + " had acquired under a lease that was still live.",
                     attempt.lock(), granted, release);
         }
+    }
+
+    private void judgeUnlocks() {
+        Map<String, List<Operation>> byKey = history.operations(LockAction.Try.class).stream()
+                .collect(Collectors.groupingBy(request -> attempt(request).key()));
+        for (Operation release : history.operations(LockAction.Release.class)) {
+            if (!release.ok() || !Long.valueOf(1).equals(((LockAction.Release) release.action()).deleted())) continue;
+            List<Operation> requests = byKey.getOrDefault(release.action().firstKey(), List.of()).stream()
+                    .filter(request -> request.index() < release.completed()).toList();
+            if (requests.isEmpty() || requests.stream().anyMatch(request -> mayUndo(release, request))) continue;
+            Operation last = requests.get(requests.size() - 1);
+            ruling.anomaly("foreign-unlock", "#" + release.index() + " released the lock " + attempt(last).lock()
+                    + " with lease " + attempt(last).lease() + ", which did not hold it.", attempt(last).lock(), last,
+                    release);
+        }
+    }
+
+    /** In a store that queues contenders, a release also takes one out of the queue. */
+    private boolean mayUndo(Operation release, Operation request) {
+        boolean queued = attempt(request).entered() && !isGranted(request);
+        return !request.failed() && (queued || claim(request).endIndex() > release.index());
     }
 
     private static boolean isGranted(Operation request) {

@@ -20,7 +20,11 @@ public enum Shape {
     REPEATED_VALUES,
     REPEATED_KEYS,
     DECREMENTS,
-    LEASE_MOVES;
+    LEASE_MOVES,
+    LOCK_MOVES,
+    ENDED_LEASES,
+    LONG_LEASES,
+    PREFIXES;
 
     public static final List<Shape> OF_VALUES = List.of(NUMBERS, WIDE_NUMBERS, EMPTY, TEXT, UNICODE, CONTROL, BYTES);
     public static final List<Shape> OF_KEYS = List.of(SIMILAR_KEYS, TEXT_KEYS, UNICODE_KEYS);

@@ -3,6 +3,7 @@ package io.minos.checker.internal.shape;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
+import io.minos.checker.history.LockAction;
 import io.minos.checker.history.ObjectAction;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,11 +16,13 @@ import java.util.regex.Pattern;
 /** Says which shapes the requests of a history have. It takes them in order, since some shapes relate two requests. */
 public final class ShapesFound {
     private static final Pattern KEY_ENDING = Pattern.compile("/\\d+([^\\d/][^/]*)$");
+    private static final Pattern BELOW_SHAPED_PREFIX = Pattern.compile("\\w/p[^/]*p/\\d+");
     private static final Map<String, Shape> OF_VALUE = byForm(Shape.OF_VALUES);
     private static final Map<String, Shape> OF_KEY = byForm(Shape.OF_KEYS);
 
     private final Set<Kv> written = new HashSet<>();
     private final Map<String, Long> leases = new HashMap<>();
+    private final Set<String> released = new HashSet<>();
 
     /** @param name of the form, as the object of "with" */
     public record Form(String name, Shapes shapes) {}
@@ -44,10 +47,12 @@ public final class ShapesFound {
             return value;
         }, (key, value) -> value).apply(request);
         ofObjects(request, found);
+        ofScripts(request, found);
         return found;
     }
 
     private static void ofKey(String key, Set<Form> found) {
+        if (BELOW_SHAPED_PREFIX.matcher(key).matches()) found.add(whole(Shape.PREFIXES));
         Matcher ending = KEY_ENDING.matcher(key);
         if (!ending.find()) return;
         Shape shape = OF_KEY.get(ending.group(1));
@@ -81,6 +86,18 @@ public final class ShapesFound {
             if (former != null && former != put.lease()) found.add(whole(Shape.LEASE_MOVES));
         }
         if (isWide) found.add(form(Shape.WIDE_NUMBERS, "a number beyond 32 bits in a " + request.f()));
+    }
+
+    private void ofScripts(Action request, Set<Form> found) {
+        if (request instanceof LeaseAction.Grant grant && grant.ttl() > Short.MAX_VALUE) {
+            found.add(form(Shape.LONG_LEASES, "a TTL beyond " + (grant.ttl() > Integer.MAX_VALUE ? 32 : 16) + " bits"));
+        } else if (request instanceof LeaseAction.KeepAlive renewal && Long.valueOf(0).equals(renewal.ttl())) {
+            found.add(whole(Shape.ENDED_LEASES)); // Every other use of an ended lease is meant to fail.
+        } else if (request instanceof LockAction.Release release) {
+            released.add(release.key());
+        } else if (request instanceof LockAction.Try attempt && released.contains(attempt.key())) {
+            found.add(whole(Shape.LOCK_MOVES));
+        }
     }
 
     private static Form whole(Shape shape) {

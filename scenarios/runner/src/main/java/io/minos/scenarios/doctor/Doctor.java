@@ -135,7 +135,7 @@ public final class Doctor {
                 }
             }
         }
-        if (healthy && cluster.answers(F.WRITE)) examineShapes(new ShapeTrials(cluster, clients));
+        if (healthy && cluster.answers(F.WRITE)) examineShapes(new ShapeTrials(cluster, clients, messages));
     }
 
     private void examineShapes(ShapeTrials trials) throws InterruptedException {

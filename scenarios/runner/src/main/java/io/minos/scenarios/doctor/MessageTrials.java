@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,7 @@ final class MessageTrials {
     private final Clients clients;
     private final Remedies remedies;
     private final String first;
+    private int watches;
 
     MessageTrials(SystemUnderTest cluster, Clients clients, Remedies remedies) {
         this.cluster = cluster;
@@ -143,29 +145,36 @@ final class MessageTrials {
                 : Diagnosis.failed(workload.kind(), String.join("; ", failures), remedies.request());
     }
 
-    /** Opens a watch and writes below it, until an event arrives. */
     Diagnosis watch() throws InterruptedException {
-        var heard = new CompletableFuture<Diagnosis>();
+        return watchFailure(Clients.key("watched"), Clients.key("watched"))
+                .map(why -> Diagnosis.failed(F.WATCH, why, remedies.request()))
+                .orElse(Diagnosis.ok(F.WATCH, "a write arrives as an event"));
+    }
+
+    /** Opens a watch and writes the key, until an event arrives. */
+    Optional<String> watchFailure(String prefix, String key) throws InterruptedException {
+        var heard = new CompletableFuture<Optional<String>>();
         WatchSink sink = new WatchSink() {
             @Override
             public void response(WatchStream.Message response, Event.Facts facts) {
                 if (!response.events().isEmpty()) {
-                    heard.complete(Diagnosis.ok(F.WATCH, "a write arrives as an event"));
+                    heard.complete(Optional.empty());
                 }
             }
 
             @Override
             public void end(WatchEnd end) {
                 String why = end instanceof WatchEnd.Broken broken ? " with " + broken.error() : "";
-                heard.complete(Diagnosis.failed(F.WATCH, "the watch ended" + why, remedies.request()));
+                heard.complete(Optional.of("the watch ended" + why));
             }
         };
-        var spec = new WatchSpec(Clients.key("watched"), 0, false);
-        WatchedStream stream = clients.at(first).watch(clients.nextProcess(), "w1", spec, sink);
+        var spec = new WatchSpec(prefix, 0, false);
+        WatchedStream stream = clients.at(first).watch(clients.nextProcess(), "w" + ++watches, spec, sink);
         try (stream) {
-            Clients.retry(VISIBLE_WITHIN, () -> clients.send(first, Operation.request(clients.write("watched"))), any -> heard.isDone());
-            return heard.completeOnTimeout(Diagnosis.failed(F.WATCH, "no write arrived as an event", remedies.request()),
-                    1, TimeUnit.SECONDS).join();
+            Clients.retry(VISIBLE_WITHIN, () ->
+                    clients.send(first, Operation.request(new Action.Write(key, clients.nextValue()))),
+                    any -> heard.isDone());
+            return heard.completeOnTimeout(Optional.of("no write arrived as an event"), 1, TimeUnit.SECONDS).join();
         }
     }
 }

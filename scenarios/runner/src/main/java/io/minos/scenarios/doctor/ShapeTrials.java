@@ -29,17 +29,19 @@ final class ShapeTrials {
 
     private final SystemUnderTest cluster;
     private final Clients clients;
+    private final ScriptTrials scripts;
     private int trials;
 
-    ShapeTrials(SystemUnderTest cluster, Clients clients) {
+    ShapeTrials(SystemUnderTest cluster, Clients clients, MessageTrials messages) {
         this.cluster = cluster;
         this.clients = clients;
+        scripts = new ScriptTrials(cluster, clients, messages);
     }
 
     /** @param place where the store's author declares shapes */
     Diagnosis declared(Shapes accepted, String place) throws InterruptedException {
         List<String> failures = new ArrayList<>();
-        for (String word : accepted.words()) failure(word).ifPresent(why -> failures.add(word + ": " + why));
+        for (String word : accepted.words()) failure(word, accepted).ifPresent(why -> failures.add(word + ": " + why));
         return failures.isEmpty() ? Diagnosis.ok(SUBJECT, "no declared shape of keys and values is refused or changed")
                 : Diagnosis.failed(SUBJECT, String.join("; ", failures), "If the store need not take a shape, remove it"
                         + " from accepts " + place + ". Otherwise the store or its client has a bug.");
@@ -54,10 +56,12 @@ final class ShapeTrials {
         if (!cluster.answers(F.TXN) && !cluster.answers(F.TRANSFER)) words.remove(Shape.REPEATED_KEYS.toString());
         if (!cluster.answers(F.COUNTER_ADD)) words.remove(Shape.DECREMENTS.toString());
         if (!cluster.answers(F.LEASE_PUT)) words.remove(Shape.LEASE_MOVES.toString());
+        ScriptTrials.OPERATIONS.keySet().stream().filter(kind -> !scripts.concerns(kind))
+                .forEach(kind -> words.remove(kind.toString()));
         List<String> working = new ArrayList<>();
         List<String> sentences = new ArrayList<>();
         for (String word : words) {
-            if (failure(word).isEmpty()) working.add(word);
+            if (failure(word, accepted.or(Shapes.of(working))).isEmpty()) working.add(word);
         }
         words.removeAll(working);
         if (!words.isEmpty()) sentences.add("these are not declared and did not work: " + String.join(", ", words));
@@ -68,7 +72,7 @@ final class ShapeTrials {
         return Optional.of(Diagnosis.skipped(SUBJECT, String.join("; ", sentences))).filter(any -> !sentences.isEmpty());
     }
 
-    private Optional<String> failure(String word) throws InterruptedException {
+    private Optional<String> failure(String word, Shapes accepted) throws InterruptedException {
         Shapes shape = Shapes.of(List.of(word));
         String key = Clients.key("shape" + trials++ + "-");
         Map<String, String> pairs = new LinkedHashMap<>();
@@ -83,6 +87,9 @@ final class ShapeTrials {
             pairs.put(key + "k".repeat(shape.keyBytes() - key.length() - 1) + i, clients.nextValue());
         }
         try {
+            for (Shape kind : shape.kinds()) {
+                if (ScriptTrials.OPERATIONS.containsKey(kind)) return scripts.failure(kind, accepted);
+            }
             if (shape.has(Shape.REPEATED_VALUES)) return writeAgain(key);
             return shape.has(Shape.DECREMENTS) ? decrement(key) : shape.has(Shape.REPEATED_KEYS) ? repeat(key)
                     : shape.has(Shape.LEASE_MOVES) ? move(key + "/") : writeAndRead(pairs);

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /** When the leases that clients hold run out, as far as they were told. Read from any thread. */
 final class HeldLeases {
@@ -26,7 +27,7 @@ final class HeldLeases {
     }
 
     private void held(long lease, long seconds, long nowNanos) {
-        endNanos.put(lease, nowNanos + Duration.ofSeconds(seconds).toNanos());
+        endNanos.put(lease, nowNanos + TimeUnit.SECONDS.toNanos(seconds));
     }
 
     /** Until the first of them runs out, if nobody renews it. */

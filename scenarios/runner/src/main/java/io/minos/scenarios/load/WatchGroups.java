@@ -67,8 +67,12 @@ public final class WatchGroups {
 
     /** Returns the course of a further stream, which resumes only on this node. */
     public WatchCourse pinnedCourse(int node) {
-        return new WatchCourse(prefixes.get((workload.streams() + node) % prefixes.size()), node, false, workload)
-                .pinned();
+        return courseOf(prefixes.get((workload.streams() + node) % prefixes.size()), node).pinned();
+    }
+
+    /** Returns the course of a further stream, which begins on this node. */
+    public WatchCourse courseOf(String prefix, int node) {
+        return new WatchCourse(prefix, node, false, workload);
     }
 
     /** Returns whether this stream starts again and again in the past. */

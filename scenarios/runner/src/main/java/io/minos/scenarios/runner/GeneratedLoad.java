@@ -14,6 +14,7 @@ import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.lease.LeaseWorkload;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.liveness.VanishingWorkload;
+import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.ClusterState;
@@ -34,6 +35,7 @@ import io.minos.scenarios.runner.internal.schedule.LoadedState;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.shape.internal.ScriptedGenerator;
 import io.minos.scenarios.workload.internal.FinalOperations;
 import java.io.IOException;
 import java.time.Duration;
@@ -128,6 +130,8 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         this.random = random;
         clients = new Load(withoutCorruption, system, recorder, ids, random, progress);
         scenario.definitions(LongLivedWorkload.class).forEach(this::connectLongLived);
+        system.capability(Shapes.class).flatMap(accepted -> ScriptedGenerator.watched(scenario, accepted))
+                .ifPresent(prefix -> watchers.addOneOf(prefix.text()));
     }
 
     private void connectLongLived(LongLivedWorkload wanted) {

@@ -16,6 +16,7 @@ import io.minos.scenarios.runner.internal.companion.UnansweredRequests;
 import io.minos.scenarios.runner.internal.companion.VanishingClients;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.shape.internal.ScriptedGenerator;
 import io.minos.scenarios.shape.internal.ShapedGenerator;
 import io.minos.scenarios.workload.internal.FinalOperations;
 import java.time.Duration;
@@ -81,6 +82,9 @@ final class Load implements AutoCloseable {
         this.plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(asked, reading, roaming), system::answers, system::answers, random, startNanos);
         system.capability(Shapes.class)
                 .ifPresent(accepted -> plan.decorate(plain -> ShapedGenerator.around(plain, scenario, accepted, random)));
+        system.capability(Shapes.class)
+                .ifPresent(accepted ->
+                        plan.decorate(inner -> ScriptedGenerator.around(inner, scenario, accepted, random)));
     }
 
     private ClientProcess client(List<String> nodes, SystemUnderTest system, Recorder recorder, ProcessIds ids) {

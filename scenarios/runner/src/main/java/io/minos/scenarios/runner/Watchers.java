@@ -84,10 +84,19 @@ final class Watchers implements AutoCloseable {
     /** Adds a stream for each node that always returns to that node, if anything is watched. */
     void addOnePerNode() {
         for (int node = 0; !watchers.isEmpty() && node < system.nodes().size(); node++) {
-            var watcher = new Watcher(watchers.size(), groups.pinnedCourse(node));
-            watchers.add(watcher);
-            thread.execute(watcher::open);
+            start(groups.pinnedCourse(node));
         }
+    }
+
+    /** Adds a stream that keeps to this prefix. */
+    void addOneOf(String prefix) {
+        start(groups.courseOf(prefix, watchers.size()));
+    }
+
+    private void start(WatchCourse course) {
+        var watcher = new Watcher(watchers.size(), course);
+        watchers.add(watcher);
+        thread.execute(watcher::open);
     }
 
     /**

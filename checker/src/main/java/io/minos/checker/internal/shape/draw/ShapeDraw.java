@@ -84,7 +84,7 @@ public final class ShapeDraw {
     }
 
     /** Two keys in a row differ only by their endings. The pairs are dealt in turn, and the last one is long. */
-    private String key(String plain) {
+    String key(String plain) {
         Matcher parts = NUMBERED_KEY.matcher(plain);
         if (!parts.matches()) return plain;
         int number = Integer.parseInt(parts.group(2));

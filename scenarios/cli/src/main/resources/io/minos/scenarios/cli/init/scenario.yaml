@@ -7,7 +7,7 @@ cluster:
     primary: {of: first, each: "{host}:{peer-port}"} # also of: others, all or self
 COMMANDS
   # The shapes of keys and values that your store takes; 'minos doctor' tries each.
-  accepts: [numbers, wide-numbers, empty, text, unicode, control, similar-keys, text-keys, unicode-keys, repeated-values, 1KiB-values, 200B-keys]
+  accepts: [numbers, wide-numbers, empty, text, unicode, control, similar-keys, text-keys, unicode-keys, repeated-values, lease-moves, lock-moves, ended-leases, long-leases, prefixes, 1KiB-values, 200B-keys]
   leader: echo n1 # replace it with a command that prints the leader's name or address
   version: echo 0.1.0 # replace it with a command that prints the version
   # hosts: namespaces # for nodes that tell each other their addresses

@@ -14,6 +14,8 @@ import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.ProgramProfile;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The shapes of a run are those that the scenario wants and the store accepts. */
 public final class RunShapes {
@@ -50,6 +52,21 @@ public final class RunShapes {
                 .toList();
     }
 
+    /** Returns the shapes with just those of {@link ScriptedGenerator} that the scenario's workloads can have. */
+    static Shapes withScripts(Shapes shapes, Scenario scenario) {
+        boolean leases = scenario.workloads(Workload.Lease.class).findAny().isPresent();
+        boolean locks = scenario.workloads(Workload.Lock.class).findAny().isPresent();
+        Map<Shape, Boolean> scripted = Map.of(Shape.LOCK_MOVES, locks, Shape.ENDED_LEASES, leases || locks,
+                Shape.LONG_LEASES, leases || locks, Shape.PREFIXES, leases || watchesRegisters(scenario));
+        return new Shapes(Shapes.ALL.kinds().stream().filter(kind -> scripted.getOrDefault(kind, shapes.has(kind)))
+                .collect(Collectors.toSet()), shapes.valueBytes(), shapes.keyBytes());
+    }
+
+    static boolean watchesRegisters(Scenario scenario) {
+        return scenario.workloads(Workload.Watch.class).findAny().isPresent()
+                && scenario.workloads(Workload.Register.class).findAny().isPresent();
+    }
+
     /** Adds to the facts of the run which shapes it draws, and which it leaves out. */
     public static void describe(Scenario scenario, Shapes accepted, ObjectNode facts) {
         List<ShapedWorkload> workloads = workloads(scenario);
@@ -57,6 +74,7 @@ public final class RunShapes {
         if (workloads.stream().noneMatch(ShapedWorkload::mayRepeatKeys)) possible = possible.without(Shape.REPEATED_KEYS);
         if (scenario.workloads(Workload.Counter.class).findAny().isEmpty()) possible = possible.without(Shape.DECREMENTS);
         if (scenario.workloads(Workload.Lease.class).findAny().isEmpty()) possible = possible.without(Shape.LEASE_MOVES);
+        possible = withScripts(possible, scenario);
         if (workloads.stream().noneMatch(BallastWorkload.class::isInstance)) possible = possible.without(Shape.REPEATED_VALUES);
         of(scenario, accepted).and(possible).words().forEach(word -> facts.withArray(ShapeEvidence.DRAWN).add(word));
         List<String> missing = of(scenario, accepted).missingOf(possible);

@@ -7,6 +7,7 @@ import io.minos.checker.history.Kv;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Seen;
+import io.minos.checker.internal.facts.Leases;
 import io.minos.client.CallError;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.Message;
@@ -16,8 +17,6 @@ import java.util.List;
 
 /** The messages for leases, the keys that are attached to them, and the locks that are held under them. */
 record LeaseRequests(Conversation adapter, Written written) {
-    /** The name of this error in every history; the check of leases takes it for a statement about the lease. */
-    private static final String NO_LEASE = "lease-not-found";
     private static final String LEASE = "lease";
 
     Action told(Action request) throws Unanswered {
@@ -101,6 +100,6 @@ record LeaseRequests(Conversation adapter, Written written) {
 
     private ObjectNode ask(ObjectNode body) throws Unanswered {
         return adapter.askUnless(body, ErrorCode.KEY_DOES_NOT_EXIST)
-                .orElseThrow(() -> new Unanswered(new CallError(NO_LEASE, true, "")));
+                .orElseThrow(() -> new Unanswered(new CallError(Leases.NO_LEASE, true, "")));
     }
 }

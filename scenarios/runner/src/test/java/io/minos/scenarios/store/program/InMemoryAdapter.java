@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -26,7 +27,8 @@ final class InMemoryAdapter {
         INVENTS_EVENTS, STOPS_WATCHING, IGNORES_RENEWALS, NEVER_EXPIRES, REVOKES_NO_KEYS, SHARES_LOCKS, REUSES_TOKENS,
         REFUSES_TRANSFERS, REFUSES_LOCKS, REFUSES_UNLOCKS, KEEPS_EXPIRED_LOCKS, DENIES_LEASES_OF_LOCKS,
         DENIES_RENEWALS, DENIES_REVOCATIONS, GIVES_TOKEN_ZERO, GRANTS_LONG_LEASES, INVENTS_DELETIONS, LOSES_WRITES,
-        READS_OLD_LEASES
+        READS_OLD_LEASES, ANYONE_UNLOCKS, CONFIRMS_ANY_UNLOCK, FREES_ONE_LOCK, CASELESS_LOCKS,
+        REVOKES_TWICE, LOCKS_AFTER_END, INT_SECONDS, INT_MILLIS, ASCII_PREFIXES, CUTS_PREFIXES
     }
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -39,6 +41,7 @@ final class InMemoryAdapter {
     private final Map<String, Long> expiries = new TreeMap<>();
     private final Map<String, String> leasesOfKeys = new TreeMap<>();
     private final Map<String, String> holders = new TreeMap<>();
+    private final Map<String, String> lastLocks = new HashMap<>();
     private final List<Consumer<ObjectNode>> watchers = new ArrayList<>();
     private final Map<String, ObjectNode> heldBack = new HashMap<>();
     /** The keys for which a deletion found nothing. */
@@ -98,15 +101,21 @@ final class InMemoryAdapter {
                 // During the load, the lists show the store as it was at first.
                 boolean old = bug == Bug.READS_OLD_LEASES && clock.getAsLong() < 3 * SECOND;
                 ObjectNode found = answer.putObject("value").setAll(old ? Map.of() : data);
-                found.retain(data.keySet().stream().filter(one -> one.startsWith(request.get("prefix").asText()))
+                found.retain(data.keySet().stream().filter(one -> one.startsWith(prefix(request)))
                         .toList());
             }
             case "watch" -> watchers.add(event -> {
-                if (event.get("key").asText().startsWith(request.get("prefix").asText())) events.accept(event);
+                if (event.get("key").asText().startsWith(prefix(request))) events.accept(event);
             });
             default -> leases(request, answer);
         }
         return answer;
+    }
+
+    private String prefix(ObjectNode request) {
+        String prefix = request.get("prefix").asText();
+        return bug == Bug.ASCII_PREFIXES ? prefix.replaceAll("[^ -~]", "?")
+                : bug == Bug.CUTS_PREFIXES ? prefix.substring(0, Math.min(32, prefix.length())) : prefix;
     }
 
     private ArrayNode txn(String node, ArrayNode parts) {
@@ -152,7 +161,10 @@ final class InMemoryAdapter {
         String type = request.get("type").asText();
         String lease = (type.equals("lease_grant") ? "session-" : "") + request.get("lease").asText();
         String lock = request.path("lock").asText();
-        require(type.equals("lease_grant") || expiries.containsKey(lease), ErrorCode.KEY_DOES_NOT_EXIST);
+        if (bug == Bug.CASELESS_LOCKS) lock = lock.toLowerCase(Locale.ROOT);
+        if (bug == Bug.REVOKES_TWICE && type.equals("lease_revoke") && !expiries.containsKey(lease)) return;
+        require(type.equals("lease_grant") || expiries.containsKey(lease)
+                || (bug == Bug.LOCKS_AFTER_END && type.equals("lock")), ErrorCode.KEY_DOES_NOT_EXIST);
         require(!(type.equals("lock") && sometimes(Bug.DENIES_LEASES_OF_LOCKS)
                 || type.equals("lease_renew") && sometimes(Bug.DENIES_RENEWALS)
                 || type.equals("lease_revoke") && bug == Bug.DENIES_REVOCATIONS), ErrorCode.KEY_DOES_NOT_EXIST);
@@ -162,7 +174,9 @@ final class InMemoryAdapter {
             case "lease_grant", "lease_renew" -> {
                 long ttl = bug == Bug.GRANTS_LONG_LEASES ? 600 : request.get("ttl").asLong();
                 if (bug != Bug.IGNORES_RENEWALS || !expiries.containsKey(lease)) {
-                    expiries.put(lease, clock.getAsLong() + ttl * SECOND);
+                    long kept = bug == Bug.INT_SECONDS ? (int) ttl : bug == Bug.INT_MILLIS ? (int) (ttl * 1_000) / 1_000
+                            : ttl;
+                    expiries.put(lease, clock.getAsLong() + kept * SECOND);
                 }
                 answer.put("lease", lease).put("ttl", ttl);
             }
@@ -175,9 +189,11 @@ final class InMemoryAdapter {
                 require(sometimes(Bug.SHARES_LOCKS)
                         || holders.getOrDefault(lock, lease).equals(lease), ErrorCode.PRECONDITION_FAILED);
                 holders.put(lock, lease);
+                lastLocks.put(lease, lock);
                 answer.put("token", bug == Bug.GIVES_TOKEN_ZERO ? 0 : sometimes(Bug.REUSES_TOKENS) ? 1 : tokens++);
             }
-            case "unlock" -> require(holders.remove(lock, lease), ErrorCode.PRECONDITION_FAILED);
+            case "unlock" -> require(bug == Bug.ANYONE_UNLOCKS ? holders.remove(lock) != null
+                    : holders.remove(lock, lease) || bug == Bug.CONFIRMS_ANY_UNLOCK, ErrorCode.PRECONDITION_FAILED);
             default -> require(false, ErrorCode.NOT_SUPPORTED);
         }
     }
@@ -194,7 +210,8 @@ final class InMemoryAdapter {
 
     private void end(String lease, boolean withKeys) {
         boolean expired = expiries.remove(lease) < clock.getAsLong();
-        if (!expired || bug != Bug.KEEPS_EXPIRED_LOCKS) holders.values().removeIf(lease::equals);
+        if (bug == Bug.FREES_ONE_LOCK) holders.remove(lastLocks.getOrDefault(lease, ""), lease);
+        else if (!expired || bug != Bug.KEEPS_EXPIRED_LOCKS) holders.values().removeIf(lease::equals);
         leasesOfKeys.forEach((key, attachedTo) -> {
             if (withKeys && attachedTo.equals(lease)) put(key, JSON.nullNode());
         });

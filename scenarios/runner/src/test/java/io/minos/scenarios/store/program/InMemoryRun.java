@@ -1,5 +1,7 @@
 package io.minos.scenarios.store.program;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Guarantees;
@@ -10,6 +12,8 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.Value;
 import io.minos.checker.history.WatchStream;
+import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.internal.shape.draw.ShapedPrefix;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;
@@ -25,6 +29,8 @@ import io.minos.scenarios.load.LoadPlan;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.shape.internal.RunShapes;
+import io.minos.scenarios.shape.internal.ScriptedGenerator;
 import io.minos.scenarios.store.program.InMemoryAdapter.Bug;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,6 +40,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A run of a scenario against an {@link InMemoryAdapter}, in virtual time, with the phases of a real run. */
@@ -53,6 +60,7 @@ public final class InMemoryRun implements Recorder {
     private final Bug bug;
     private final InMemoryAdapter store;
     private final SplittableRandom random;
+    private Shapes accepted = Shapes.NONE;
     private boolean guards;
     private boolean timeouts;
     private long now;
@@ -77,6 +85,12 @@ public final class InMemoryRun implements Recorder {
         return this;
     }
 
+    /** Adds the scripts of these shapes to the load. */
+    InMemoryRun withScripts(Shapes shapes) {
+        accepted = shapes;
+        return this;
+    }
+
     /** Lets one request in fifty time out; half of these take effect later. */
     InMemoryRun withTimeouts() {
         timeouts = true;
@@ -96,11 +110,14 @@ public final class InMemoryRun implements Recorder {
         NODES.forEach(run.putArray("nodes")::add);
         List.of("revision", "serializable-reads", "durability").forEach(run.putArray("notJudged")::add);
         scenario.tellJudge(run);
+        if (!accepted.equals(Shapes.NONE)) RunShapes.describe(scenario, accepted, run);
         guarantees.writeTo(run);
         record(Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null);
         phase("load");
         List<WatchedStream> watches = scenario.workloads(Workload.Watch.class).flatMap(any -> NODES.stream())
-                .flatMap(node -> scenario.writtenPrefixes().stream().map(prefix -> watch(node, prefix))).toList();
+                .flatMap(node -> Stream.concat(scenario.writtenPrefixes().stream(),
+                        ScriptedGenerator.watched(scenario, accepted).map(ShapedPrefix::text).stream())
+                        .map(prefix -> watch(node, prefix))).toList();
         load();
         phase("final");
         now += 12_000 * MILLI;
@@ -126,6 +143,7 @@ public final class InMemoryRun implements Recorder {
                 this::supports,
                 operation -> supports(operation.f())
                         && Requests.hasMessage(operation.asked(), written), random.split(), 0);
+        plan.decorate(plain -> ScriptedGenerator.around(plain, scenario, accepted, random));
         for (; now < scenario.duration().toNanos() || !agenda.isEmpty(); now += MILLI) {
             while (!agenda.isEmpty() && agenda.peek().nanos() <= now) {
                 agenda.remove().what().run();
@@ -188,7 +206,8 @@ public final class InMemoryRun implements Recorder {
             public WatchedStream watch(String name, WatchSpec spec, WatchSink sink) {
                 var watch = new AdapterWatch(name, written, sink);
                 try {
-                    watch.begin(store.at(node, watch::received), spec.prefix());
+                    watch.begin(store.at(node, event -> assertDoesNotThrow(() -> watch.received(event))),
+                            spec.prefix());
                 } catch (Unanswered e) {
                     throw new AssertionError(e);
                 }

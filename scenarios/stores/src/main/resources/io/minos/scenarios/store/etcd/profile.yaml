@@ -396,4 +396,5 @@ terms:
     lease-ttl-too-large: 'etcdserver: too large lease TTL'
 
 # A request has at most 1.5 MiB, and a compare-and-set holds two values. A transaction may not write a key twice.
-accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, text-keys, unicode-keys, repeated-values, lease-moves, 700KiB-values, 1KiB-keys]
+accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, text-keys, unicode-keys,
+  repeated-values, lease-moves, lock-moves, ended-leases, long-leases, prefixes, 700KiB-values, 1KiB-keys]

@@ -52,4 +52,4 @@ knownBugs:
     after: slow-catch-up
 
 # max_payload is 1 MiB with the headers. Keys allow few characters, and the client escapes the others.
-accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, repeated-values, 1000KiB-values, 256B-keys]
+accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, repeated-values, prefixes, 1000KiB-values, 256B-keys]

@@ -47,4 +47,5 @@ logs:
 terms: {from: [etcd]}
 
 # These are etcd's limits.
-accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, text-keys, unicode-keys, repeated-values, lease-moves, 700KiB-values, 1KiB-keys]
+accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, text-keys, unicode-keys,
+  repeated-values, lease-moves, lock-moves, ended-leases, long-leases, prefixes, 700KiB-values, 1KiB-keys]

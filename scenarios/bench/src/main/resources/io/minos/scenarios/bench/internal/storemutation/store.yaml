@@ -18,7 +18,8 @@ cluster:
   speaks: [lin-kv, delete, g-set, txn-rw-register, txn-list-append, counter, bank, total-queue, fifo-queue, kafka,
     unique-ids, watch, lease, lock]
   accepts: &shapes [numbers, wide-numbers, empty, text, unicode, control, similar-keys, text-keys, unicode-keys,
-    repeated-values, repeated-keys, decrements, lease-moves, 1MiB-values, 1KiB-keys]
+    repeated-values, repeated-keys, decrements, lease-moves, lock-moves, ended-leases, long-leases, prefixes,
+    1MiB-values, 1KiB-keys]
 shapes: *shapes
 workloads: [{kind: register}, {kind: readers}, {kind: set}, {kind: txn}, {kind: long-fork}, {kind: list-append},
   {kind: counter}, {kind: bank}, {kind: total-queue}, {kind: fifo-queue}, {kind: kafka}, {kind: unique-ids},

@@ -5,6 +5,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.Kv;
 import io.minos.checker.internal.durability.Convergence;
 import io.minos.checker.internal.revision.RevisionMonotonic;
+import io.minos.checker.internal.shape.draw.ScriptDraw;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.nemesis.internal.threads.Daemons;
@@ -71,7 +72,7 @@ public final class FinalState implements LoadDriver {
     }
 
     /**
-     * Looks at the keys with this prefix until none hangs on a lease. Returns, without a complaint, when that took too long: the
+     * Looks at the keys with this prefix until none is left to expire. Returns, without a complaint, when that took too long: the
      * looks are in the history, and what they mean is for the checks to say.
      *
      * @param timeToLive of the leases
@@ -81,7 +82,9 @@ public final class FinalState implements LoadDriver {
         List<String> nodes = recoveredNodes();
         for (int look = 0; !nodes.isEmpty() && !recovery.hasLostQuorum() && System.nanoTime() < deadline; look++) {
             Optional<Answer> answer = client.attempt(nodes.get(look % nodes.size()), Operation.request(new Action.Range(prefix)));
-            if (answer.isPresent() && answer.get().told() instanceof Action.Range range && range.kvs() != null && range.kvs().stream().allMatch(kv -> kv.lease() == 0)) {
+            if (answer.isPresent() && answer.get().told() instanceof Action.Range range && range.kvs() != null
+                    && range.kvs().stream()
+                            .allMatch(kv -> kv.lease() == 0 || kv.key().startsWith(prefix + ScriptDraw.OUTLASTING))) {
                 return;
             }
             Thread.sleep(LOOK_MILLIS);
