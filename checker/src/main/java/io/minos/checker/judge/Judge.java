@@ -17,6 +17,7 @@ import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.internal.state.StateReach;
 import io.minos.checker.known.Circumstances;
 import io.minos.checker.known.KnownBugs;
 import io.minos.checker.linear.Budget;
@@ -198,6 +199,7 @@ public final class Judge {
             reason = verdict == Verdict.INVALID ? reason + " " + abort.sentence() : abort.sentence();
         }
         Map<String, Object> facts = new LinkedHashMap<>(run(history, excused));
+        if (!logs.isEmpty() && history.run().has("started")) facts.put(StateReach.FACT, StateReach.fact(history, logs));
         List<String> failures = harnessFailures(history, results);
         if (!failures.isEmpty()) {
             facts.put(Judgement.HARNESS_FAILURES, failures);

@@ -19,6 +19,16 @@ public final class LogSearch {
 
     /** Returns the lines with a timestamp that match, in the log's order, each with the first pattern that it does. */
     public static List<Hit> hits(History history, String node, Supplier<Stream<String>> log, List<LogPattern> wanted) {
+        return search(history, node, log, wanted, true);
+    }
+
+    /** As {@link #hits}, with a hit for every pattern that a line matches. */
+    public static List<Hit> allHits(History history, String node, Supplier<Stream<String>> log, List<LogPattern> wanted) {
+        return search(history, node, log, wanted, false);
+    }
+
+    private static List<Hit> search(History history, String node, Supplier<Stream<String>> log, List<LogPattern> wanted,
+            boolean firstOnly) {
         List<Hit> hits = new ArrayList<>();
         LogClock clock = LogClock.of(history, node);
         try (Stream<String> lines = log.get()) {
@@ -30,7 +40,7 @@ public final class LogSearch {
                 for (LogPattern pattern : wanted) {
                     if (pattern.isIn(line)) {
                         clock.nanos(line).ifPresent(nanos -> hits.add(new Hit(pattern, nanos)));
-                        break;
+                        if (firstOnly) break;
                     }
                 }
             }

@@ -35,10 +35,12 @@ public final class StoreProfile {
     private final List<BugDescription> knownBugs;
     private final StoreTerms terms;
     private final Shapes accepts;
+    private final Map<String, StateSign> states;
 
     private StoreProfile(ProfileNode top) {
         this.top = top.withOnly("store", "guarantees", "wal", "time", "settings", "logs", "circumstances", "knownBugs",
-                "terms", "scenario", "stopSignal", "peers", "stacks", "resources", "accepts");
+                "terms", "scenario", "stopSignal", "peers", "stacks", "resources", "accepts", "states");
+        states = top.at("states").map(StateSign::read);
         List<String> shapes = top.at("accepts").list(ProfileNode::text);
         try {
             accepts = Shapes.of(shapes);
@@ -146,6 +148,11 @@ public final class StoreProfile {
     /** A store that shares the profile of another has declared nothing. */
     public Shapes accepts(String name) {
         return describes(name) ? accepts : Shapes.NONE;
+    }
+
+    /** Returns the signs by the names of their states. A store that shares the profile of another has none. */
+    public Map<String, StateSign> states(String name) {
+        return describes(name) ? states : Map.of();
     }
 
     public LogFormat logs() {

@@ -1,9 +1,12 @@
 package io.minos.scenarios.hunt;
 
+import io.minos.checker.internal.state.StateReach;
+import io.minos.reports.plot.Units;
 import io.minos.scenarios.draw.Feature;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Counts in how many runs each feature was drawn and met, and each fault under each workload. */
@@ -12,11 +15,13 @@ final class FeatureCoverage {
     private final Map<Feature, Integer> drawn = new HashMap<>();
     private final Map<Feature, Integer> met = new HashMap<>();
     private final Map<List<String>, Integer> pairs = new HashMap<>();
+    private final Map<String, StateReach> states = new TreeMap<>();
 
     FeatureCoverage(HuntSubject subject, List<HuntedRun> runs) {
         possible = subject.possible();
         for (HuntedRun run : runs) {
             RunFeatures features = run.features();
+            features.states().forEach((state, reach) -> states.merge(state, reach, StateReach::plus));
             features.drawn().forEach(feature -> drawn.merge(feature, 1, Integer::sum));
             features.met().forEach(feature -> met.merge(feature, 1, Integer::sum));
             for (String fault : RunFeatures.values(features.met(), Feature.FAULT)) {
@@ -48,6 +53,20 @@ final class FeatureCoverage {
         drawn.keySet().stream().filter(feature -> feature.dimension().equals(RunFeatures.ASSERTION))
                 .forEach(feature -> runs.put(feature.value(), runsThatMet(feature)));
         return runs;
+    }
+
+    Map<String, StateReach> states() {
+        return states;
+    }
+
+    /** Returns a sentence on the states that the nodes reached, if any run has counted them. */
+    Optional<String> statesInWords() {
+        List<String> never = states.entrySet().stream().filter(state -> state.getValue().visits() == 0)
+                .map(Map.Entry::getKey).toList();
+        return Optional.of("The nodes reached " + (states.size() - never.size()) + " of "
+                + Units.count(states.size(), "known state")
+                + (never.isEmpty() ? "." : ", and never these: " + String.join(", ", never) + "."))
+                .filter(sentence -> !states.isEmpty());
     }
 
     int runsThatDrew(Feature feature) {

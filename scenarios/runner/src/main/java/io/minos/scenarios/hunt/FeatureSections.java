@@ -2,15 +2,18 @@ package io.minos.scenarios.hunt;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toList;
 
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /** The sections of a hunt's page that say what was reached, and above all what was not. */
@@ -19,6 +22,7 @@ record FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverag
         if (!coverage.assertions().isEmpty()) {
             assertions();
         }
+        coverage.statesInWords().ifPresent(this::states);
         neverReached();
         if (coverage.pairsPossible() > 0) {
             matrix();
@@ -40,13 +44,52 @@ record FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverag
         page.close().close();
     }
 
+    private void states(String sentence) {
+        page.open("section", "id", "states").leaf("h2", "States × actions");
+        page.leaf("p", sentence + " Each cell counts the times that a node was in the state when the fault struck it,"
+                + " or when it was also in the other state. The counts come from the logs and histories of the runs"
+                + " with a verdict.");
+        Map<Boolean, List<String>> actions = coverage.states().values().stream()
+                .flatMap(state -> state.overlaps().keySet().stream()).distinct().sorted()
+                .collect(partitioningBy(action -> action.startsWith("request ")));
+        overlaps(actions.getOrDefault(false, List.of()));
+        page.open("details").leaf("summary", "The requests that were sent to a node in each state");
+        overlaps(actions.getOrDefault(true, List.of()));
+        page.close().close();
+    }
+
+    private void overlaps(List<String> actions) {
+        openTable(coverage.states().keySet());
+        page.open("tr").open("th", "scope", "row").leaf("strong", "times reached").close();
+        coverage.states().values().forEach(state -> cell(state.visits()));
+        page.close();
+        for (String action : actions) {
+            page.open("tr").leaf("th", action, "scope", "row");
+            coverage.states().values().forEach(state -> Optional.ofNullable(state.overlaps().get(action))
+                    .ifPresentOrElse(this::cell, () -> page.leaf("td", "")));
+            page.close();
+        }
+        page.close().close().close();
+    }
+
+    private void openTable(Collection<String> columns) {
+        page.open("div", "class", "scroll").open("table", "class", "pairs").open("thead").open("tr").leaf("td", "");
+        columns.forEach(column -> page.open("th", "scope", "col").leaf("span", column).close());
+        page.close().close().open("tbody");
+    }
+
+    private void cell(int count) {
+        page.leaf("td", count == 0 ? "–" : Units.count(count), "class", count == 0 ? "never" : "met");
+    }
+
     private void neverReached() {
         List<Feature> never = coverage.neverReached();
         page.open("section", "id", "never").leaf("h2", "Never reached");
         page.leaf("p", (never.isEmpty() ? "Every feature that can be drawn was reached."
                 : "The hunt says nothing about " + never.size() + " of the " + coverage.possible().size()
                         + " features that can be drawn.")
-                + " A feature counts in a run that is VALID or INVALID, and a fault only if it took effect.");
+                + " A feature counts in a run that is VALID or INVALID, a fault only if it took effect,"
+                + " and a setting that belongs to a state only if a node reached that state.");
         List<Feature> inVain = never.stream().filter(feature -> coverage.runsThatDrew(feature) > 0).toList();
         if (!inVain.isEmpty()) {
             page.leaf("h3", "Drawn, but without an effect or a verdict");
@@ -88,15 +131,10 @@ record FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverag
         page.open("section", "id", "matrix").leaf("h2", "Faults × workloads");
         page.leaf("p", "Each cell counts the runs with a verdict in which the fault took effect under the workload. "
                 + "A dash marks a pair that was never reached; some pairs are never drawn.");
-        page.open("div", "class", "scroll").open("table", "class", "pairs").open("thead").open("tr").leaf("td", "");
-        workloads.forEach(workload -> page.open("th", "scope", "col").leaf("span", workload).close());
-        page.close().close().open("tbody");
+        openTable(workloads);
         for (String fault : coverage.possible(Feature.FAULT)) {
             page.open("tr").leaf("th", fault, "scope", "row");
-            for (String workload : workloads) {
-                int runs = coverage.runsThatMet(fault, workload);
-                page.leaf("td", runs == 0 ? "–" : Units.count(runs), "class", runs == 0 ? "never" : "met");
-            }
+            workloads.forEach(workload -> cell(coverage.runsThatMet(fault, workload)));
             page.close();
         }
         page.close().close().close().close();

@@ -95,7 +95,7 @@ final class HuntJson {
     }
 
     private static void coverage(ObjectNode json, FeatureCoverage coverage) {
-        json.putPOJO("neverReached", coverage.neverReached());
+        json.putPOJO("neverReached", coverage.neverReached()).putPOJO("states", coverage.states());
         ArrayNode features = json.putArray("features");
         coverage.possible().forEach(feature -> features.addObject().put("dimension", feature.dimension())
                 .put("value", feature.value()).put("drawn", coverage.runsThatDrew(feature))

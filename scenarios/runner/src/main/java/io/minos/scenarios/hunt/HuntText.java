@@ -127,6 +127,7 @@ final class HuntText {
         hunt.unknownByCause().forEach((cause, runs) ->
                 lines.add("Undecided: " + cause + ", in " + Units.count(runs.size(), "run")));
         lines.add(notShown(hunt.coverage()));
+        hunt.coverage().statesInWords().ifPresent(lines::add);
         lines.addAll(hunt.untested().sentences());
         if (!hunt.coverage().assertions().isEmpty()) {
             lines.add(assertions(hunt.coverage()));

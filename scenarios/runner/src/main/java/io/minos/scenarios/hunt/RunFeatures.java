@@ -1,6 +1,7 @@
 package io.minos.scenarios.hunt;
 
 import io.minos.checker.internal.assertion.AssertionCoverage;
+import io.minos.checker.internal.state.StateReach;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultSpec;
@@ -20,10 +21,12 @@ import java.util.stream.Stream;
  *
  * @param millis its share of the hunt's time: from the end of the step before it to its own end
  * @param drawn the features of its scenario, and the assertions that its programs declared or evaluated
- * @param met those of them that the run tested: none without a verdict, and a fault only if it took effect
+ * @param met those of them that the run tested: none without a verdict, a fault only if it took effect, and a
+ *     setting that a state names only if a node reached such a state
  * @param machineLacks see {@link HuntSubject}; the campaign's directory reads it too
  */
-record RunFeatures(long millis, List<Feature> drawn, List<Feature> met, Map<String, String> machineLacks) {
+record RunFeatures(long millis, List<Feature> drawn, List<Feature> met, Map<String, String> machineLacks,
+        Map<String, StateReach> states) {
     static final String FILE = CampaignDirectory.HUNT_RUN;
     /** The dimension of the assertions that some run should meet. They are known from the runs, and not drawn. */
     static final String ASSERTION = "assertion";
@@ -34,18 +37,32 @@ record RunFeatures(long millis, List<Feature> drawn, List<Feature> met, Map<Stri
         drawn = List.copyOf(drawn);
         met = List.copyOf(met);
         machineLacks = machineLacks == null ? Map.of() : machineLacks;
+        states = states == null ? Map.of() : states;
+    }
+
+    RunFeatures(long millis, List<Feature> drawn, List<Feature> met, Map<String, String> machineLacks) {
+        this(millis, drawn, met, machineLacks, Map.of());
     }
 
     static RunFeatures of(long millis, DrawnScenario run, Optional<Judgement> judgement,
             Map<String, String> machineLacks) {
         Scenario scenario = run.scenario();
         List<Feature> drawn = features(run, scenario.faults());
+        Map<String, StateReach> states = judgement.filter(judged -> judged.verdict() != Verdict.UNKNOWN)
+                .map(judged -> StateReach.in(judged.run())).orElse(Map.of());
         List<Feature> met = judgement.filter(judged -> judged.verdict() != Verdict.UNKNOWN)
                 .map(judged -> scenario.faults().stream().filter(fault -> tookEffect(fault, judged)).toList())
-                .map(effective -> features(run, effective)).orElse(List.of());
+                .map(effective -> features(run, effective)).orElse(List.of()).stream()
+                .filter(feature -> !isIdleSetting(feature, states.values())).toList();
         AssertionCoverage assertions = AssertionCoverage.of(judgement.stream().toList());
         return new RunFeatures(millis, withAssertions(drawn, assertions.runs().keySet()),
-                met.isEmpty() ? met : withAssertions(met, assertions.met()), machineLacks);
+                met.isEmpty() ? met : withAssertions(met, assertions.met()), machineLacks, states);
+    }
+
+    static boolean isIdleSetting(Feature feature, Collection<StateReach> states) {
+        String flag = feature.value().split("=", 2)[0];
+        return feature.dimension().equals(Feature.SETTING) && states.stream()
+                .filter(state -> state.settings().contains(flag)).mapToInt(StateReach::visits).max().orElse(1) == 0;
     }
 
     private static List<Feature> features(DrawnScenario run, List<FaultSpec> faults) {

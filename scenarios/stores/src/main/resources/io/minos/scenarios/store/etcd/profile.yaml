@@ -398,3 +398,24 @@ terms:
 # A request has at most 1.5 MiB, and a compare-and-set holds two values. A transaction may not write a key twice.
 accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, text-keys, unicode-keys,
   repeated-values, lease-moves, lock-moves, ended-leases, long-leases, prefixes, 700KiB-values, 1KiB-keys]
+
+states:
+  just-elected: {from: 'became leader at term'}
+  stopping: {from: 'received signal; shutting down|signal, shutting down', for: 10s}
+  saving-snapshot: {from: 'triggering snapshot|start to snapshot', until: 'saved snapshot', settings: [snapshot-count]}
+  sending-snapshot:
+    from: 'sending database snapshot"|start to send database snapshot'
+    until: 'sent database snapshot"|failed to send database snapshot|sent out successfully'
+    settings: [experimental-snapshot-catchup-entries]
+  receiving-snapshot: {from: 'receiving database snapshot', until: 'received and saved database snapshot'}
+  installing-snapshot: {from: 'applying snapshot', until: '"applied snapshot"|finished applying incoming snapshot'}
+  compacting:
+    from: 'compact tree index|store\.index: compact'
+    until: 'finished scheduled compaction'
+    settings: [experimental-compaction-batch-limit]
+  defragmenting: {from: '"starting defragment"|starting to defragment', until: 'finished defragment|failed to defragment'}
+  changing-members: {from: '"added member"|"removed member"|"promote member"|membership: (added|removed) member \w+ (?!.*from store)'}
+  beginning-log-file: {from: 'created a new WAL segment|segmented wal file', for: 100ms}
+  purging-log-file: {from: 'purged.*\.wal\b', for: 100ms, settings: [max-wals]}
+  purging-snapshot: {from: 'purged.*\.snap\b', for: 100ms, settings: [max-snapshots]}
+  under-back-pressure: {from: 'buffer is full', for: 100ms}

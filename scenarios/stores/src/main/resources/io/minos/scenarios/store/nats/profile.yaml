@@ -53,3 +53,12 @@ knownBugs:
 
 # max_payload is 1 MiB with the headers. Keys allow few characters, and the client escapes the others.
 accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, repeated-values, prefixes, 1000KiB-values, 256B-keys]
+
+states:
+  just-elected: {from: 'new stream leader for'}
+  stopping: {from: 'Initiating Shutdown', for: 10s}
+  without-quorum: {from: 'has NO quorum'}
+  # Without debug logging, a server logs only the end of a catch-up.
+  ending-catch-up: {from: 'Catchup for stream .* complete'}
+  saving-metadata: {from: 'Metalayer blocking snapshot starting', until: 'Metalayer blocking snapshot took'}
+  under-back-pressure: {from: 'Slow Consumer Detected'}

@@ -49,3 +49,7 @@ terms: {from: [etcd]}
 # These are etcd's limits.
 accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, text-keys, unicode-keys,
   repeated-values, lease-moves, lock-moves, ended-leases, long-leases, prefixes, 700KiB-values, 1KiB-keys]
+
+states:
+  saving-snapshot: {from: 'saved a snapshot at index', for: 100ms}
+  installing-snapshot: {from: 'received a snapshot at index', for: 100ms}

@@ -105,3 +105,12 @@ terms:
 
 # jute.maxbuffer limits a whole request to just under 1 MiB.
 accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, text-keys, unicode-keys, repeated-values, 900KiB-values, 256B-keys]
+
+states:
+  just-elected: {from: 'Peer state changed: leading - discovery', until: 'Peer state changed: leading - broadcast'}
+  catching-up: {from: 'Getting a diff', until: 'Peer state changed: following - broadcast'}
+  installing-snapshot: {from: 'Getting a snapshot', until: 'Peer state changed: following - broadcast'}
+  truncating-log: {from: 'Truncating log', until: 'Peer state changed: following - broadcast'}
+  sending-snapshot: {from: 'Sending snapshot', for: 100ms}
+  saving-snapshot: {from: 'Snapshotting: ', until: 'Snapshot taken in'}
+  beginning-log-file: {from: 'Creating new log file', for: 100ms}
