@@ -33,6 +33,8 @@ final class LoadEvidence {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     /** A busy machine can take most of a load that is shorter than this. */
     private static final Duration SHORT_LOAD = Duration.ofSeconds(5);
+    /** The rest of the time is for the final reads, which may show a loss. */
+    private static final Duration WHEN_TIME_IS_UP = Duration.ofSeconds(5);
     private static final int REQUESTS_FEW = 50;
     private static final int REQUESTS_MANY = 500;
     /** The checks are asked only if a workload has fewer reads or writes than this, or the whole load is small. */
@@ -153,7 +155,8 @@ final class LoadEvidence {
         }
 
         boolean isOver() {
-            aborted |= GracePeriod.hasBegun() || run.progress.tooFar(abort).isPresent();
+            aborted |= GracePeriod.hasBegun() || run.progress.tooFar(abort).isPresent()
+                    || (run.progress.isTimeUp() && hasLasted(WHEN_TIME_IS_UP));
             long sent = tally.requests() - requestsBefore;
             boolean hadItsChance = sent == 0 || (sent >= REQUESTS_MANY && tally.writes() > writesBefore);
             return aborted || hasLasted(WITHIN) || (hadItsChance && hasLasted(patience));
