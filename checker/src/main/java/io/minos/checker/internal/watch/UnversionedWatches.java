@@ -5,6 +5,8 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.history.Kv;
+import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.WatchStream;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -34,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Judges the watches of a store without revisions, key by key. A value is written once, so an event identifies its
  * write. Real time orders the writes or, in a sequential store, the order of each client. Only keys of plain writes and
- * transactions are judged: a store may keep its sets, counters and locks in any form.
+ * transactions are judged: a store may keep its sets, counters and locks in any form. Leased puts must arrive if
+ * any of them did; their other events are not judged, since an expiry or a renewal may make some.
  */
 final class UnversionedWatches {
     /** @param write null for a deletion, and for a value that several requests wrote */
@@ -51,6 +55,7 @@ final class UnversionedWatches {
     /** The end of time while the run goes on, because what has not arrived may be held up by a fault. */
     private final long healedNanos;
     private final NavigableMap<String, List<Change>> changes = new TreeMap<>();
+    private final Map<Kv, Change> leasedPuts = new LinkedHashMap<>();
     private final Set<String> areas = new HashSet<>();
     /** For each write, the event that followed its own in the first stream that has both. */
     private final Map<String, Successor> successors = new HashMap<>();
@@ -67,11 +72,15 @@ final class UnversionedWatches {
                 + "in the same order as all other watches, and in time.", history);
         for (Change change : Changes.of(history)) {
             Operation operation = change.operation();
+            if (operation.action() instanceof LeaseAction.Put put) {
+                leasedPuts.putIfAbsent(new Kv(put.key(), put.value()), change);
+            }
             boolean plain = operation.action() instanceof Action.OfKey || operation.action() instanceof Action.Txn;
             if (!plain || operation.f().equals(F.ADD)) continue;
             changes.computeIfAbsent(change.key(), absent -> new ArrayList<>()).add(change);
             areas.add(ForeignWrites.area(change.key()));
         }
+        if (history.watches().stream().allMatch(stream -> leasedDeliveries(stream).isEmpty())) leasedPuts.clear();
         Guarantees guarantees = Guarantees.of(history);
         long quietNanos = history.operations().stream().filter(one -> one.ofLoad() && !one.action().readOnly())
                 .mapToLong(Operation::completedNanos).reduce(EventIndex.of(history).allHealedNanos(), Math::max);
@@ -128,6 +137,25 @@ final class UnversionedWatches {
                     .filter(change -> change.operation().ok() && change.operation().index() > created.get().index())
                     .forEach(change -> delivered(stream, change, deliveries, delays));
         });
+        Map<String, List<Delivery>> leased = leasedDeliveries(stream);
+        for (Change put : leasedPuts.values()) {
+            if (put.key().startsWith(prefix) && put.operation().ok() && put.operation().index() > created.get().index()) {
+                delivered(stream, put, leased.getOrDefault(put.key(), List.of()), delays);
+            }
+        }
+    }
+
+    private Map<String, List<Delivery>> leasedDeliveries(WatchStream stream) {
+        Map<String, List<Delivery>> byKey = new HashMap<>();
+        for (WatchStream.Response response : stream.responses()) {
+            for (WatchStream.WatchEvent event : response.events()) {
+                Change put = leasedPuts.get(new Kv(event.kv().key(), event.kv().value()));
+                if (put == null || event.delete()) continue;
+                byKey.computeIfAbsent(put.key(), absent -> new ArrayList<>())
+                        .add(new Delivery(response, event, put.operation()));
+            }
+        }
+        return byKey;
     }
 
     private void received(WatchStream stream, WatchStream.Response response, WatchStream.WatchEvent event,

@@ -89,6 +89,7 @@ class AdapterWorkloadsTest {
         "INVENTS_EVENTS, register watch, watch, phantom",
         "INVENTS_DELETIONS, register watch, watch, phantom",
         "STOPS_WATCHING, register watch, watch, live",
+        "STOPS_WATCHING, lease watch, watch, live",
         "IGNORES_RENEWALS, lease, lease, gone",
         "NEVER_EXPIRES, lease, lease, outlives",
         "REVOKES_NO_KEYS, lease, lease, unrevoked",
