@@ -7,7 +7,6 @@ import io.minos.checker.history.WorkloadAction;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -94,8 +93,7 @@ public interface WorkloadDefinition {
 
     /** Returns its name in scenario files: that of its record without "Workload", in small letters with hyphens. */
     default String kind() {
-        return getClass().getSimpleName().replace("Workload", "").replaceAll("(?<=.)(?=[A-Z])", "-")
-                .toLowerCase(Locale.ROOT);
+        return DefaultKinds.BY_CLASS.get(getClass());
     }
 
     /** Returns how much of the load it is, relative to the others. A component {@code share} implements this. */
