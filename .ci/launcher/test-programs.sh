@@ -84,3 +84,14 @@ install_stores() {
       say "go is too old or failed, see $state/nats.log: the runs on NATS are skipped"
   fi
 }
+
+# install_into_targets: all but the packages of the system. What is there already is kept.
+install_into_targets() {
+  mkdir -p "$state"
+  PATH=$state/stores/bin:$PATH
+  install_npm node/server "the test with npm's etcd3" &
+  install_npm reports "the lint of the timeline's scripts" &
+  install_pip &
+  install_stores
+  wait
+}

@@ -43,11 +43,7 @@ run_all_tests() {
   ensure_build_tools                       # first, because apt-get does one thing at a time
   {
     install_test_peers
-    install_npm node/server "the test with npm's etcd3" &
-    install_npm reports "the lint of the timeline's scripts" &
-    install_pip &
-    install_stores
-    wait
+    install_into_targets
   } &
   installer=$!
   begin_tests
