@@ -10,6 +10,8 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Ruling;
@@ -20,14 +22,17 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** The arrows between the rooms: the judge shares nothing with the judged. */
 @Tag("long")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ArrowsTest {
-    private static final JavaClasses MINOS = new ClassFileImporter()
-            .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
-            .importPackages("io.minos.checker", "io.minos.client", "io.minos.nemesis", "io.minos.reports", "io.minos.scenarios", "io.minos.node",
-                    "io.minos.sql");
+    /** Not static, because other tests in this JVM need the hundreds of megabytes that it takes. */
+    private final JavaClasses minos = new ClassFileImporter()
+            .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar")
+                    && !location.contains("/io/minos/etcd/"))
+            .importPackages("io.minos");
 
     /** The runner's rooms from the bottom up, with their packages. The longest name that fits a package counts. */
     private static final List<Map.Entry<String, String>> ROOMS = List.of(
@@ -56,7 +61,7 @@ class ArrowsTest {
 
     @Test
     void a_room_of_the_runner_uses_only_rooms_below_it() {
-        List<JavaClass> runner = MINOS.stream().filter(ArrowsTest::isOfRunner).toList();
+        List<JavaClass> runner = minos.stream().filter(ArrowsTest::isOfRunner).toList();
 
         assertThat(runner).hasSizeGreaterThan(300);
         assertThat(runner.stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream())
@@ -66,7 +71,7 @@ class ArrowsTest {
 
     @Test
     void no_cluster_and_no_load_is_asked_for_its_class() {
-        assertThat(MINOS.stream().flatMap(type -> type.getInstanceofChecks().stream())
+        assertThat(minos.stream().flatMap(type -> type.getInstanceofChecks().stream())
                 .filter(check -> check.getRawType().isAssignableTo(ClusterLifecycle.class)
                         || check.getRawType().isAssignableTo(LoadDriver.class))).as("ask for a capability").isEmpty();
     }
@@ -80,34 +85,48 @@ class ArrowsTest {
     void the_checker_knows_no_other_room() {
         noClasses().that().resideInAPackage("io.minos.checker..").should().dependOnClassesThat()
                 .resideInAnyPackage("io.minos.client..", "io.minos.nemesis..", "io.minos.reports..", "io.minos.scenarios..", "io.minos.node..",
-                        "io.minos.etcd..").check(MINOS);
+                        "io.minos.etcd..").check(minos);
     }
 
     @Test
     void client_nemesis_and_reports_know_the_checker_alone() {
         noClasses().that().resideInAPackage("io.minos.client..").should().dependOnClassesThat()
-                .resideInAnyPackage("io.minos.nemesis..", "io.minos.reports..", "io.minos.scenarios..", "io.minos.node..").check(MINOS);
+                .resideInAnyPackage("io.minos.nemesis..", "io.minos.reports..", "io.minos.scenarios..", "io.minos.node..").check(minos);
         noClasses().that().resideInAPackage("io.minos.nemesis..").should().dependOnClassesThat()
-                .resideInAnyPackage("io.minos.client..", "io.minos.reports..", "io.minos.scenarios..", "io.minos.node..").check(MINOS);
+                .resideInAnyPackage("io.minos.client..", "io.minos.reports..", "io.minos.scenarios..", "io.minos.node..").check(minos);
         noClasses().that().resideInAPackage("io.minos.reports..").should().dependOnClassesThat()
-                .resideInAnyPackage("io.minos.client..", "io.minos.nemesis..", "io.minos.scenarios..", "io.minos.node..").check(MINOS);
+                .resideInAnyPackage("io.minos.client..", "io.minos.nemesis..", "io.minos.scenarios..", "io.minos.node..").check(minos);
     }
 
     @Test
     void only_the_driver_of_the_simulator_knows_the_insides_of_the_node() {
         noClasses().that().resideOutsideOfPackages("io.minos.node..", "io.minos.scenarios.sim..")
-                .should().dependOnClassesThat().resideInAPackage("io.minos.node..").check(MINOS);
+                .should().dependOnClassesThat().resideInAPackage("io.minos.node..").check(minos);
     }
 
     @Test
     void of_the_node_the_simulator_knows_the_pure_core_alone() {
         noClasses().that().resideOutsideOfPackage("io.minos.node..").should().dependOnClassesThat().resideInAnyPackage("io.minos.node.runtime..", "io.minos.node.front..", "io.minos.node.transport..",
-                "io.minos.node.config..", "io.minos.node.wal..", "io.minos.node.snapshot..", "io.minos.node.tool..").check(MINOS);
+                "io.minos.node.config..", "io.minos.node.wal..", "io.minos.node.snapshot..", "io.minos.node.tool..").check(minos);
+    }
+
+    /** ArchUnit's own assignment compiles a regular expression for each dependency. */
+    private static final class SlicePerPackage implements SliceAssignment {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            String name = type.getPackageName();
+            return name.startsWith("io.minos.") ? SliceIdentifier.of(name) : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "the packages of Minos";
+        }
     }
 
     @Test
     void no_packages_know_each_other_in_a_circle() {
-        SlicesRuleDefinition.slices().matching("io.minos.(**)").should().beFreeOfCycles()
+        SlicesRuleDefinition.slices().assignedFrom(new SlicePerPackage()).should().beFreeOfCycles()
                 .ignoreDependency(DescribedPredicate.describe("deprecated", ArrowsTest::isDeprecated), DescribedPredicate.alwaysTrue())
                 // FaultKind is the table of all faults, and the released types in its package are built on the two others.
                 .ignoreDependency(belongToAnyOf(FaultKind.class), resideInAPackage("io.minos.nemesis.internal.*"))
@@ -119,12 +138,12 @@ class ArrowsTest {
                 .ignoreDependency(resideInAPackage("..runner.internal.."), resideInAPackage("io.minos.scenarios.runner"))
                 // only the deprecated Front.bind and Front.start
                 .ignoreDependency("io.minos.node.front.Front", "io.minos.node.front.port.ClientPort")
-                .check(MINOS);
+                .check(minos);
     }
 
     @Test
     void only_a_stores_own_package_knows_what_is_particular_to_it() {
         noClasses().that().resideOutsideOfPackages("io.minos.scenarios.store..", "io.minos.scenarios.bench..", "io.minos.scenarios.sim..")
-                .should().dependOnClassesThat().resideInAPackage("io.minos.scenarios.store.etcd..").check(MINOS);
+                .should().dependOnClassesThat().resideInAPackage("io.minos.scenarios.store.etcd..").check(minos);
     }
 }

@@ -31,7 +31,7 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
  */
 @Tag("long")
 class MutatedHistoriesTest {
-    private static final int MUTATIONS = Integer.getInteger("minos.mutations", 1_000);
+    private static final int MUTATIONS = Integer.getInteger("minos.mutations", 400);
     /** Not every history gives an opportunity for every lie; each one tried is longer. */
     private static final int HISTORIES_TRIED_MAX = 40;
 

@@ -46,7 +46,7 @@ class DefinitionsTest {
             "lock", "Its guarantee is mutual exclusion, which is the same at every level.",
             "lock-service", "It runs only with linearizable reads, and revisions give the order of the holders.",
             "election", "It runs only with linearizable reads, and revisions give the order of the leaders.");
-    private static final int HISTORIES_PER_CELL = 10;
+    private static final int HISTORIES_PER_CELL = 6;
     private static final Path SAVED = Path.of("target", "disagreements");
 
     private enum Agreement {

@@ -1,7 +1,7 @@
 package io.minos.client.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
@@ -45,7 +45,7 @@ class EtcdStoreTest {
 
     @BeforeAll
     static void start() throws Exception {
-        assumeThat(RealEtcd.isThere()).as("etcd is on the PATH").isTrue();
+        assumeTrue(RealEtcd.isThere(), "etcd is on the PATH");
         etcd = RealEtcd.start(directory);
         http = HttpTransport.start("test");
         client = new EtcdClient(http, etcd.url(), Duration.ofSeconds(10));

@@ -1,7 +1,6 @@
 package io.minos.scenarios.attach;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
@@ -26,6 +25,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,7 @@ class AttachedHostsTest {
         StoreRuns.assumeInstalled("etcd");
         StoreRuns.assumeNamespaces("dnsmasq:dnsmasq-base", "tc:iproute2");
         hosts = Namespaces.withNames(3);
-        assumeThat(FaultKind.REORDER.missing(hosts.host(0))).isEmpty();
+        FaultKind.REORDER.missing(hosts.host(0)).ifPresent(Assumptions::abort);
         for (int i = 0; i < 3; i++) {
             List<String> etcd = List.of("etcd", "--name=m" + i, "--data-dir=" + directory.resolve("m" + i), "--listen-client-urls=" + url(i), "--advertise-client-urls=" + url(i),
                     "--listen-peer-urls=http://0.0.0.0:2380", "--initial-advertise-peer-urls=" + peerUrl(i), "--initial-cluster=" + ofEach(member -> "m" + member + "=" + peerUrl(member)));

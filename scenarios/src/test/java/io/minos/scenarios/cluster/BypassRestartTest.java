@@ -1,7 +1,8 @@
 package io.minos.scenarios.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
@@ -19,7 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.assertj.core.api.Assumptions;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,8 +38,8 @@ class BypassRestartTest {
 
     @BeforeEach
     void namespaces_and_python_are_there() {
-        assumeThat(NamespacePrivileges.missing()).isEmpty();
-        assumeThat(NamespacePrivileges.missingTool("python3:python3", "setpriv:util-linux")).isEmpty();
+        NamespacePrivileges.missing().ifPresent(Assumptions::abort);
+        NamespacePrivileges.missingTool("python3:python3", "setpriv:util-linux").ifPresent(Assumptions::abort);
     }
 
     /** Returns the arguments of a run whose nodes listen at one host and seek n1 at another; $2 is their own. */
@@ -72,7 +73,7 @@ class BypassRestartTest {
                 ? List.of("setpriv", "--bounding-set=-net_admin,-sys_admin", "--inh-caps=-all") : List.of());
         List<String> trial = new ArrayList<>(command);
         trial.addAll(NamespacePrivileges.granting(List.of("true")));
-        Assumptions.assumeThatCode(() -> Commands.run(trial)).as("needs user namespaces").doesNotThrowAnyException();
+        assumeTrue(catchThrowable(() -> Commands.run(trial)) == null, "needs user namespaces");
         command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(run("$2", "$2"));

@@ -1,7 +1,6 @@
 package io.minos.scenarios.composer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.minos.checker.availability.AvailabilityReckoning;
 import io.minos.checker.history.History;
@@ -20,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class TestCommandsTest {
 
     @BeforeEach
     void requirePython() {
-        assumeThat(NamespacePrivileges.missingTool("python3:python3")).isEmpty();
+        NamespacePrivileges.missingTool("python3:python3").ifPresent(Assumptions::abort);
     }
 
     private Path script(String name, String body) throws IOException {

@@ -1,7 +1,7 @@
 package io.minos.scenarios.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,7 +53,7 @@ class SlurmTest {
     @BeforeEach
     void startSlurm() throws IOException {
         for (String program : List.of("sbatch", "slurmctld", "slurmd")) {
-            assumeThat(isInstalled(program)).as("there is no " + program + " on the PATH; Debian has it in slurm-wlm").isTrue();
+            assumeTrue(isInstalled(program), "there is no " + program + " on the PATH; Debian has it in slurm-wlm");
         }
         String host = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip().replaceFirst("\\..*", "");
         Files.writeString(directory.resolve("slurm.conf"), """

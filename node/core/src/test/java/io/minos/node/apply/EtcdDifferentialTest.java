@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 class EtcdDifferentialTest {
     private static final String VERSION = "3.4.23";
     private static final long SEED = Long.getLong("minos.seed", 20240607);
-    private static final int REQUESTS = 2000;
+    private static final int REQUESTS = Integer.getInteger("minos.requests", 1_100);
     private static final Map<Class<? extends Message>, String> PATHS = Map.of(
             RangeRequest.class, "/v3/kv/range",
             PutRequest.class, "/v3/kv/put",

@@ -41,6 +41,8 @@ class StateMachinePropertyTest {
         final WatchCreateRequest request;
         final long start;
         final List<Event> events = new ArrayList<>();
+        /** How many of the events have been compared with the twin's. */
+        int verified;
         boolean created;
         boolean cancelled;
 
@@ -202,9 +204,10 @@ class StateMachinePropertyTest {
     private void verifyToldUpTo(Told told, long revision) {
         List<DumbTwin.Change> due = due(told).stream().filter(change -> change.revision() <= revision).toList();
         assertThat(told.events).hasSize(due.size());
-        for (int i = 0; i < due.size(); i++) {
+        for (int i = told.verified; i < due.size(); i++) {
             verifyEvent(told, told.events.get(i), due.get(i));
         }
+        told.verified = due.size();
     }
 
     private void verifyComplete(Told told) {

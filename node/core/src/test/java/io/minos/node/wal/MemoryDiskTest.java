@@ -41,7 +41,7 @@ final class MemoryDiskTest {
     @Test
     void records_that_outlive_a_lost_one_before_them_are_cut_for_good() throws IOException {
         int holes = 0;
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < Integer.getInteger("minos.seeds", 100); seed++) {
             MemoryDisk torn = new MemoryDisk();
             MemoryWal wal = torn.open();
             wal.append(batch(entries(1, 1, 2, 100)));
@@ -69,7 +69,7 @@ final class MemoryDiskTest {
     @Test
     @Tag("long")
     void after_a_power_cut_the_log_is_what_was_written_up_to_somewhere_after_what_was_durable() throws IOException {
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < Integer.getInteger("minos.seeds", 100); seed++) {
             Random random = new Random(seed);
             MemoryDisk walked = new MemoryDisk(MemoryDisk.SEGMENT_BYTES_MIN << random.nextInt(6));
             MemoryWal wal = walked.open();

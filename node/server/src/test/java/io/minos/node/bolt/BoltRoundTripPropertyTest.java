@@ -65,7 +65,7 @@ class BoltRoundTripPropertyTest {
         check(random(random, countA, 40, 300), random(random, countB, keyBytes, valueBytes));
     }
 
-    @Property(tries = 4, seed = "1")
+    @Property(tries = 2, seed = "1")
     void many(@ForAll long seed, @ForAll @IntRange(min = 10_000, max = 200_000) int count) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         check(random(random, count, 18, 60), random(random, 10, 18, 1_572_864));

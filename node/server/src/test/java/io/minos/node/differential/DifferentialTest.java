@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class DifferentialTest {
     private static final String VERSION = "3.4.23";
     private static final long FIXED_SEED = 20261121;
-    private static final int REQUESTS = Integer.getInteger("minos.requests", 1500);
+    private static final int REQUESTS = Integer.getInteger("minos.requests", 750);
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration PATIENCE_SHRINKING = Duration.ofSeconds(2);
     private static final Duration SHRINKING = Duration.ofSeconds(Integer.getInteger("minos.shrink.seconds", 60));

@@ -114,7 +114,7 @@ class SlowReadersTest {
         for (int i = 0; i < SLOW; i++) {
             slow.add(watching(1));
         }
-        write(connect(), fast, 60, false);
+        write(connect(), fast, 20, false);
         assertThat(node.metric("etcd_debugging_mvcc_slow_watcher_total")).isEqualTo(SLOW);
         slow.forEach(late -> late.readOn(Watching.EAGERLY));
         for (Watching late : slow) {

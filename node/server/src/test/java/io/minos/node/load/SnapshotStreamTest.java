@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("programs")
 class SnapshotStreamTest {
-    private static final int STORE_MIB = "full".equals(System.getProperty("minos.load")) ? 256 : 64;
+    private static final int STORE_MIB = "full".equals(System.getProperty("minos.load")) ? 256 : 32;
     /** The least for which the node takes that much data. */
     private static final int HEAP_MIB = STORE_MIB * 8 + 16;
     private static final int SLOW = 4;

@@ -3,6 +3,7 @@ package io.minos.node.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.node.FixedRsaKeys;
 import io.minos.node.auth.Claim;
 import io.minos.node.auth.Identity;
 import io.minos.node.config.AuthOptions;
@@ -44,7 +45,7 @@ class JwtTokensTest {
             -----END EC PRIVATE KEY-----
             """;
 
-    /** Generating an RSA key takes about a second, so the tests share their keys. */
+    /** The tests share their keys. */
     private static final Map<String, KeyPair> PAIRS = new HashMap<>();
 
     @TempDir
@@ -127,18 +128,14 @@ class JwtTokensTest {
 
     private static KeyPair pair(String kind, int number) throws GeneralSecurityException {
         if (!PAIRS.containsKey(kind + number)) {
-            PAIRS.put(kind + number, generated(kind));
+            PAIRS.put(kind + number, kind.equals("RSA") ? FixedRsaKeys.pair(number) : generated(kind));
         }
         return PAIRS.get(kind + number);
     }
 
     private static KeyPair generated(String kind) throws GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance(kind.equals("RSA") ? "RSA" : "EC");
-        if (kind.equals("RSA")) {
-            generator.initialize(2048);
-        } else {
-            generator.initialize(new ECGenParameterSpec(kind));
-        }
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(new ECGenParameterSpec(kind));
         return generator.generateKeyPair();
     }
 

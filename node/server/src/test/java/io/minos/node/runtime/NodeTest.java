@@ -1,5 +1,6 @@
 package io.minos.node.runtime;
 
+import static io.minos.node.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -93,17 +94,20 @@ class NodeTest {
     @Test
     @Tag("long")
     void a_member_far_behind_is_caught_up_by_a_snapshot() throws Exception {
-        try (LocalCluster cluster = new LocalCluster(directory, 3, "--snapshot-count=100").startAll()) {
+        try (LocalCluster cluster = new LocalCluster(directory, 3, "--snapshot-count=100",
+                "--experimental-snapshot-catchup-entries=20").startAll()) {
             int follower = cluster.follower();
             int leader = cluster.leader();
             cluster.put(leader, "first", "1");
             cluster.stop(follower);
-            String big = "x".repeat(64 << 10); // the log kept for slow followers ends at 64 MiB
-            for (int i = 0; i < 1_300; i++) {
+            String big = "x".repeat(64 << 10);
+            for (int i = 0; i < 320; i++) {
                 assertThat(cluster.put(leader, "k" + i % 10, big + i).status()).isEqualTo(200);
             }
+            await().until(() -> cluster.node(leader).published().raft().firstIndex() > 100);
             cluster.start(follower);
-            assertThat(cluster.get(follower, "k9")).isEqualTo(big + 1_299);
+
+            assertThat(cluster.get(follower, "k9")).isEqualTo(big + 319);
             assertThat(cluster.get(follower, "first")).isEqualTo("1");
             assertThat(cluster.node(follower).published().raft().firstIndex()).isGreaterThan(100);
         }

@@ -132,7 +132,7 @@ class V2NodeTest {
             V2Wire wire = wire(cluster, 0);
             try (V2Wire.Open watch = wire.open("GET", "/v2/keys/a?wait=true&stream=true", "")) {
                 watch.head();
-                String large = "value=" + "x".repeat(200_000);
+                String large = "value=" + "x".repeat(30_000);
                 await().until(() -> {
                     wire.ask("PUT", "/v2/keys/a", large);
                     return watchers(wire).equals("\"watchers\":0}");

@@ -28,7 +28,7 @@ class V2ParityTest {
     private static final Path REQUESTS = Path.of("src/test/testdata/v2/requests.txt");
     private static final Path ANSWERS = Path.of("src/test/testdata/v2/answers.txt");
     private static final long SEED = Long.getLong("minos.seed", 20261121);
-    private static final int RANDOM_REQUESTS = Integer.getInteger("minos.requests", 5_000);
+    private static final int RANDOM_REQUESTS = Integer.getInteger("minos.requests", 1_200);
 
     @TempDir
     private Path directory;

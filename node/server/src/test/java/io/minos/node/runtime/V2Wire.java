@@ -1,5 +1,6 @@
 package io.minos.node.runtime;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -58,7 +59,7 @@ final class V2Wire {
     /** A request whose answer may take its time. */
     final class Open implements AutoCloseable {
         private final Socket socket = new Socket(server.getHost(), server.getPort());
-        private final InputStream in = socket.getInputStream();
+        private final InputStream in = new BufferedInputStream(socket.getInputStream());
         private boolean chunked;
         private int length;
 

@@ -1,5 +1,6 @@
 package io.minos.node.tls;
 
+import io.minos.node.FixedRsaKeys;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigInteger;
@@ -72,9 +73,10 @@ public final class Authority {
 
     static KeyPair keyPair(String algorithm) {
         try {
+            if (algorithm.equals("RSA")) return FixedRsaKeys.pair(1);
             KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
-            if (!algorithm.equals("Ed25519")) {
-                generator.initialize(algorithm.equals("EC") ? 256 : 2048);
+            if (algorithm.equals("EC")) {
+                generator.initialize(256);
             }
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {

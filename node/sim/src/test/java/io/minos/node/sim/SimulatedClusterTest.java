@@ -45,8 +45,9 @@ class SimulatedClusterTest {
                 homes.filter(home -> !Files.isSymbolicLink(home) && Files.isExecutable(home.resolve("bin/java"))).sorted().forEach(javas::add);
             }
         }
-        for (Path java : javas) {
-            assertThat(eventHashes(java, 7, 8)).as(java.toString()).containsExactly(String.valueOf(EventHash.of(7)), String.valueOf(EventHash.of(8)));
+        List<String> expected = List.of(String.valueOf(EventHash.of(7)), String.valueOf(EventHash.of(8)));
+        for (Path java : javas.stream().distinct().toList()) {
+            assertThat(eventHashes(java, 7, 8)).as(java.toString()).isEqualTo(expected);
         }
     }
 

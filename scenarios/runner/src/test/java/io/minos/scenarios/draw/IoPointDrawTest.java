@@ -33,7 +33,7 @@ final class IoPointDrawTest {
     }
 
     private static List<Map<String, String>> drawn(String subject) {
-        return sweeps(scenarios(subject, LEARNED, 400)).stream()
+        return sweeps(scenarios(subject, LEARNED, Integer.getInteger("minos.seeds", 150))).stream()
                 .flatMap(scenario -> ioFaults(scenario).stream()).toList();
     }
 

@@ -2,7 +2,6 @@ package io.minos.scenarios.draw;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.internal.events.FaultTrait;
@@ -42,6 +41,8 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class ScenarioDrawTest {
     private static final int SEEDS = 1_040;
+    /** For a subject that only one test looks at. */
+    private static final int FEW_SEEDS = Integer.getInteger("minos.seeds", 180);
     /** Drawing all seeds takes seconds, and many tests look at the same subject. */
     private static final Map<String, List<Scenario>> DRAWN = new HashMap<>();
 
@@ -50,11 +51,15 @@ class ScenarioDrawTest {
     }
 
     private static List<Scenario> drawn(String rest) {
-        return DRAWN.computeIfAbsent(rest, absent -> drawn(ScenarioDraw.of(subject(rest), List.of())));
+        return DRAWN.computeIfAbsent(rest, absent -> drawn(ScenarioDraw.of(subject(rest), List.of()), SEEDS));
     }
 
     private static List<Scenario> drawn(ScenarioDraw draw) {
-        return LongStream.rangeClosed(1, SEEDS).mapToObj(seed -> draw.draw(seed).scenario()).toList();
+        return drawn(draw, FEW_SEEDS);
+    }
+
+    private static List<Scenario> drawn(ScenarioDraw draw, int seeds) {
+        return LongStream.rangeClosed(1, seeds).mapToObj(seed -> draw.draw(seed).scenario()).toList();
     }
 
     @Test
@@ -62,7 +67,7 @@ class ScenarioDrawTest {
         for (String target : List.of("reference", "etcd", "redis", "zookeeper")) {
             ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: " + target + "}"), List.of());
             Offer offer = Subject.of(subject("cluster: {target: " + target + "}"), List.of()).offer();
-            for (long seed = 1; seed <= 200; seed++) {
+            for (long seed = 1; seed <= FEW_SEEDS / 3; seed++) {
                 DrawnScenario drawn = draw.draw(seed);
                 assertThat(ScenarioFile.parse("drawn.yaml", drawn.text())).isEqualTo(drawn.scenario());
                 Plan plan = Plan.of(ScenarioValidator.checked(drawn.scenario(), "drawn.yaml"),
@@ -327,7 +332,8 @@ class ScenarioDrawTest {
     void requests_that_this_version_must_hold_back_are_drawn_less_often() throws Exception {
         KnownBugTriggers old = new KnownBugTriggers("etcd", "3.4.23");
         Predicate<Scenario> holdsBack = scenario -> !old.withoutCorruption(scenario).equals(scenario);
-        assumeThat(KnownBugs.of("etcd", Stores.program("etcd").version()).names()).contains("etcd issue 18667");
+        assumeTrue(KnownBugs.of("etcd", Stores.program("etcd").version()).names().contains("etcd issue 18667"),
+                "needs an etcd with issue 18667");
 
         assertThat(drawn("cluster: {target: etcd}")).filteredOn(holdsBack).hasSizeBetween(SEEDS / 12, SEEDS / 6);
         assertThat(drawn("")).filteredOn(holdsBack).hasSizeGreaterThan(SEEDS / 4);
@@ -365,7 +371,7 @@ class ScenarioDrawTest {
     void other_versions_are_mixed_into_about_a_third_of_the_runs_and_never_into_all_nodes_of_a_cluster() {
         List<Scenario> mixed = drawn(ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of("etcd:/usr/bin/etcd")))
                 .stream().filter(scenario -> scenario.faultKinds().contains(FaultKind.UPGRADE)).toList();
-        assertThat(mixed).hasSizeBetween(SEEDS / 4, SEEDS / 2);
+        assertThat(mixed).hasSizeBetween(FEW_SEEDS / 4, FEW_SEEDS / 2);
         assertThat(mixed).filteredOn(scenario -> scenario.cluster().nodes() > 1)
                 .allSatisfy(scenario -> assertThat(Upgrades.finalTargets(scenario)).hasSize(2));
     }

@@ -53,13 +53,15 @@ class SuiteTest {
     void every_run_is_in_one_shard_and_the_shards_have_equal_work(int count) {
         Suite suite = suite("scenarios: [smoke, kills, kill-storm, default]", "targets: [reference, etcd]", "seeds: 1..5");
 
-        List<CampaignState> shards = IntStream.rangeClosed(1, count).mapToObj(index -> suite.campaign(new Shard(index, count))).toList();
+        List<CampaignState> shards = IntStream.of(1, (count + 1) / 2, count)
+                .mapToObj(index -> suite.campaign(new Shard(index, count))).toList();
 
         assertThat(suite.shards(count)).hasSize(40).allMatch(shard -> shard >= 1 && shard <= count).isEqualTo(suite.shards(count));
         assertThat(shards).allSatisfy(shard -> assertThat(shard.runs()).isEqualTo(shards.get(0).runs()));
         long longest = suite.runs().stream().mapToLong(run -> run.length().toMillis()).max().orElseThrow();
         long[] work = new long[count];
-        IntStream.range(0, 40).forEach(i -> work[suite.shards(count).get(i) - 1] += suite.runs().get(i).length().toMillis());
+        List<Integer> shardOfRun = suite.shards(count);
+        IntStream.range(0, 40).forEach(i -> work[shardOfRun.get(i) - 1] += suite.runs().get(i).length().toMillis());
         assertThat(LongStream.of(work).max().orElseThrow() - LongStream.of(work).min().orElseThrow()).isLessThanOrEqualTo(longest);
     }
 

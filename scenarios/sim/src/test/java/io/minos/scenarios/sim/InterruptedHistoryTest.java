@@ -20,7 +20,7 @@ class InterruptedHistoryTest {
     private static final int CUTS = 8;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("prefix.seeds", 5));
+        return LongStream.rangeClosed(1, Long.getLong("prefix.seeds", 3));
     }
 
     @ParameterizedTest

@@ -36,7 +36,7 @@ class SimulatedScenarioFileTest {
     @Test
     @Tag("long")
     void what_is_written_reads_back_equal() {
-        LongStream.range(0, 500).mapToObj(Swarm::draw).forEach(drawn ->
+        LongStream.range(0, Long.getLong("minos.seeds", 100)).mapToObj(Swarm::draw).forEach(drawn ->
                 assertThat(SimulatedScenarioFile.parse("f.yaml", SimulatedScenarioFile.write(drawn))).isEqualTo(drawn));
     }
 

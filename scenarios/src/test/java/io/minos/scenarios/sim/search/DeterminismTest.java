@@ -1,7 +1,7 @@
 package io.minos.scenarios.sim.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.sim.Played;
@@ -64,7 +64,7 @@ class DeterminismTest {
     @Tag("programs")
     void a_newer_jdk_gives_the_same() throws Exception {
         Optional<Path> newer = newerJdk();
-        assumeThat(newer).as("a JDK newer than " + Runtime.version().feature() + " beside " + System.getProperty("java.home")).isPresent();
+        assumeTrue(newer.isPresent(), "a JDK newer than " + Runtime.version().feature() + " beside " + System.getProperty("java.home"));
         assertSame(java(newer.orElseThrow()));
     }
 
@@ -73,7 +73,8 @@ class DeterminismTest {
         SimulatedRun.play(scenario(SEED), SEED, events::add);
         Path log = directory.resolve("events.log");
 
-        Process child = new ProcessBuilder(java.toString(), "-XX:-UsePerfData", "-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+        Process child = new ProcessBuilder(java.toString(), "-XX:-UsePerfData", "-XX:TieredStopAtLevel=1",
+                "-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 "io.minos.scenarios.cli.Main", "sim", "--seed", "" + SEED, "--seconds-simulated", SECONDS, "--nodes", "" + NODES,
                 "--log", log.toString(), "--out", directory.toString())
                 .redirectErrorStream(true).redirectOutput(directory.resolve("out").toFile()).start();

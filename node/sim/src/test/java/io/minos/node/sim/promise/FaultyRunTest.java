@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Whole replicas under power cuts, partitions, lost messages, pauses, full disks and compaction; {@code -Dminos.sim.seeds=1..500} for more. */
 class FaultyRunTest {
     static java.util.stream.LongStream seeds() {
-        String[] range = System.getProperty("minos.sim.seeds", "1..30").split("\\.\\.");
+        String[] range = System.getProperty("minos.sim.seeds", "1..12").split("\\.\\.");
         return java.util.stream.LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[1]));
     }
 

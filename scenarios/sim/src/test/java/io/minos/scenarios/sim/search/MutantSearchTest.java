@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** That the simulator finds bugs is tested as everything else: they are planted, and it must find them. {@code ./minos sim mutants} plants all. */
 @Tag("long")
 class MutantSearchTest {
-    private static final int JOBS = 2;
+    /** A second job would play a further seed to its end while the first finds the bug. */
+    private static final int JOBS = 1;
 
     @ParameterizedTest
     @ValueSource(strings = {"vote-is-not-durable", "older-term-is-committed-by-counting", "quorum-is-half", "conflicting-suffix-stays", "acknowledged-before-sync",

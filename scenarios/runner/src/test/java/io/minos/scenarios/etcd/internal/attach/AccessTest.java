@@ -50,7 +50,7 @@ class AccessTest {
     private record Identity(String cert, String key) {}
 
     @ParameterizedTest
-    @CsvSource({"RSA, 2048, RSA PRIVATE KEY", "EC, 256, EC PRIVATE KEY", "RSA, 2048, PRIVATE KEY", "EC, 256, PRIVATE KEY"})
+    @CsvSource({"RSA, 1024, RSA PRIVATE KEY", "EC, 256, EC PRIVATE KEY", "RSA, 1024, PRIVATE KEY", "EC, 256, PRIVATE KEY"})
     @Tag("long")
     void a_client_is_known_by_a_key_in_any_form_that_etcdctl_takes(String algorithm, int bits, String form) throws Exception {
         Identity member = identity("localhost", "EC", 256, true);
