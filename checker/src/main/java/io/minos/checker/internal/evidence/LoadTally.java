@@ -62,6 +62,11 @@ public final class LoadTally {
         return sinceHeal.lacks().keySet();
     }
 
+    /** Returns the kinds of workload that have had no answered read in the whole load. */
+    public synchronized Set<String> withoutReads() {
+        return inAll.withoutReads();
+    }
+
     /** Returns the least number of answered reads or writes that any workload has had in the whole load. */
     public synchronized long fewestAnswers() {
         return inAll.fewest();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Counts the answers that each workload has had in some period. The check and the running load both go by it. */
 public final class WorkloadAnswers {
@@ -75,6 +76,11 @@ public final class WorkloadAnswers {
         });
         if (lacksWatch) lacks.put(F.WATCH, "no watch had a response");
         return lacks;
+    }
+
+    Set<String> withoutReads() {
+        return byKind.entrySet().stream().filter(kind -> kind.getValue().reads == 0).map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the least number of answered reads or writes that any workload has. */

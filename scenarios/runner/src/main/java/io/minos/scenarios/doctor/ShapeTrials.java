@@ -87,6 +87,9 @@ final class ShapeTrials {
             pairs.put(key + "k".repeat(shape.keyBytes() - key.length() - 1) + i, clients.nextValue());
         }
         try {
+            // A fault or an earlier shape may have closed the connection, for which this shape is not to blame.
+            Optional<String> outage = clients.awaitWrite(cluster.nodes().get(0), VISIBLE_WITHIN);
+            if (outage.isPresent()) return outage;
             for (Shape kind : shape.kinds()) {
                 if (ScriptTrials.OPERATIONS.containsKey(kind)) return scripts.failure(kind, accepted);
             }

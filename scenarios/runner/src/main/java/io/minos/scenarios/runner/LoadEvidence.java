@@ -50,6 +50,7 @@ final class LoadEvidence {
     private final LoadTally tally;
     /** The checks that had too little load when they were last asked. A workload's own check is named as it is. */
     private Set<String> lackingChecks = Set.of();
+    private Set<String> unread = Set.of();
     private Set<String> favoured = Set.of();
 
     /** The load begins now. */
@@ -86,7 +87,7 @@ final class LoadEvidence {
     /** Returns whether every workload has answers, and turns the load to those that lack evidence. */
     private boolean hasAnswers() {
         Set<String> lacking = tally.lacking();
-        Set<String> wanted = lacking.isEmpty() ? lackingChecks : lacking;
+        Set<String> wanted = !lacking.isEmpty() ? lacking : lackingChecks.isEmpty() ? unread : lackingChecks;
         if (!wanted.equals(favoured)) load.favour(wanted);
         favoured = wanted;
         return lacking.isEmpty();
@@ -103,6 +104,7 @@ final class LoadEvidence {
         if (results.stream().anyMatch(result -> result.verdict() == Verdict.INVALID)) return Optional.empty();
         lackingChecks = results.stream().filter(result -> result.facts().containsKey(Ruling.TOO_LITTLE_LOAD))
                 .map(CheckResult::check).collect(Collectors.toSet());
+        unread = tally.withoutReads();
         return EnoughEvidence.lackInLoad(soFar)
                 .or(() -> lackingChecks.stream().findAny().map(check -> check + " has too little to judge"));
     }
