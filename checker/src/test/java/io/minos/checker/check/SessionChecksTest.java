@@ -102,6 +102,8 @@ class SessionChecksTest {
         CheckResult before = new LeaseCheck().check(Notation.history(HELD + "0 grant 7 2 | 0 range l/ @7"), Budget.unlimited());
 
         assertThat(after.anomalies()).extracting(Anomaly::kind).containsOnly("gone");
+        assertThat(new LeaseCheck().check(Notation.history(HELD + "(1 grant 7 2 | 0 range l/ @7 | 1)"), Budget.unlimited()).anomalies())
+                .extracting(Anomaly::kind).containsOnly("gone");
         assertThat(before.anomalies()).extracting(Anomaly::kind).contains("granted-twice");
     }
 

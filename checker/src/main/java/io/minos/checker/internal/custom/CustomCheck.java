@@ -196,7 +196,7 @@ public final class CustomCheck implements Check {
         }
         // The invariants take the last reads of any history for final ones.
         if (unfinished.isEmpty() || definition.method() != ModelDefinition.Method.INVARIANT
-                || history.phaseIndex("done").isPresent()) {
+                || (history.phaseIndex("done").isPresent() && (history.phaseIndex("final").isPresent() || history.notes(F.FAIL_FAST).isEmpty()))) {
             ruling.include(result);
         }
         unfinished.ifPresent(ruling::doubt);

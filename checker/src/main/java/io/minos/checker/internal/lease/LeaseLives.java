@@ -55,7 +55,7 @@ public final class LeaseLives {
         lease.keys.forEach((key, put) -> {
             if (leases.ofKey(key) == lease || leases.isLastPut(key, put)) key(lease, cover, key, put);
         });
-        if (current) grantedTwice(lease);
+        if (isGrantedTwice(lease)) grantedTwice(lease);
     }
 
     /** An answer that the lease is gone. */
@@ -64,8 +64,9 @@ public final class LeaseLives {
         if (current && granted && answer.completedNanos() < cover.untilNanos() && lives(lease, answer.completed())) gone(lease, cover, what, null, answer, answer.completed(), List.of(answer.describe() + "."));
     }
 
-    private static boolean lives(Lease lease, long index) {
-        return index < lease.mayBeRevokedFrom() && index < lease.until();
+    /** If a second grant is a violation anyway, an end that shows while that grant is under way is its cause. */
+    private boolean lives(Lease lease, long index) {
+        return index < lease.mayBeRevokedFrom() && (index < lease.until() || (isGrantedTwice(lease) && index < lease.grants.get(1).completed()));
     }
 
     private void key(Lease lease, Cover cover, String key, Operation put) {
@@ -111,14 +112,18 @@ public final class LeaseLives {
         }
     }
 
-    private void grantedTwice(Lease lease) {
-        if (lease.grants.size() < 2) return;
+    private boolean isGrantedTwice(Lease lease) {
+        if (!current || lease.grants.size() < 2) return false;
         Operation first = lease.grants.get(0);
         Operation second = lease.grants.get(1);
         boolean both = first.ok() && second.ok() && first.completed() < second.index();
-        if (!both || second.completedNanos() >= lease.cover(drift).map(Cover::untilNanos).orElse(0L) || lease.mayBeRevokedFrom() < second.completed()) return;
+        return both && second.completedNanos() < lease.cover(drift).map(Cover::untilNanos).orElse(0L) && lease.mayBeRevokedFrom() >= second.completed();
+    }
+
+    private void grantedTwice(Lease lease) {
+        Operation second = lease.grants.get(1);
         if (seenGone.getOrDefault(lease, Long.MAX_VALUE) < second.completed()) return; // the early end is the anomaly, and has freed the id
-        ruling.anomaly("granted-twice", "Lease " + lease.id + " was granted again while it was live.", null, first, second);
+        ruling.anomaly("granted-twice", "Lease " + lease.id + " was granted again while it was live.", null, lease.grants.get(0), second);
     }
 
     /** Pairs of a look and a key that had to be there. */

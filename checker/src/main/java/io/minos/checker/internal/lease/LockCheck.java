@@ -7,6 +7,7 @@ import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.facts.Leases;
 import io.minos.checker.internal.facts.Told;
+import io.minos.checker.internal.shape.draw.ScriptDraw;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 
@@ -85,7 +86,8 @@ public final class LockCheck implements Check {
             LeaseResponses.usesAfterEnd(history, ruling);
         }
         long refusals = history.operations(LockAction.Try.class).stream()
-                .filter(operation -> operation.ok() && !((LockAction.Try) operation.action()).owns()).count();
+                .filter(operation -> operation.ok() && operation.action() instanceof LockAction.Try attempt
+                        && !attempt.owns() && !ScriptDraw.isScripted(attempt.lease())).count();
         ruling.fact("holdings", holdings.count());
         ruling.fact("handovers", handovers);
         ruling.fact("refusals", refusals);

@@ -9,6 +9,7 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.files.FileTrees;
@@ -18,6 +19,7 @@ import io.minos.scenarios.runner.internal.UnfinishedHistory;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.sweep.internal.RecoverySweep;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +36,10 @@ record CutRun(Path run, Path copy) {
     /** Lets the history's file catch up with the logs, so that it has the fault behind each of their lines. */
     private static final long FLUSH_MILLIS = 250;
 
-    /** Returns nothing if the run is about to end by itself, since it has a result or is moving its files. */
+    /**
+     * Returns nothing if the run is about to end by itself, since it has a result, is moving its files or is at its
+     * final reads. Those are repeated until the nodes agree, so a copy could show a difference that does not last.
+     */
     static Optional<CutRun> of(Path run, Baseline baseline) throws InterruptedException {
         Path copy = run.resolve("cut");
         try {
@@ -48,11 +53,28 @@ record CutRun(Path run, Path copy) {
             Thread.sleep(FLUSH_MILLIS);
             if (!source.equals(run) || Files.exists(run.resolve(Reports.HISTORY))) {
                 Files.copy(source.resolve(Reports.HISTORY), copy.resolve(Reports.HISTORY), REPLACE_EXISTING);
+                if (!Files.exists(source.resolve(Reports.RESULT)) && hasFinalReads(copy.resolve(Reports.HISTORY))) {
+                    FileTrees.delete(copy);
+                    Files.deleteIfExists(copy);
+                    return Optional.empty();
+                }
             }
             return Optional.of(new CutRun(run, copy)).filter(cut -> !Files.exists(run.resolve(Reports.RESULT)));
         } catch (IOException | HarnessFailure moved) {
             return Optional.empty();
         }
+    }
+
+    private static boolean hasFinalReads(Path history) throws IOException {
+        try (Stream<String> lines = Files.lines(history, StandardCharsets.ISO_8859_1)) {
+            return lines.anyMatch(line -> line.contains("\"f\":\"phase\",\"value\":{\"name\":\"final\""));
+        }
+    }
+
+    /** Commands and faults on other hosts must be healed in order, and Maelstrom's checks need a whole history. */
+    static boolean isPossible(Scenario scenario) {
+        return !scenario.cluster().isMaelstrom() && scenario.cluster().hosts().isEmpty()
+                && !scenario.faultKinds().contains(FaultKind.COMMAND);
     }
 
     /** A sweep has a violation in a state that it has kept, or in a recording that has not been found free of any. */
@@ -76,8 +98,9 @@ record CutRun(Path run, Path copy) {
                 violation = violation(scenario, baseline);
             } finally {
                 step.join(grace);
-                replaceRun(violation);
+                if (step.isDone()) replaceRun(violation);
             }
+            if (!step.isDone()) throw new HarnessFailure("the run did not stop at the time limit; see " + run);
         } catch (IOException | RuntimeException e) {
             throw new ExecutionException(e);
         }

@@ -370,14 +370,17 @@ public final class Hunt implements AutoCloseable {
     private boolean cutsOff(OpenRun run, DeadlineThread<?> step, Path place, Scenario scenario)
             throws ExecutionException, InterruptedException {
         Duration deadline = timing.deadline().apply(scenario.expectedRunTime());
-        // The checks of Maelstrom's workloads need a whole history.
-        while (!scenario.cluster().isMaelstrom() && !step.awaitBriefly() && step.age().compareTo(deadline) < 0) {
-            Optional<CutRun> cut = run.hasNodes && clock.isOverrun() ? CutRun.of(place, baseline) : Optional.empty();
-            if (cut.isPresent() && !stopped) {
-                run.cut = true;
+        while (CutRun.isPossible(scenario) && !step.awaitBriefly() && step.age().compareTo(deadline) < 0) {
+            if (!run.hasNodes || !clock.isOverrun()) continue;
+            Optional<CutRun> cut = CutRun.of(place, baseline);
+            if (cut.isEmpty() || stopped) return false;
+            run.cut = true;
+            try {
                 cut.get().end(step, timing.grace(), scenario, baseline);
-                return true;
+            } finally {
+                if (!step.isDone()) stuck = true;
             }
+            return true;
         }
         return false;
     }

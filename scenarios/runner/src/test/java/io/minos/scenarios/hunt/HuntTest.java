@@ -8,12 +8,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.internal.assertion.AssertionCoverage;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -87,6 +92,17 @@ class HuntTest extends HuntFixture {
 
         assertThat(hunt(minutes(1, 0))).isEqualTo(findings);
         assertThat(json().path("findings")).hasSize(findings).allMatch(found -> found.toString().contains("nil map"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"heal, true", "final, false"})
+    void a_run_is_not_cut_off_between_its_final_reads(String phase, boolean cut) throws Exception {
+        try (var history = HistoryWriter.create(Files.createDirectories(out).resolve("history.jsonl"), JsonNodeFactory.instance.objectNode())) {
+            history.record(Event.RUNNER, null, Event.Type.INFO, F.PHASE, JsonNodeFactory.instance.objectNode().put("name", phase), null, null);
+        }
+
+        assertThat(CutRun.of(out, Baseline.NONE).isPresent()).isEqualTo(cut);
+        assertThat(Files.exists(out.resolve("cut"))).isEqualTo(cut);
     }
 
     private static void writePhases(Path run) throws IOException {

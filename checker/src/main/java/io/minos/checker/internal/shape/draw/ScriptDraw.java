@@ -29,6 +29,8 @@ public final class ScriptDraw {
     /** Each overflows 16 or 32 bits, with or without a sign, as seconds or as milliseconds. */
     private static final List<Long> EDGE_TTLS = List.of(1L << 15, 1L << 31, (1L << 31) / 1_000 + 1, 1L << 32, 1L << 16,
             TTL_SECONDS_MAX, (1L << 32) / 1_000 + 1);
+    /** Of leases and values. It lies above those of the generators. */
+    private static final long FIRST_ID = 800_000_000;
     private static final int PAUSE_SECONDS_MAX = 30;
     /** A contender's key has a slash and its lease after the name of the lock. */
     private static final int CONTENDER_BYTES = 9;
@@ -38,8 +40,7 @@ public final class ScriptDraw {
     private final Shapes shapes;
     private final RandomGenerator random;
     private final ShapeDraw names;
-    /** Of leases and values. It lies above those of the generators. */
-    private long nextId = 800_000_000;
+    private long nextId = FIRST_ID;
     private int locks;
     private int ttls;
     private int lists;
@@ -50,6 +51,11 @@ public final class ScriptDraw {
         this.random = random;
         names = new ShapeDraw(new Shapes(shapes.kinds(), 0, Math.max(0, shapes.keyBytes() - CONTENDER_BYTES)), random);
         ttls = random.nextInt(EDGE_TTLS.size());
+    }
+
+    /** Returns whether a script made this lease. Its requests follow each other, and show nothing about races. */
+    public static boolean isScripted(long lease) {
+        return lease / FIRST_ID == 1;
     }
 
     /** Returns the next round of scripts for the workload {@code lease}. */

@@ -12,7 +12,6 @@ import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.maelstrom.Message;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A watch through an adapter that does nothing else. After {@code watch_ok} the adapter prints an {@code event} for
@@ -38,14 +37,12 @@ final class AdapterWatch implements WatchedStream {
         try {
             begin(Conversation.with(adapter, System.nanoTime() + timeout.toNanos()), prefix);
             while (!closed) {
-                Optional<ObjectNode> body = adapter.next(POLL);
-                if (body.isPresent()) received(body.get());
+                adapter.next(POLL).ifPresent(this::received);
             }
             return new WatchEnd.Closed();
         } catch (Unanswered e) {
             return new WatchEnd.Broken(e.error());
         } catch (HarnessFailure | IllegalArgumentException e) {
-            // A line that is no message may be a log line, or cut off, and proves nothing about the store.
             return new WatchEnd.Broken(new CallError(WatchStream.MALFORMED, false, String.valueOf(e.getMessage())));
         }
     }
@@ -55,10 +52,10 @@ final class AdapterWatch implements WatchedStream {
         sink.response(new WatchStream.Message(name, 0, true, false, 0, "", false, List.of()), NO_FACTS);
     }
 
-    /** @throws Unanswered if it is no event, which is a violation like any message that does not fit its request */
-    void received(ObjectNode body) throws Unanswered {
+    /** @throws IllegalArgumentException if it is no event */
+    void received(ObjectNode body) {
         if (!body.path("type").asText().equals("event") || !body.path("key").isTextual() || !body.has("value")) {
-            throw Unanswered.malformed("printed " + body + ", which is not an event with a key and a value");
+            throw new IllegalArgumentException("printed " + body + ", which is not an event with a key and a value");
         }
         String key = body.get("key").asText();
         boolean deleted = body.get("value").isNull();

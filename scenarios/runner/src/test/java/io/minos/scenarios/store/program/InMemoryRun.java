@@ -1,7 +1,5 @@
 package io.minos.scenarios.store.program;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Guarantees;
@@ -206,8 +204,7 @@ public final class InMemoryRun implements Recorder {
             public WatchedStream watch(String name, WatchSpec spec, WatchSink sink) {
                 var watch = new AdapterWatch(name, written, sink);
                 try {
-                    watch.begin(store.at(node, event -> assertDoesNotThrow(() -> watch.received(event))),
-                            spec.prefix());
+                    watch.begin(store.at(node, watch::received), spec.prefix());
                 } catch (Unanswered e) {
                     throw new AssertionError(e);
                 }

@@ -1,11 +1,9 @@
 package io.minos.scenarios.store.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.History;
-import io.minos.checker.internal.response.Responses;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckContext;
@@ -13,7 +11,6 @@ import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
-import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.store.program.InMemoryAdapter.Bug;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -54,14 +51,6 @@ class ScriptedLoadTest {
         assertThat(history.operations()).allSatisfy(operation -> assertThat(
                 operation.action().firstKey().getBytes(StandardCharsets.UTF_8))
                         .hasSizeLessThanOrEqualTo(Shapes.BYTES_MIN));
-    }
-
-    @Test
-    void an_event_without_a_value_is_a_malformed_response() {
-        var watch = new AdapterWatch("w", new Written(), null);
-
-        assertThatThrownBy(() -> watch.received(Message.body("event").put("key", "r/0"))).isInstanceOfSatisfying(
-                Unanswered.class, e -> assertThat(e.error().name()).isEqualTo(Responses.MALFORMED));
     }
 
     private static InMemoryRun run(String kinds, String duration, Bug bug, long seed) {

@@ -223,7 +223,7 @@ public final class FinalState implements LoadDriver {
 
     private Optional<Answer> readOnce(String node, Operation.FinalRead read) {
         Optional<Answer> answer = client.askDirectly(node, read);
-        answer.ifPresent(given -> kvs(given.told()).forEach(kv -> lastRevisions.merge(read.prefix(), kv.mod(), Math::max)));
+        answer.ifPresent(given -> kvs(given.told()).forEach(kv -> lastRevisions.merge(kv.key(), kv.mod(), Math::max)));
         return answer;
     }
 
@@ -233,7 +233,8 @@ public final class FinalState implements LoadDriver {
 
     /** The greatest revision at which a key that is still there was written. */
     public long lastRevision(String prefix) {
-        return lastRevisions.getOrDefault(prefix, 0L);
+        return lastRevisions.entrySet().stream().filter(key -> key.getKey().startsWith(prefix))
+                .mapToLong(Map.Entry::getValue).max().orElse(0);
     }
 
     /** Sends the final operations of a user's workload. */
