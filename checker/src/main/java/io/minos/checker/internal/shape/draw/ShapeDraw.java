@@ -12,6 +12,7 @@ import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.internal.shape.ValueEncoding;
 import io.minos.checker.internal.workload.Magnitudes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -55,7 +56,9 @@ public final class ShapeDraw {
         this.shapes = shapes;
         this.random = random;
         seed = random.nextLong();
-        forms = Shape.OF_VALUES.stream().filter(shapes::has).flatMap(shape -> shape.forms().stream()).toList();
+        // A text stands for many values, and a literal for one.
+        forms = Shape.OF_VALUES.stream().filter(shapes::has).flatMap(shape -> shape.forms().stream())
+                .flatMap(form -> Collections.nCopies(ValueEncoding.isLiteral(form) ? 1 : 3, form).stream()).toList();
         endings = Shape.OF_KEYS.stream().filter(shapes::has).flatMap(shape -> shape.forms().stream()).toList();
         bytesLeft = 6L * shapes.valueBytes();
     }
@@ -113,7 +116,7 @@ public final class ShapeDraw {
             if (bytes < Shapes.BYTES_MIN || bytes > bytesLeft) return plain;
             bytesLeft -= bytes;
             return plain + "~" + bytes + "B";
-        } else if (choice > 3 || forms.isEmpty()) {
+        } else if (choice > 5 || forms.isEmpty()) {
             return plain;
         }
         if (deck.isEmpty()) deck.addAll(forms);
