@@ -40,7 +40,8 @@ final class FlawedStore implements Store {
 
     @Override
     public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
-        if (operation.asked().effects().writes().stream().anyMatch(this::rejects)) {
+        boolean isSpared = flaw.endsWith("unless-compared") && operation.asked() instanceof Action.Cas;
+        if (!isSpared && operation.asked().effects().writes().stream().anyMatch(this::rejects)) {
             return CompletableFuture.completedFuture(Outcome.of(new CallError("rejected", true, "")));
         }
         return CompletableFuture.completedFuture(Outcome.ok(new Answer(
@@ -49,7 +50,7 @@ final class FlawedStore implements Store {
 
     private boolean rejects(Effects.Write write) {
         return switch (flaw) {
-            case "rejects-lines" -> write.value() != null && write.value().contains("\n");
+            case "rejects-lines", "rejects-lines-unless-compared" -> write.value() != null && write.value().contains("\n");
             case "rejects-large" -> write.value() != null && write.value().length() > 1_000;
             case "rejects-blanks" -> write.key().contains(" ");
             case "rejects-half" -> random.nextBoolean();

@@ -75,14 +75,15 @@ class ShapedLoadTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"rejects-lines, the value ~lines (shape text)", "rejects-large, values above", "rejects-blanks, a key that ends in"})
+    @CsvSource({"rejects-lines, the value ~lines (shape text)", "rejects-large, values above",
+        "rejects-lines-unless-compared, the value ~lines", "rejects-blanks, a key that ends in"})
     void a_store_that_rejects_a_declared_form_gets_no_pass(String flaw, String form) throws IOException {
-        assertThat(evidence(run("register", Shapes.ALL, flaw)).reason()).contains("writes with " + form);
+        assertThat(evidence(run("register", Shapes.ALL, flaw)).reason()).contains("requests with " + form);
     }
 
     @Test
     void errors_that_hit_every_form_alike_are_no_rejection() throws IOException {
-        assertThat(evidence(run("register", Shapes.ALL, "rejects-half")).reason()).doesNotContain("writes with");
+        assertThat(evidence(run("register", Shapes.ALL, "rejects-half")).reason()).doesNotContain("requests with");
     }
 
     @Test
