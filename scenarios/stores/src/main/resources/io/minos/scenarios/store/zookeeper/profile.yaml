@@ -21,6 +21,7 @@ logs:
 
 circumstances:
   crash: {crash: true}
+  lost-leader: {logged: 'Exception when following the leader'}
   power-cut: {faults: [loses-unsynced-data]}
   lost-log-header: {faults: [loses-unsynced-data], evidence: 'write to \S*/log\.\w+ \(bytes 0-'}
   lost-log-write: {faults: [loses-unsynced-data], evidence: 'write to \S*/log\.'}
@@ -35,7 +36,7 @@ circumstances:
     following: 'Getting a diff from the leader (?!0x0)'
     everyMember: true
 
-# These are from ZooKeeper's pull requests 1110, 2111 and 2254. The versions follow the released sources, in which
+# These are from ZooKeeper's pull requests 1110, 2111, 2154 and 2254. The versions follow the released sources, in which
 # 3.8.4 still lacks the fix that its issue lists for it.
 # Those named "Minos finding" have their pages in docs/findings.
 knownBugs:
@@ -80,6 +81,12 @@ knownBugs:
     symptoms: [recovery/no-writes, recovery/node-down]
     words: 'The current epoch, \w+, is older than the last zxid'
     after: crash
+  - name: ZOOKEEPER-4712
+    link: https://github.com/apache/zookeeper/pull/2154
+    what: a follower that loses its leader leaves its SyncThread running
+    versions: [3.8 until 3.9.3]
+    symptoms: [leaks/leak-threads]
+    after: lost-leader
   - name: ZOOKEEPER-4785
     link: https://issues.apache.org/jira/browse/ZOOKEEPER-4785
     what: a follower takes a new epoch before the transactions of its DIFF sync are on disk, and committed transactions are lost if it is then elected
