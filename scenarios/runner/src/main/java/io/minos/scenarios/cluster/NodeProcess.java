@@ -40,6 +40,7 @@ class NodeProcess {
     private @Nullable TiedProcess process;
     /** The size of the log when the process was last started. */
     private long earlierLogBytes;
+    private long reportedPid;
     private boolean endWanted;
     private boolean abandoned;
     private Supplier<LogFormat> logs = () -> OlderProfiles.of("").logs();
@@ -75,6 +76,7 @@ class NodeProcess {
 
     /** Starts it unless it runs. */
     synchronized boolean start() throws IOException {
+        awaitReportOfCrash();
         if (isAlive()) {
             return false;
         }
@@ -109,6 +111,22 @@ class NodeProcess {
             endRest(ended);
         }
         onExit.accept(ended.root().exitValue(), wanted);
+        synchronized (this) {
+            reportedPid = ended.root().pid();
+            notifyAll();
+        }
+    }
+
+    /** The report quotes the log of the last process, so it has to come before the next process. */
+    private synchronized void awaitReportOfCrash() {
+        long deadline = System.nanoTime() + Duration.ofSeconds(2).toNanos();
+        try {
+            while (hasCrashed() && reportedPid != process.root().pid() && System.nanoTime() - deadline < 0) {
+                wait(50);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private synchronized boolean wasWanted(TiedProcess ended) {

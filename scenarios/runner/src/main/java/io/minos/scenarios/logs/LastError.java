@@ -32,7 +32,7 @@ public final class LastError {
     private static final Pattern GRAVE = Pattern.compile("^(panic|fatal error|minos node): |\\b(ERROR|FATAL)\\b|^Exception in thread |^Caused by: "
             + "|^(\\w+\\.)*[\\w$]*(Exception|[\\w.]Error)(: |$)|^thread .* panicked at ");
     private static final Pattern COMPLAINT = Pattern.compile(
-            "(?i)\\b(error|exception|fatal|cannot|can't|couldn't|could not|unable|failed|denied|refus\\w*|invalid|unknown|unsupported|no such|not (found|defined|permitted))\\b");
+            "(?i)\\b(error|exception|fatal|cannot|can't|couldn't|could not|unable|failed|denied|refus\\w*|bad|corrupt\\w*|invalid|unknown|unsupported|no such|not (found|defined|permitted))\\b");
     private static final Pattern FRAME = Pattern.compile("^\\s|^goroutine \\d|^$");
 
     private enum Weight { TELLS, COMPLAINS, GRAVE }

@@ -58,6 +58,7 @@ class LastErrorTest {
                         """),
                 Arguments.of("wrapper: 2: etcdd: not found", "starting\nwrapper: 2: etcdd: not found\n"),
                 Arguments.of("out of order", "begins\nout of order\n\n"),
+                Arguments.of("7:S # Bad file format", "7:S # Bad file format\n8:X # +monitor master\n"),
                 Arguments.of("{cut", "{cut"),
                 Arguments.of("nothing", "\n"));
     }

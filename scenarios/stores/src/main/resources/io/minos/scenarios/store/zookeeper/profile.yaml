@@ -36,7 +36,7 @@ circumstances:
     following: 'Getting a diff from the leader (?!0x0)'
     everyMember: true
 
-# These are from ZooKeeper's pull requests 1110, 2111, 2154 and 2254. The versions follow the released sources, in which
+# These are from ZooKeeper's pull requests 1110, 2111, 2141, 2154 and 2254. The versions follow the released sources, in which
 # 3.8.4 still lacks the fix that its issue lists for it.
 # Those named "Minos finding" have their pages in docs/findings.
 knownBugs:
@@ -74,6 +74,14 @@ knownBugs:
     symptoms: [revision/shared]
     words: ' on lease (\d+), ok .*\n.* on lease \1, ok '
     consequences: [revision, versions, lease/gone, lease/partial]
+  - name: ZOOKEEPER-2332
+    link: https://github.com/apache/zookeeper/pull/2141
+    what: a server whose last log is empty exits at every start
+    versions: [3.8 until 3.9.3]
+    symptoms: [recovery/no-writes, recovery/node-down]
+    words: 'java\.io\.EOFException'
+    after: power-cut
+    atSameMember: true
   - name: ZOOKEEPER-2354
     link: https://github.com/apache/zookeeper/pull/1110
     what: 'a server that crashes after it has saved a leader''s snapshot, and before it has saved the new epoch, exits at every start'
