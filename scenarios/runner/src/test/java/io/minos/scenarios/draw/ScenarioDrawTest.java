@@ -358,6 +358,8 @@ class ScenarioDrawTest {
         Scenario drawn = ScenarioDraw.of(subject("cluster: {target: redis}"), List.of()).draw(1).scenario();
         assertThat(drawn.promises().durable()).isFalse();
         assertThat(drawn.promises().hasLinearizableReads()).isFalse();
+        assertThat(ScenarioDraw.of(subject("cluster: {target: redis}"), List.of()).impossible())
+                .containsKey(new Feature(Feature.FAULT, "bit-flip"));
     }
 
     @Test

@@ -4,6 +4,8 @@ guarantees:
   # Replication is asynchronous, so a failover may lose acknowledged writes, and the replicas converge later.
   reads: eventual
   durable: false
+  # The commands in the append-only file have no checksum, so a server serves a value with a flipped bit.
+  except: [bit-flip]
   notJudged: [revision, serializable-reads, durability]
 
 resources:
