@@ -315,7 +315,7 @@ class VanishedClientsTest {
      */
     @Test
     void who_asks_on_and_reads_nothing_is_cut_off() throws Exception {
-        start();
+        start("--grpc-keepalive-interval=1s", "--grpc-keepalive-timeout=1s"); // No living client is connected.
         ChildNode.Held before = node.held();
         try (Socket rogue = new Socket()) {
             rogue.setReceiveBufferSize(4 << 10);
