@@ -41,6 +41,7 @@ class RealEtcdTest {
 
     @Test
     void a_smoke_run_is_valid_and_leaves_a_whole_run_directory_and_no_process() throws Exception {
+        List<ProcessHandle> before = ProcessHandle.current().descendants().toList();
         // no compaction: etcd 3.4.23 drops a deletion of exactly the compacted revision, and a watch from there is told of it never
         Path scenario = Files.writeString(directory.resolveSibling(directory.getFileName() + ".yaml"), """
                 name: smoke
@@ -61,7 +62,8 @@ class RealEtcdTest {
                 .isDirectoryContaining("glob:**/junit.xml").isDirectoryContaining("glob:**/report.html").isDirectoryContaining("glob:**/nodes");
         assertThat(run.resolve("nodes")).isDirectoryContaining("glob:**/n1.log").isDirectoryNotContaining("glob:**/*.data")
                 .isDirectoryNotContaining("glob:**/disks");
-        assertThat(ProcessHandle.current().descendants().filter(ProcessHandle::isAlive)).isEmpty();
+        assertThat(ProcessHandle.current().descendants().filter(ProcessHandle::isAlive).filter(process -> !before.contains(process))
+                .map(ProcessHandle::info)).isEmpty();
 
         out.getBuffer().setLength(0);
         assertThat(execute("recheck", run.toString())).as(out.toString()).isZero();
