@@ -5,6 +5,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.facts.Leases;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.internal.shape.ShapesFound;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ public final class ShapeEvidence {
     /** A failed comparison and the end of a lease say nothing about the arguments. */
     private static boolean isWrite(Operation request) {
         return request.ok() && !(request.action() instanceof LeaseAction) ? request.effects().mayChange()
-                : !request.action().readOnly() && !"lease-not-found".equals(request.error());
+                : !request.action().readOnly() && !Leases.NO_LEASE.equals(request.error());
     }
 
     /** Returns the failed writes between two successful writes on their node, which no outage explains. */

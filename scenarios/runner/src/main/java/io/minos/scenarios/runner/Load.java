@@ -80,11 +80,10 @@ final class Load implements AutoCloseable {
         gauge = new DriverGauge(asked.size());
         startNanos = System.nanoTime();
         this.plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(asked, reading, roaming), system::answers, system::answers, random, startNanos);
-        system.capability(Shapes.class)
-                .ifPresent(accepted -> plan.decorate(plain -> ShapedGenerator.around(plain, scenario, accepted, random)));
-        system.capability(Shapes.class)
-                .ifPresent(accepted ->
-                        plan.decorate(inner -> ScriptedGenerator.around(inner, scenario, accepted, random)));
+        system.capability(Shapes.class).ifPresent(accepted -> {
+            plan.decorate(plain -> ShapedGenerator.around(plain, scenario, accepted, random));
+            plan.decorate(inner -> ScriptedGenerator.around(inner, scenario, accepted, random));
+        });
     }
 
     private ClientProcess client(List<String> nodes, SystemUnderTest system, Recorder recorder, ProcessIds ids) {

@@ -14,7 +14,7 @@ class SeedsTest {
     private static final int JOBS = 2;
 
     @Test
-    void the_correct_node_violates_nothing_and_hardly_any_seed_is_undecided() throws Exception {
+    void the_correct_node_violates_nothing_and_under_two_percent_of_the_seeds_are_undecided() throws Exception {
         var plan = new SeedSearch.Plan(1, SEEDS, JOBS, false);
 
         SearchResult tally = new SeedSearch(plan, Swarm::draw, SimulatedRun::play, found -> { }).run(() -> false);
@@ -22,7 +22,7 @@ class SeedsTest {
         assertThat(tally.violations()).as("replay with ./minos sim --seed N").isEmpty();
         assertThat(tally.firstFailure()).isEmpty();
         assertThat(tally.seeds()).isEqualTo(SEEDS);
-        assertThat(tally.undecided()).as("%s", tally.doubts()).isLessThanOrEqualTo(Math.max(1, SEEDS / 50))
+        assertThat(tally.undecided()).as("%s", tally.doubts()).isLessThanOrEqualTo(SEEDS / 50)
                 .isEqualTo(tally.doubts().values().stream().mapToLong(SearchResult.Doubt::seeds).sum());
     }
 }
