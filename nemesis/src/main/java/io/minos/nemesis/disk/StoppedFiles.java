@@ -74,6 +74,11 @@ public record StoppedFiles(Host machine, Path directory, String log, int choice)
 
     /** The log loses so many of its last bytes. */
     public Optional<String> cutEnd(long bytes) throws IOException {
+        return run(CUT_END, "-" + bytes);
+    }
+
+    /** Keeps only so many of the log's first bytes. Returns nothing if it has no more than that. */
+    public Optional<String> cutTo(long bytes) throws IOException {
         return run(CUT_END, Long.toString(bytes));
     }
 

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.nemesis.disk.IoRule;
 import io.minos.nemesis.disk.IoTrace;
 import io.minos.nemesis.internal.IoPointSpec;
 import java.io.IOException;
@@ -25,7 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The distinct places at which a store changes its files, as faults with the action {@code record} have seen them. */
+/** The distinct places at which a store does I/O, as faults with the action {@code record} have seen them. */
 public record IoPoints(List<Point> points) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9]+");
@@ -132,7 +131,8 @@ public record IoPoints(List<Point> points) {
         return Stream.of(IoActivity.values()).filter(activity -> activity.text().equals(entry.path("during").asText()))
                 .map(activity -> new Point(activity, entry.path("call").asText(), entry.path("file").asText(),
                         entry.path("count").asInt()))
-                .filter(point -> IoRule.CALLS.contains(point.call()) && !point.file().isBlank() && point.count() > 0)
+                .filter(point -> IoPointSpec.ALL_CALLS.contains(point.call()))
+                .filter(point -> !point.file().isBlank() && point.count() > 0)
                 .findFirst();
     }
 }

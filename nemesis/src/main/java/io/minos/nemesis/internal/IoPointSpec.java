@@ -29,12 +29,17 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
     public static final String RANDOM_WORD = "(?<!\\p{Alnum})(?=\\p{Alnum}{6})"
             + "(?=\\p{Alnum}*(?:\\d\\p{Alpha}|[a-z][A-Z]|[A-Z][a-z]))"
             + "(?!(?:(?=\\p{Alpha}?[a-z]*[aeiouy])\\p{Alpha}[a-z]{2,}+)+\\d*(?!\\p{Alnum}))\\p{Alnum}+";
+    /** The calls on sockets, which have no file. They include {@code read} and {@code write} on a socket. */
+    public static final List<String> SOCKET_CALLS = List.of("accept", "receive", "send");
+    /** All calls that a point can name. The word {@code any} means only those that change files. */
+    public static final List<String> ALL_CALLS =
+            Stream.of(IoRule.CALLS, List.of("read"), SOCKET_CALLS).flatMap(List::stream).toList();
     private static final String ANY = "any";
     private static final Duration WAIT_MAX = Duration.ofSeconds(60);
     private static final Parameter<IoAction> ACTION = choice("action", IoAction.values(), IoAction::text);
     private static final Parameter<IoActivity> DURING = choice("during", IoActivity.values(), IoActivity::text);
     private static final Parameter<List<String>> CALL = new Parameter<>("call", ANY,
-            "be any, or some of " + String.join(", ", IoRule.CALLS), "fdatasync", IoPointSpec::calls);
+            "be any, or some of " + String.join(", ", ALL_CALLS), "fdatasync", IoPointSpec::calls);
     private static final Parameter<String> FILE = new Parameter<>("file", "*",
             "be a path below the data directory, in which * matches any text", IoPointSpec::file);
     private static final Parameter<Integer> COUNT = Parameters.whole("count", "1", 1, 1_000_000);
@@ -64,13 +69,16 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
     }
 
     private static List<String> calls(Map<String, String> given) {
-        boolean torn = ACTION.in(given) == IoAction.TORN_WRITE;
-        List<String> possible = torn ? IoRule.TEARABLE : IoRule.CALLS;
+        IoAction action = ACTION.in(given);
+        boolean torn = action == IoAction.TORN_WRITE;
+        List<String> any = torn ? IoRule.TEARABLE : IoRule.CALLS;
+        List<String> possible = torn || action.failsCall() ? any : ALL_CALLS;
         String text = given.getOrDefault("call", ANY);
-        List<String> calls = text.equals(ANY) ? possible : Stream.of(text.split(",", -1)).map(String::strip).toList();
+        List<String> calls = text.equals(ANY) ? any : Stream.of(text.split(",", -1)).map(String::strip).toList();
         if (!possible.containsAll(calls)) {
             throw new IllegalArgumentException("call must be any, or some of " + String.join(", ", possible)
-                    + (torn ? " for a torn write" : "") + ", not: " + text);
+                    + (torn ? " for a torn write" : action.failsCall() ? " for the action " + action.text() : "")
+                    + ", not: " + text);
         }
         return calls;
     }
@@ -80,6 +88,9 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
         if (text.isBlank() || text.startsWith("/") || text.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException("file must be a path below the data directory, such as wal/*.wal, not: "
                     + text.replaceAll("\\p{Cntrl}", "?"));
+        }
+        if (!text.equals("*") && CALL.in(given).stream().anyMatch(SOCKET_CALLS::contains)) {
+            throw new IllegalArgumentException("file does not apply to accept, receive and send, which use sockets");
         }
         return text;
     }
@@ -135,7 +146,8 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
             case POWER_CUT, TORN_WRITE -> List.of(FaultKind.POWER_CUT);
             case EIO -> List.of(FaultKind.DISK_ERROR);
             case ENOSPC -> List.of(FaultKind.DISK_FULL);
-            case DELAY -> List.of(FaultKind.SLOW_DISK);
+            case DELAY -> calls.stream()
+                    .map(call -> SOCKET_CALLS.contains(call) ? FaultKind.STALL_THREAD : FaultKind.SLOW_DISK).toList();
             case RECORD -> List.<FaultKind>of();
         });
         if (activity == IoActivity.START || action.failsCall()) {
@@ -155,6 +167,12 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
 
     /** Returns the selected calls in words: {@code fdatasync on *.wal}. */
     public String selection() {
-        return (calls.equals(IoRule.CALLS) ? "any call" : String.join(" or ", calls)) + " on " + file;
+        return describe(calls, file);
+    }
+
+    /** Returns these calls on a file, or on a socket, in words. */
+    public static String describe(List<String> calls, String file) {
+        return (calls.containsAll(IoRule.CALLS) ? "any call" : String.join(" or ", calls)) + " on "
+                + (SOCKET_CALLS.containsAll(calls) ? "a socket" : file);
     }
 }

@@ -6,6 +6,10 @@ end=$(od -A d -t u1 "$log" | awk '
     again { end = $1; again = 0 }
     { filled = 0; for (i = NF; i > 1; i--) if ($i != 0) { end = $1 + i - 1; filled = 1; break } }
     END { printf "%d", end }')
-[ "$end" -gt "$3" ] || exit 0
-dd if=/dev/null of="$log" bs=1 seek=$((end - $3)) 2>/dev/null || exit 1
+# $3 is the number of bytes that remain or, with a minus sign, that are lost.
+case $3 in
+  -*) remains=$((end + $3)); [ "$remains" -gt 0 ] || exit 0 ;;
+  *) remains=$3; [ "$remains" -lt "$end" ] || exit 0 ;;
+esac
+dd if=/dev/null of="$log" bs=1 seek="$remains" 2>/dev/null || exit 1
 echo "${log#./} had $end bytes, and has $(($(wc -c < "$log")))"

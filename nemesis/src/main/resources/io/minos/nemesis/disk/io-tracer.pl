@@ -1,4 +1,4 @@
-# Traces the file system calls of a process with ptrace(2), and tampers with some. IoTracer.java starts it.
+# Traces the I/O calls of a process with ptrace(2), and tampers with some. IoTracer.java starts it.
 # Unlike strace, it counts calls across threads and selects files by pattern. It needs only Perl's core and Linux 5.3.
 #
 # Arguments are NAME=VALUE, as IoRule.java describes them. The line after this script lists the pids to trace.
@@ -15,7 +15,8 @@ my %rule = map { split /=/, $_, 2 } @ARGV;
 my $intel = $rule{architecture} eq 'amd64';
 
 # For each system call: its name in scenarios, where its file is, and its numbers on x86-64 and AArch64. The file is
-# given by a descriptor (fd), a path, a directory's descriptor and a path (at), or a mapped address.
+# given by a descriptor (fd), a path, a directory's descriptor and a path (at), or a mapped address. A call on a socket
+# has no file.
 my @CALLS = (
     [write => 'fd', 1, 64], [write => 'fd', 20, 66],
     [pwrite => 'fd', 18, 68], [pwrite => 'fd', 296, 70], [pwrite => 'fd', 328, 287],
@@ -23,7 +24,13 @@ my @CALLS = (
     [ftruncate => 'fd', 77, 46], [ftruncate => 'path', 76, 45], [fallocate => 'fd', 285, 47],
     [create => 'path', 2, -1], [create => 'at', 257, 56], [mkdir => 'path', 83, -1], [mkdir => 'at', 258, 34],
     [rename => 'path', 82, -1], [rename => 'at', 264, 38], [rename => 'at', 316, 276],
-    [unlink => 'path', 87, -1], [unlink => 'path', 84, -1], [unlink => 'at', 263, 35]);
+    [unlink => 'path', 87, -1], [unlink => 'path', 84, -1], [unlink => 'at', 263, 35],
+    [read => 'fd', 0, 63], [read => 'fd', 19, 65], [read => 'fd', 17, 67], [read => 'fd', 295, 69],
+    [read => 'fd', 327, 286], [accept => 'socket', 43, 202], [accept => 'socket', 288, 242],
+    [receive => 'socket', 0, 63], [receive => 'socket', 19, 65], [receive => 'socket', 45, 207],
+    [receive => 'socket', 47, 212], [receive => 'socket', 299, 243],
+    [send => 'socket', 1, 64], [send => 'socket', 20, 66], [send => 'socket', 44, 206], [send => 'socket', 46, 211],
+    [send => 'socket', 307, 269], [send => 'socket', 40, 71]);
 my ($PTRACE, $WAIT4, $SETITIMER, $CLOCK_GETTIME, $FDATASYNC, $WRITE, $PWRITE, $MSYNC)
     = $intel ? (101, 61, 38, 228, 75, 1, 18, 26) : (117, 260, 103, 113, 83, 64, 68, 227);
 # Indexes of registers in NT_PRSTATUS.
@@ -38,7 +45,8 @@ my ($SIGSTOP, $ERESTARTSYS) = (19, 512);
 my $TICK = 0.02;
 
 my %wanted = map { $_ => 1 } split /,/, $rule{calls};
-my %selected = map { $_->[$intel ? 2 : 3] => $_ } grep { $wanted{$_->[0]} && $_->[$intel ? 2 : 3] >= 0 } @CALLS;
+my %selected;   # by number, the rows of @CALLS that the rule names
+push @{$selected{$_->[$intel ? 2 : 3]}}, $_ for grep { $wanted{$_->[0]} && $_->[$intel ? 2 : 3] >= 0 } @CALLS;
 my $pattern = join '.*', map { quotemeta } split /\*/, $rule{file}, -1;
 my @directories = split /\n/, $rule{directories};
 
@@ -122,6 +130,9 @@ sub descriptor { unpack 'l', pack 'L', $_[0] & 0xffffffff }
 sub selected_file {
     my ($thread, $name, $form, @arguments) = @_;
     return if $name eq 'create' && !($arguments[$form eq 'at' ? 2 : 1] & $O_CREAT);
+    if ($form eq 'socket') {
+        return readlink("/proc/$thread/fd/" . descriptor($arguments[0])) =~ /^socket:/ ? '*' : ();
+    }
     return '' unless @directories;
     my $path = $form eq 'fd' ? readlink "/proc/$thread/fd/" . descriptor($arguments[0])
         : $form eq 'at' ? path_at($thread, descriptor($arguments[0]), $arguments[1])
@@ -234,8 +245,12 @@ sub in_start_script {
 
 sub enter {
     my ($thread, $number, @arguments) = @_;
-    my ($name, $form) = @{$selected{$number}};
-    my ($file) = selected_file($thread, $name, $form, @arguments) or return resume($thread);
+    my ($name, $file);
+    for my $row (@{$selected{$number}}) {
+        ($name, $file) = ($row->[0], selected_file($thread, @$row[0, 1], @arguments));
+        last if defined $file;
+    }
+    return resume($thread) unless defined $file;
     my $again = delete $restarted{$thread};
     if ($again && $again->{number} == $number) {
         $inside{$thread} = $again;

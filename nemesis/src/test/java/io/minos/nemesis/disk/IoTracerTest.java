@@ -12,6 +12,9 @@ import io.minos.nemesis.process.Signal;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -46,11 +49,22 @@ final class IoTracerTest {
             }
         }
 
+        private static void serve(Path file) throws IOException {
+            try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                    var client = new Socket(server.getInetAddress(), server.getLocalPort());
+                    Socket accepted = server.accept();
+                    var content = Files.newInputStream(file)) {
+                accepted.getOutputStream().write(content.read());
+                Files.write(file, client.getInputStream().readNBytes(1));
+            }
+        }
+
         private static String outcome(String[] words) {
             Path file = Path.of(words[1]);
             try {
                 switch (words[0]) {
                     case "rename" -> Files.move(file, Path.of(words[2]));
+                    case "serve" -> serve(file);
                     case "append" -> {
                         try (var channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
                             channel.write(ByteBuffer.allocate(Integer.parseInt(words[2])));
@@ -118,6 +132,20 @@ final class IoTracerTest {
 
     private void kill() throws InterruptedException {
         assertThat(writer.destroyForcibly().waitFor()).isEqualTo(137);
+    }
+
+    @Test
+    void reads_and_writes_of_sockets_are_told_from_those_of_files_and_delayed() throws Exception {
+        Files.writeString(data.resolve("db"), "x");
+        Duration delay = Duration.ofMillis(30);
+        var rule = new IoRule(List.of("read", "write", "accept", "receive", "send"), List.of(data), "*", 0, false,
+                delay, Effect.NONE, 0);
+        tracer = IoTracer.of(writer.pid(), rule, directory.resolve("trace"));
+
+        assertThat(ask("serve db")).isEqualTo("done db");
+        assertThat(tracer.trace().calls()).allMatch(call -> call.took().compareTo(delay) >= 0)
+                .map(call -> call.name() + " " + call.file())
+                .containsExactly("accept *", "read db", "send *", "receive *", "write db");
     }
 
     @Test

@@ -84,6 +84,14 @@ final class StoppedFilesTest {
     }
 
     @Test
+    void a_log_is_cut_down_to_one_byte_and_never_extended() throws IOException {
+        assertThat(files.cutTo(ALLOCATED)).isEmpty();
+        assertThat(files.cutTo(1).orElseThrow()).endsWith("and has 1");
+        assertThat(Files.readAllBytes(log)).containsExactly(before[0]);
+        assertThat(files.cutTo(1)).isEmpty();
+    }
+
+    @Test
     void a_directory_is_rolled_back_to_what_was_saved() throws IOException {
         files.save();
         Files.writeString(log, "newer");

@@ -55,7 +55,7 @@ final class IoPointsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "{", "[]", "{\"points\": [{\"during\": \"load\", \"call\": \"read\", \"file\": \"a\", \"count\": 1}]}"})
+    @ValueSource(strings = {"", "{", "[]", "{\"points\": [{\"during\": \"load\", \"call\": \"stat\", \"file\": \"a\", \"count\": 1}]}"})
     void a_damaged_file_is_refused(String text) throws IOException {
         Path file = Files.writeString(directory.resolve("points.json"), text);
 
@@ -63,10 +63,10 @@ final class IoPointsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"kill, call, read, call must be any", "torn-write, call, fsync, for a torn write",
+    @CsvSource({"kill, call, stat, call must be any", "torn-write, call, fsync, for a torn write",
         "torn-write, position, after, inside the call", "kill, file, /etc/passwd, below the data directory",
         "kill, count, 0, count must be", "delay, delay, 0s, must be positive", "kill, down, 61s, at most 60s",
-        "kill, during, lunch, during must be one of load"})
+        "eio, call, send, for the action eio", "kill, during, lunch, during must be one of load"})
     void a_malformed_point_is_refused(String action, String parameter, String value, String message) {
         FaultSpec spec = FaultSpec.of(FaultKind.IO_POINT, new Target.Any()).with("action", action);
 

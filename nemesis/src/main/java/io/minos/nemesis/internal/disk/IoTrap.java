@@ -117,7 +117,8 @@ final class IoTrap {
     private void awaitCatchUp(IoTracer started) {
         Duration within = spec.action() == IoAction.RECORD ? RECORDED_CATCH_UP_WITHIN : CATCH_UP_WITHIN;
         cluster.find(Restarts.class).ifPresent(restarts -> Deadline.await(within,
-                () -> started.trace().hit().isPresent() || cluster.pid(node).isEmpty() || restarts.serves(node)));
+                () -> (spec.action() != IoAction.RECORD && started.trace().hit().isPresent())
+                        || cluster.pid(node).isEmpty() || restarts.serves(node)));
     }
 
     /** Has the node do the activity, again and again while the point is not reached. */
@@ -182,7 +183,8 @@ final class IoTrap {
     }
 
     private Optional<IoTrace.Hit> hit() {
-        return tracer == null ? Optional.empty() : tracer.trace().hit();
+        // A recording has no hit, and is too long to be read again and again.
+        return tracer == null || spec.action() == IoAction.RECORD ? Optional.empty() : tracer.trace().hit();
     }
 
     void observe(Consumer<Evidence> seen) throws IOException {
@@ -210,7 +212,7 @@ final class IoTrap {
     }
 
     private String describe(IoTrace.Hit hit) {
-        String call = hit.name() + " on " + hit.file();
+        String call = IoPointSpec.describe(List.of(hit.name()), hit.file());
         String position = (spec.after() ? "after " : "before ") + call;
         String held = "held for " + spec.delay().toMillis() + " ms";
         String what = switch (spec.action()) {

@@ -16,6 +16,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.DrawRule;
 import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
@@ -53,6 +54,8 @@ public final class LostFiles implements Fault {
     private static final int OLD_RECORDS = 600;
     private static final Parameter<Duration> BY = Parameters.duration("by", "5s");
     private static final Parameter<Long> BYTES = Parameters.bytes("bytes", "64");
+    private static final Parameter<Optional<Long>> REMAINS =
+            new Parameter<>("remains", "", BYTES.form(), LostFiles::remains);
     private static final int PATTERN_CHARACTERS_MAX = 200;
     private static final int CHOICES = 1 << 20;
     public static final Parameter<String> FILES = new Parameter<>("files", "",
@@ -72,10 +75,10 @@ public final class LostFiles implements Fault {
             .traits(FaultTrait.ERASES_FILES)
             .drawn(Role.EXCLUSIVE.of(2, LEADER, FOLLOWER).ifNodeCanBeLost())
             .says("The targets stop, their disks are wiped, and new members replace them.");
-    public static final FaultDefinition TORN_END = kind((it, files) -> files.cutEnd(BYTES.in(it.spec().parameters())), BYTES, FILES, STAYS, MemberChange.LEARNER)
+    public static final FaultDefinition TORN_END = kind(LostFiles::cut, BYTES, REMAINS, FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "od", "awk", "dd"))
             .needs(Capability.PROCESSES, Capability.FILES)
-            .drawn(Role.EXCLUSIVE.of(1, LEADER, FOLLOWER).scaled("bytes", 1, 4_096, "").ifNodeCanBeLost())
+            .drawn(Role.EXCLUSIVE.of(1, LEADER, FOLLOWER).with(LostFiles::drawCut).ifNodeCanBeLost())
             .says("The targets stop, their logs lose the last bytes, and new members replace them.");
     public static final FaultDefinition ROLL_BACK = kind((it, files) -> files.rollBack(), BY, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "tar", "gzip", "cksum"))
@@ -114,6 +117,27 @@ public final class LostFiles implements Fault {
         if (!FILES.in(given).isEmpty()) traits.add(FaultTrait.DAMAGES_CHOSEN_FILES);
         if (STAYS.in(given)) traits.add(FaultTrait.LEAVES_DAMAGE);
         return new FaultFacts(traits, List.of());
+    }
+
+    private static Optional<Long> remains(Map<String, String> given) {
+        if (!given.containsKey("remains")) {
+            return Optional.empty();
+        }
+        if (given.containsKey("bytes")) {
+            throw new IllegalArgumentException("bytes and remains both say where the file is cut: give only one");
+        }
+        return Optional.of(Parameters.bytes("remains", "1").in(given));
+    }
+
+    /** A cut near the end tears a record, and one near the start tears the file's header. */
+    private static Map<String, String> drawCut(DrawRule.Choices choices) {
+        String parameter = choices.oneOf("bytes", "remains");
+        return Map.of(parameter, choices.scaled(1, parameter.equals("bytes") ? 4_096 : 256, ""));
+    }
+
+    private static Optional<String> cut(Injection it, StoppedFiles files) throws IOException {
+        Optional<Long> remains = REMAINS.in(it.spec().parameters());
+        return remains.isPresent() ? files.cutTo(remains.get()) : files.cutEnd(BYTES.in(it.spec().parameters()));
     }
 
     /** Most bytes of a log belong to values that were overwritten since, and no response shows damage to those. */

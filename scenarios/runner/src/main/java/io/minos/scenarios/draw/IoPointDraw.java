@@ -10,6 +10,7 @@ import io.minos.nemesis.fault.IoPoints.Point;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.internal.Aim;
 import io.minos.nemesis.internal.DrawRule.Role;
+import io.minos.nemesis.internal.IoPointSpec;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,7 @@ final class IoPointDraw {
 
     /** The rest of its move is in vain unless the call is reached, so this takes only the load's frequent points. */
     Optional<FaultRecipe> failedCall(Dice dice) {
-        List<Point> ofLoad = during(IoActivity.LOAD);
+        List<Point> ofLoad = during(IoActivity.LOAD).stream().filter(IoPointDraw::changesFiles).toList();
         int most = ofLoad.stream().mapToInt(Point::count).max().orElse(0);
         return oneOf(dice, ofLoad.stream().filter(point -> point.count() >= most / 4).toList(), IoAction::failsCall);
     }
@@ -89,6 +90,11 @@ final class IoPointDraw {
         return oneOf(dice, Stream.of("rename", "rename,ftruncate", "rename,ftruncate,unlink")
                 .map(calls -> new Point(IoActivity.LOAD, calls, "*", 3 * LEARNED_LOAD_PER_WAIT)).toList(),
                 IoPointDraw::crashes);
+    }
+
+    /** A crash at any other call leaves the same files as a crash at the next change, so those are only delayed. */
+    private static boolean changesFiles(Point point) {
+        return IoRule.CALLS.contains(point.call()) || !IoPointSpec.ALL_CALLS.contains(point.call());
     }
 
     private static boolean crashes(IoAction action) {
@@ -147,16 +153,17 @@ final class IoPointDraw {
 
     private List<IoAction> allowedActions(Point point) {
         return Stream.of(IoAction.values()).filter(WEIGHTS::containsKey)
+                .filter(action -> action == IoAction.DELAY || changesFiles(point))
                 .filter(action -> action != IoAction.TORN_WRITE || point.call().equals(ANY_CALL)
                         || IoRule.TEARABLE.contains(point.call()))
                 .filter(action -> action != IoAction.ENOSPC || !NEED_NO_SPACE.contains(point.call()))
-                .filter(action -> isAllowed(action, point.activity())).toList();
+                .filter(action -> isAllowed(action, point)).toList();
     }
 
     /** Returns whether the cluster can have the fault, and the store's promises cover all that it amounts to. */
-    private boolean isAllowed(IoAction action, IoActivity activity) {
+    private boolean isAllowed(IoAction action, Point point) {
         FaultSpec fault = FaultSpec.of(FaultKind.IO_POINT, new Target.Any()).with("action", action.text())
-                .with("during", activity.text());
+                .with("during", point.activity().text()).with("call", point.call());
         return Stream.concat(fault.includedKinds().stream(), fault.kindsToCover().stream())
                 .allMatch(kind -> subject.whyNot(kind, subject.scenario().cluster().nodes()).isEmpty());
     }

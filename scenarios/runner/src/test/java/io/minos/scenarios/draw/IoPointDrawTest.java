@@ -79,6 +79,15 @@ final class IoPointDrawTest {
     }
 
     @Test
+    void calls_that_change_no_file_are_only_delayed() {
+        var learned = new IoPoints(List.of(new Point(IoActivity.LOAD, "send", "*", 900),
+                new Point(IoActivity.START, "read", "wal", 3)));
+
+        assertThat(sweeps(scenarios("", learned, 20))).flatMap(IoPointDrawTest::ioFaults)
+                .map(fault -> fault.get("action") + " " + fault.get("call")).containsOnly("delay send", "delay read");
+    }
+
+    @Test
     void about_a_quarter_of_the_calls_fail() {
         List<Map<String, String>> faults = drawn("");
 

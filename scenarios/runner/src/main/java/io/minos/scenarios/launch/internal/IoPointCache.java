@@ -22,7 +22,8 @@ record IoPointCache(Path file) {
      * @param identity covers the store's build and all else on which its points depend
      */
     static Optional<IoPointCache> of(Map<String, String> environment, String identity) {
-        String name = Sha256.ofText(identity + IoPointSpec.RANDOM_WORD); // The points depend on that rule too.
+        // The points also depend on how they are learned.
+        String name = Sha256.ofText(identity + IoPointSpec.RANDOM_WORD + IoPointSpec.ALL_CALLS);
         return Stream.of(Path.of(environment.getOrDefault("XDG_CACHE_HOME", "")),
                         Path.of(environment.getOrDefault("HOME", ""), ".cache"))
                 .filter(Path::isAbsolute).findFirst()

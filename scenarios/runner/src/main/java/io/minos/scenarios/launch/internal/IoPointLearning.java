@@ -1,6 +1,7 @@
 package io.minos.scenarios.launch.internal;
 
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
+import io.minos.nemesis.disk.IoRule;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoAction;
@@ -8,6 +9,7 @@ import io.minos.nemesis.fault.IoActivity;
 import io.minos.nemesis.fault.IoPoints;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.nemesis.internal.IoPointSpec;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.draw.ScenarioDraw;
 import io.minos.scenarios.files.FileTrees;
@@ -78,7 +80,7 @@ public final class IoPointLearning {
                 false, RunRequest.TIME_PER_CHECK, scenario)
                 .perform(run, new PrintWriter(Writer.nullWriter()), RunControl.ABANDONABLE);
         IoPoints points = IoPoints.ofTraces(run.resolve("commands"));
-        if (points.points().isEmpty()) {
+        if (points.points().stream().noneMatch(point -> IoRule.CALLS.contains(point.call()))) {
             throw new ScenarioException("the store changed no file in the data directory that Minos gave it; see " + run);
         }
         return points;
@@ -116,7 +118,8 @@ public final class IoPointLearning {
         for (IoActivity activity : IoActivity.values()) {
             Duration length = activity == IoActivity.LOAD ? LOAD : STEP;
             var fault = new FaultSpec(FaultKind.IO_POINT, new Target.Named(List.of(node)),
-                    Map.of("action", IoAction.RECORD.text(), "during", activity.text()), new Trigger.After(at), length);
+                    Map.of("action", IoAction.RECORD.text(), "during", activity.text(),
+                            "call", String.join(",", IoPointSpec.ALL_CALLS)), new Trigger.After(at), length);
             boolean disturbs = TestCommandsWorkload.in(subject.definitions()).isPresent()
                     && fault.includedKinds().stream().anyMatch(Plan::changesKeys);
             if (!disturbs && fault.includedKinds().stream().allMatch(kind -> offer.lacks(kind).isEmpty())) {
@@ -125,7 +128,7 @@ public final class IoPointLearning {
             }
         }
         Scenario light = Catalogue.scenario("smoke");
-        return new Scenario("io-points", "records the calls by which a node changes its files", subject.cluster(),
+        return new Scenario("io-points", "records the calls of a node on its files and sockets", subject.cluster(),
                 subject.workloads(), faults, at, light.rate(), light.concurrency(), subject.timeout(), Duration.ZERO,
                 List.of(), Map.of(), OptionalLong.empty(), Experiment.NONE, subject.promises(), subject.avoidKnownBugs());
     }
