@@ -89,7 +89,10 @@ public final class Etcd {
     }
 
     private static boolean succeeds(Transaction before, Txn txn) {
-        return txn.compares().stream().allMatch(compare -> compare.holds(before));
+        for (Compare compare : txn.compares()) {
+            if (!compare.holds(before)) return false;
+        }
+        return true;
     }
 
     /** All puts are looked at before any range is, and the key before the lease, unlike in a put of its own. */

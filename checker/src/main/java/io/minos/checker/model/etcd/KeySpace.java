@@ -152,7 +152,7 @@ public final class KeySpace {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof KeySpace space && hash == space.hash && keys.equals(space.keys);
+        return this == other || (other instanceof KeySpace space && hash == space.hash && keys.equals(space.keys));
     }
 
     @Override

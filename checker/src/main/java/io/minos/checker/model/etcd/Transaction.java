@@ -42,6 +42,11 @@ final class Transaction {
     }
 
     private List<KeyValue> in(KeyRange range, long revision) {
+        if (range.end().isEmpty()) {
+            Past past = keys().get(range.key());
+            Optional<KeyValue> kv = past == null ? Optional.empty() : past.at(revision);
+            return kv.isEmpty() ? List.of() : List.of(kv.get());
+        }
         List<KeyValue> kvs = new ArrayList<>();
         for (Past past : within(range)) past.at(revision).ifPresent(kvs::add);
         return kvs;

@@ -11,6 +11,7 @@ import io.minos.checker.model.etcd.KeyValue;
 import io.minos.checker.model.etcd.Request;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -110,6 +111,32 @@ final class KeySightings {
     /** Returns whether some key was seen to have changed at this revision. */
     boolean provesChange(long revision) {
         return changedKeys.containsKey(revision);
+    }
+
+    /**
+     * Returns false only if the request cannot have made this revision, whatever the keys were: it does not write a
+     * key that changed then, or it writes only keys that did not.
+     */
+    boolean allowInAnyState(Request request, long revision) {
+        Set<String> unexplained = new HashSet<>(changedKeys.getOrDefault(revision, Set.of()));
+        boolean mayChange = false;
+        for (Request part : request.leaves()) {
+            if (part instanceof Request.Put put) {
+                unexplained.remove(put.key());
+                mayChange |= mayChange(put.key(), revision);
+            } else if (part instanceof Request.DeleteRange delete) {
+                unexplained.removeIf(delete.range()::contains);
+                mayChange |= !delete.range().end().isEmpty() || mayChange(delete.range().key(), revision);
+            } else if (!(part instanceof Request.Range)) {
+                return true;
+            }
+        }
+        return mayChange && unexplained.isEmpty();
+    }
+
+    private boolean mayChange(String key, long revision) {
+        Map.Entry<Long, Sighting> last = byKey.getOrDefault(key, Collections.emptyNavigableMap()).floorEntry(revision);
+        return last == null || last.getValue().until() < revision || last.getKey() == revision;
     }
 
     /** Returns whether the sightings allow that this revision turned one key space into the other. */

@@ -168,9 +168,14 @@ final class KeySpaceReplay {
     }
 
     private KeySpace effect(ModelledCall call, KeySpace keys, long revision) {
-        boolean leaseIsGone = keys.taken(call.request()).stream()
-                .anyMatch(part -> part instanceof Request.Put put && leases.endedBefore(put.lease(), revision));
-        return leaseIsGone ? keys : keys.step(call.request(), revision - 1, null).after();
+        boolean mayChange = false;
+        for (Request part : keys.taken(call.request())) {
+            if (part instanceof Request.Put put && leases.endedBefore(put.lease(), revision)) {
+                return keys;
+            }
+            mayChange |= !(part instanceof Request.Range);
+        }
+        return mayChange ? keys.step(call.request(), revision - 1, null).after() : keys;
     }
 
     private void verify(Claim claim, long revision) {

@@ -97,6 +97,9 @@ final class PossibleStates {
                 incomplete = true;
                 break;
             }
+            if (states.size() > 1 && !sightings.allowInAnyState(write.request(), revision)) {
+                continue;
+            }
             for (State state : states) {
                 KeySpace after = state.used().contains(write.operation().index()) ? state.keys() : effect.apply(write, state.keys());
                 if (!after.equals(state.keys()) && sightings.allow(state.keys(), after, revision)) {
