@@ -1,6 +1,7 @@
 package io.minos.client;
 
 import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.InternalNettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
@@ -111,6 +112,9 @@ public final class GrpcTransport implements Closeable {
                 .idleTimeout(IDLE_SECONDS, TimeUnit.SECONDS)
                 .flowControlWindow(windowBytes)
                 .maxInboundMessageSize(Integer.MAX_VALUE); // as etcd's own client
+        // For these two, every new channel would search all jars for OpenCensus.
+        InternalNettyChannelBuilder.setStatsEnabled(builder, false);
+        InternalNettyChannelBuilder.setTracingEnabled(builder, false);
         return (secure ? builder.sslContext(http2Tls()) : builder.usePlaintext()).build();
     }
 
