@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.StringTokenizer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,25 +48,43 @@ public record InetSocket(InetSocketAddress local, InetSocketAddress remote, long
     /** Returns the selected rows in the text of one or more tables; other lines are skipped. */
     public static List<InetSocket> parse(String tables, Filter filter) {
         List<InetSocket> sockets = new ArrayList<>();
-        tables.lines().map(InetSocket::columns).filter(row -> row.size() > INODE && row.get(0).endsWith(":")).forEach(row -> {
-            long inode = Long.parseLong(row.get(INODE));
-            if (filter.keeps(port(row.get(LOCAL)), port(row.get(REMOTE)), inode)) {
-                sockets.add(new InetSocket(address(row.get(LOCAL)), address(row.get(REMOTE)), inode));
+        char[] text = tables.toCharArray();
+        int[] starts = new int[INODE + 1];
+        int[] ends = new int[INODE + 1];
+        for (int line = 0, end; line < text.length; line = end + 1) {
+            end = line;
+            while (end < text.length && text[end] != '\n') {
+                end++;
             }
-        });
+            if (findColumns(text, line, end, starts, ends) && text[ends[0] - 1] == ':') {
+                long inode = Long.parseLong(tables, starts[INODE], ends[INODE], 10);
+                if (filter.keeps(port(tables, ends[LOCAL]), port(tables, ends[REMOTE]), inode)) {
+                    sockets.add(new InetSocket(address(tables.substring(starts[LOCAL], ends[LOCAL])),
+                            address(tables.substring(starts[REMOTE], ends[REMOTE])), inode));
+                }
+            }
+        }
         return sockets;
     }
 
-    private static List<String> columns(String line) {
-        List<String> columns = new ArrayList<>(INODE + 1);
-        for (var words = new StringTokenizer(line); words.hasMoreTokens() && columns.size() <= INODE; ) {
-            columns.add(words.nextToken());
+    /** Notes where the first columns of a line start and end, and returns whether it has so many. */
+    private static boolean findColumns(char[] text, int from, int to, int[] starts, int[] ends) {
+        int at = from;
+        for (int column = 0; column < starts.length; column++) {
+            while (at < to && text[at] <= ' ') {
+                at++;
+            }
+            starts[column] = at;
+            while (at < to && text[at] > ' ') {
+                at++;
+            }
+            ends[column] = at;
         }
-        return columns;
+        return starts[INODE] < to;
     }
 
-    private static int port(String address) {
-        return Integer.parseInt(address, address.length() - PORT_DIGITS, address.length(), 16);
+    private static int port(String text, int endOfAddress) {
+        return Integer.parseInt(text, endOfAddress - PORT_DIGITS, endOfAddress, 16);
     }
 
     /** The kernel prints an address as 32-bit words in the machine's byte order. */
@@ -78,7 +95,7 @@ public record InetSocket(InetSocketAddress local, InetSocketAddress remote, long
             bytes.putInt(Integer.parseUnsignedInt(ip, at, at + 8, 16));
         }
         try {
-            return new InetSocketAddress(InetAddress.getByAddress(bytes.array()), port(address));
+            return new InetSocketAddress(InetAddress.getByAddress(bytes.array()), port(address, address.length()));
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException("no IP address: " + ip, e);
         }

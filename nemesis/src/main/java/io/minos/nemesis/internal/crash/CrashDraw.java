@@ -159,7 +159,7 @@ final class CrashDraw {
                     lines.add(withRemark(write.describe(missing), write) + age);
                 }
             } else if (!kept.containsKey(change)) {
-                lines.add(withRemark("the " + change.call, change) + age);
+                lines.add(withRemark("the " + change.call(), change) + age);
             }
         }
         return lines;

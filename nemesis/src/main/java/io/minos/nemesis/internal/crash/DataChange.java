@@ -66,7 +66,8 @@ final class DataChange extends UnsyncedChange {
 
     /** Describes the part of this write that lies in some of its sectors. */
     String describe(NavigableSet<Long> part) {
-        return (part.size() < sectors.size() ? "a part of the " : "the ") + call + " (" + bytes(part, from, to) + ")";
+        return (part.size() < sectors.size() ? "a part of the " : "the ") + call()
+                + " (" + bytes(part, from, to) + ")";
     }
 
     /** Returns the sectors as ranges of bytes within limits, such as "bytes 100-511, 1024-1535". */

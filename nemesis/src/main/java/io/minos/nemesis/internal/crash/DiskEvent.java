@@ -17,6 +17,8 @@ import java.nio.charset.StandardCharsets;
  */
 record DiskEvent(Kind kind, long nanos, long beganNanos, long inode, long offset, long length, String path,
         String other, ByteBuffer data) {
+    private static final ByteBuffer NO_DATA = ByteBuffer.allocate(0);
+
     enum Kind {
         CREATE, LINK, RENAME, EXCHANGE, REMOVE, WRITE, RESIZE, SET_ATTRIBUTE, REMOVE_ATTRIBUTE,
         /** A file that was opened with {@code O_TMPFILE}, and that a link may name later. */
@@ -40,7 +42,7 @@ record DiskEvent(Kind kind, long nanos, long beganNanos, long inode, long offset
 
     /** Returns an event that Minos causes itself, which covers a whole file. */
     static DiskEvent of(Kind kind, long nanos, String path) {
-        return new DiskEvent(kind, nanos, nanos, 0, 0, Long.MAX_VALUE / 2, path, "", ByteBuffer.allocate(0));
+        return new DiskEvent(kind, nanos, nanos, 0, 0, Long.MAX_VALUE / 2, path, "", NO_DATA);
     }
 
     static DiskEvent read(DataInputStream in) throws IOException {
@@ -73,5 +75,9 @@ record DiskEvent(Kind kind, long nanos, long beganNanos, long inode, long offset
             case FSYNC, FDATASYNC, SYNC_RANGE, SYNC_ALL, FAILED_SYNC, OUTSIDE_SYNC -> "sync of " + file;
         };
         return call.replaceAll("\\p{Cntrl}", "?");
+    }
+
+    DiskEvent withoutData() {
+        return new DiskEvent(kind, nanos, beganNanos, inode, offset, length, path, other, NO_DATA);
     }
 }

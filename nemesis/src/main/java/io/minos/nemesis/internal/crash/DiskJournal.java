@@ -120,6 +120,6 @@ public final class DiskJournal {
         return cache.unsynced(nanos).stream()
                 .filter(change -> change instanceof EntryChange entry && entry.journaled
                         && entry.extended.isEmpty() && existing.contains(entry.file))
-                .map(change -> change.call).toList();
+                .map(UnsyncedChange::call).toList();
     }
 }

@@ -44,7 +44,7 @@ public final class DiskRecorder {
     /**
      * @param directory as the node sees it, without symbolic links
      * @param wrap puts a command where the directory is visible
-     * @param events is called by a thread of its own
+     * @param events is called by a thread of its own; writes and syncs may come as late as {@link #finish}
      */
     DiskRecorder(long pid, Path directory, UnaryOperator<List<String>> wrap, Consumer<DiskEvent> events)
             throws IOException {

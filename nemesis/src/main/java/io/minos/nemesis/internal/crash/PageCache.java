@@ -2,6 +2,7 @@ package io.minos.nemesis.internal.crash;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -78,7 +79,9 @@ final class PageCache {
 
     /** Returns those of the changes that preceded the start of a sync. */
     private static <T extends UnsyncedChange> List<T> savedBy(DiskEvent sync, Collection<T> changes) {
-        return changes.stream().filter(change -> change.nanos <= sync.beganNanos()).toList();
+        List<T> saved = new ArrayList<>(changes);
+        saved.removeIf(change -> change.nanos > sync.beganNanos());
+        return saved;
     }
 
     /** Returns the time of the oldest change of the file that a sync is for; empty if it has nothing to save. */
@@ -248,6 +251,12 @@ final class PageCache {
     /** Any sync saves the file's resizes, which thereby overtake the writes outside the range. */
     private void syncSectors(Inode file, List<DataChange> changes, long from, long to, boolean fails) {
         for (DataChange change : changes) {
+            if (!fails && !change.sectors.isEmpty() && from <= change.sectors.firstKey()
+                    && change.sectors.lastKey() < to) {
+                commit(change);
+                change.sectors.clear();
+                continue;
+            }
             Set<Long> covered = change.sectors.subMap(from, to).keySet();
             if (fails) {
                 covered.stream().filter(sector -> sector * Sectors.BYTES < file.cached.size())

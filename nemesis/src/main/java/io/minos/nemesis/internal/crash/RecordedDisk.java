@@ -27,6 +27,8 @@ public final class RecordedDisk {
     private long bytesSincePruning;
     private long events;
     private OptionalLong setUpNanos = OptionalLong.empty();
+    /** The changes before this time are durable, also those that the recorder has yet to report. */
+    private OptionalLong durableUntilNanos = OptionalLong.empty();
     private @Nullable DiskRecorder recorder;
     private Set<String> unseen = Set.of();
     private boolean recording = true;
@@ -109,6 +111,9 @@ public final class RecordedDisk {
             journal.add(event, cache);
         }
         cache.apply(event);
+        if (durableUntilNanos.isPresent() && event.nanos() < durableUntilNanos.getAsLong()) {
+            cache.writeBack(durableUntilNanos.getAsLong());
+        }
         bytesSincePruning += event.data().limit() + Sectors.BYTES;
         if (bytesSincePruning > PRUNE_EVERY_BYTES) {
             bytesSincePruning = 0;
@@ -187,14 +192,19 @@ public final class RecordedDisk {
     /** Makes what the node wrote before the load durable, as in a cluster that has run for a while. */
     public void writeBackSetUp() {
         synchronized (lock) {
-            setUpNanos.ifPresent(cache::writeBack);
+            setUpNanos.ifPresent(this::writeBack);
         }
+    }
+
+    private void writeBack(long nanos) {
+        durableUntilNanos = OptionalLong.of(Math.max(nanos, durableUntilNanos.orElse(nanos)));
+        cache.writeBack(nanos);
     }
 
     /** Takes all changes so far for durable, because a program outside the node may have synced them. */
     public void assumeSynced() {
         synchronized (lock) {
-            cache.apply(DiskEvent.of(DiskEvent.Kind.SYNC_ALL, System.nanoTime(), ""));
+            writeBack(System.nanoTime());
             cache.files().values().forEach(file -> file.indirect = false);
         }
     }

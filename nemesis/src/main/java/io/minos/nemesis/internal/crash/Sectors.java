@@ -7,9 +7,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /** The content of a file. A sector's array never changes, so copies share it, and zeros take no memory. */
 final class Sectors {
@@ -18,16 +20,20 @@ final class Sectors {
     /** The kernel writes back whole pages of 4 KiB. */
     static final int PER_PAGE = 8;
     private static final byte[] ZEROS = new byte[BYTES];
+    private static final byte[] EMPTY_CHUNK = new byte[128 * BYTES];
 
-    private final NavigableMap<Long, byte[]> sectors = new TreeMap<>();
+    private final Map<Long, byte[]> sectors = new HashMap<>();
     private long size;
 
     static Sectors read(Path file) throws IOException {
         var content = new Sectors();
-        byte[] chunk = new byte[128 * BYTES];
+        byte[] chunk = new byte[EMPTY_CHUNK.length];
         try (InputStream in = Files.newInputStream(file)) {
             for (int read; (read = in.readNBytes(chunk, 0, chunk.length)) > 0; content.size += read) {
                 Arrays.fill(chunk, read, chunk.length, (byte) 0);
+                if (Arrays.equals(chunk, EMPTY_CHUNK)) {
+                    continue; // Most of a preallocated log is empty.
+                }
                 for (int at = 0; at < read; at += BYTES) {
                     if (!Arrays.equals(chunk, at, at + BYTES, ZEROS, 0, BYTES)) {
                         content.sectors.put((content.size + at) / BYTES, Arrays.copyOfRange(chunk, at, at + BYTES));
@@ -79,7 +85,11 @@ final class Sectors {
     void resize(long bytes) {
         if (bytes < size) {
             long last = bytes / BYTES;
-            sectors.tailMap(last, false).clear();
+            if (size / BYTES - last < sectors.size()) {
+                LongStream.rangeClosed(last + 1, size / BYTES).forEach(sectors::remove);
+            } else {
+                sectors.keySet().removeIf(sector -> sector > last);
+            }
             put(last, upTo(bytes, get(last)));
         }
         size = bytes;
@@ -98,7 +108,7 @@ final class Sectors {
             long sector = (offset + done) / BYTES;
             int start = (int) ((offset + done) % BYTES);
             int length = Math.min(BYTES - start, data.limit() - done);
-            byte[] bytes = get(sector).clone();
+            byte[] bytes = length == BYTES ? new byte[BYTES] : Arrays.copyOf(get(sector), BYTES);
             data.get(done, bytes, start, length);
             touched.put(sector, Arrays.equals(bytes, ZEROS) ? ZEROS : bytes);
             done += length;
@@ -108,9 +118,17 @@ final class Sectors {
 
     /** Returns the sectors of this content in which the other differs. */
     NavigableMap<Long, byte[]> differenceFrom(Sectors other) {
-        NavigableMap<Long, byte[]> different = new TreeMap<>(sectors);
-        other.sectors.keySet().forEach(sector -> different.putIfAbsent(sector, ZEROS));
-        different.entrySet().removeIf(sector -> Arrays.equals(sector.getValue(), other.get(sector.getKey())));
+        NavigableMap<Long, byte[]> different = new TreeMap<>();
+        for (Map.Entry<Long, byte[]> sector : sectors.entrySet()) {
+            if (!Arrays.equals(sector.getValue(), other.sectors.get(sector.getKey()))) {
+                different.put(sector.getKey(), sector.getValue());
+            }
+        }
+        for (Long sector : other.sectors.keySet()) {
+            if (!sectors.containsKey(sector)) {
+                different.put(sector, ZEROS);
+            }
+        }
         return different;
     }
 

@@ -3,13 +3,17 @@ package io.minos.nemesis.internal.crash;
 /** A change that a crash may undo. */
 abstract sealed class UnsyncedChange permits DataChange, EntryChange {
     final long nanos;
-    /** As {@link DiskEvent#call} has it. */
-    final String call;
     boolean committed;
+    private final DiskEvent cause;
 
     UnsyncedChange(DiskEvent event) {
         nanos = event.nanos();
-        call = event.call();
+        cause = event.withoutData();
+    }
+
+    /** Returns the text of {@link DiskEvent#call}, which only the few changes that a crash undoes need. */
+    String call() {
+        return cause.call();
     }
 
     /** Makes the change durable. */

@@ -20,7 +20,10 @@ my ($ZEROING, $F_GETFL, $SEEK_DATA, $ENOSYS) = (0x12, 3, 3, 38);
 my ($SENDFILE, $SPLICE, $COPY_FILE_RANGE, $SETXATTR, $REMOVEXATTR, $O_NOFOLLOW)
     = $intel ? (40, 275, 326, 188, 197, 0x20000) : (71, 76, 285, 5, 14, 0x8000);
 my ($ID_VALID, $MS_INVALIDATE, $SPLICE_F_NONBLOCK, $SHIFTING, $EAGAIN) = (0x40082102, 2, 2, 0x28, 11);
+my ($FSTAT, $READLINKAT) = $intel ? (5, 267) : (80, 78);
+my @WRITES = $intel ? (1, 20) : (64, 66);    # write and writev
 my ($PAGE, $CHUNK, $IOV_MAX, $WRITE_MAX, $WHOLE) = (4096, 65536, 1024, 1 << 30, 1 << 62);
+my $EVENT = 'N/a q>5 (N/a)3';
 # io-tracer.pl adds this to the number of a sync that it makes fail.
 my $FAILED = 0x4000;
 # A node that is still alive this long after its power has failed gets its disk back.
@@ -30,12 +33,15 @@ my $thread;       # the caller
 my %expected;     # by thread, [path, time, whether by link] of a file that its last call may create
 my %indirect;     # by inode, a handle of each file that changes without a write, such as a mapped one
 my %reported;     # by inode and offset, what was last reported of such a file
-my (%mappings, %pidfds);    # by thread
+my (%mappings, %pidfds, %fd_directories);    # by thread
 my $last_mmap = 0;
 my %outside;      # when each path outside the directory was last reported
 my @syncs;        # the arguments of `report` for each sync that the current call makes
 my @slow;         # the syncs under way, each [end, start, response, syncs]
 my $powerless = 0;    # until this time no sync ends
+# Writes and syncs are printed in batches, because waking the reader costs more than they do.
+my ($batch, $batch_bytes) = ('', 48 << 10);
+my ($clock, $status, $letter) = ("\0" x 16, "\0" x 144, "\0");    # buffers for system calls
 
 # For each call: its numbers on x86-64 and AArch64, its handler, and an argument with the bits that select the call.
 # A handler returns the call's result, or nothing if the kernel is to execute it.
@@ -80,24 +86,30 @@ my $column = $intel ? 0 : 1;
 my %handlers = map { $_->[$column] => $_->[2] } @CALLS;
 
 sub now {
-    my $time = "\0" x 16;
-    syscall $CLOCK_GETTIME, 1, $time;
-    my ($seconds, $nanos) = unpack 'q2', $time;
+    syscall $CLOCK_GETTIME, 1, $clock;
+    my ($seconds, $nanos) = unpack 'q2', $clock;
     return $seconds * 1_000_000_000 + $nanos;
+}
+
+sub print_batch {
+    substr $batch, 0, syswrite(STDOUT, $batch) // die("cannot report: $!\n"), '' while length $batch;
+    return;
 }
 
 sub report {
     my ($kind, $inode, $path, %field) = @_;
     my $time = $field{time} // now();
-    print pack 'N/a q>5 (N/a)3', $kind, $time, $field{began} // $time, $inode, $field{offset}, $field{length},
+    $batch .= pack $EVENT, $kind, $time, $field{began} // $time, $inode, $field{offset}, $field{length},
         is_inside($path) ? substr("$path/", 1 + length $root, -1) : $path, $field{other}, $field{data};
+    $batch_bytes = 0 if $kind eq 'FAILED_SYNC';    # What it has lost is asked while the node runs.
+    print_batch() if !$field{began} || length $batch > $batch_bytes;
     return;
 }
 
 # Reports a file that no crash state covers, at most once a second.
 sub report_outside {
     my ($kind, $path) = @_;
-    return if $path !~ m{^/(?!proc/|sys/|dev/(?!shm/))} || $path =~ / \(deleted\)\z/ || $outside{$kind, $path} == time;
+    return if $outside{$kind, $path} == time || $path !~ m{^/(?!proc/|sys/|dev/(?!shm/))} || $path =~ / \(deleted\)\z/;
     %outside = () if keys %outside > 1000;
     $outside{$kind, $path} = time;
     return -f $path || -d _ ? report($kind, 0, $path) : ();
@@ -153,19 +165,27 @@ sub report_creations {
 }
 
 # Returns the inode and the path of one of the caller's descriptors, and its name in /proc.
+# A handler that executes the call itself learns from the kernel whether the descriptor is open.
 sub file_of {
-    my ($fd, $kind_outside) = @_;
-    my $link = "/proc/$thread/fd/" . int32($fd);
+    my ($fd, $kind_outside, $executes) = @_;
+    my $link = "/proc/$thread/fd/" . ($fd & 0xffffffff);
     my $path = readlink $link;
-    return $kind_outside ? report_outside($kind_outside, $path) : () unless is_inside($path);
-    report_creations();
-    return unless is_open($link);
-    my @stat = stat $link;
+    return $kind_outside ? report_outside($kind_outside, $path) : () if index "$path/", "$root/";
+    report_creations() if %expected;
+    return unless $executes || is_open($link);
+    my ($inode, $names) = (stat $link)[1, 3];
     return unless -f _ || -d _;
-    if (!$stat[3] && !$stat[7] && $path =~ m{/#$stat[1] \(deleted\)\z}) {
-        report('UNNAMED', $stat[1], $path, data => pack 'N3', @stat[2, 4, 5]);
+    if (!$names && -z _ && $path =~ m{/#$inode \(deleted\)\z}) {
+        report('UNNAMED', $inode, $path, data => pack 'N3', (stat _)[2, 4, 5]);
     }
-    return ($stat[1], $path, $link);
+    return ($inode, $path, $link);
+}
+
+# Keeps the caller's directory of descriptors open, which makes a look at one of them cheaper.
+sub open_fd_directory {
+    %fd_directories = () if keys %fd_directories > 200;
+    sysopen my $directory, "/proc/$thread/fd", $O_PATH or return;
+    return $fd_directories{$thread} = $directory;
 }
 
 sub link_of { (file_of($_[0], 'OUTSIDE_WRITE'))[2] }
@@ -175,19 +195,17 @@ sub is_open { (lstat $_[0])[2] & oct 700 }
 
 # Returns a descriptor that shares the offset and the flags of the caller's, or -1. Thread ids are reused.
 sub borrow {
-    my ($fd, $inode) = @_;
-    for (1, 2) {
-        if (!$pidfds{$thread}) {
-            open my $status, '<', "/proc/$thread/status" or last;
-            my ($pid) = map { /^Tgid:\s*(\d+)/ } <$status>;
-            $pidfds{$thread} = syscall $PIDFD_OPEN, 0 + $pid, 0;
-        }
-        my $own = syscall $PIDFD_GETFD, $pidfds{$thread}, int32($fd), 0;
-        return $own if keys %pidfds < 200 && $own >= 0 && (stat "/proc/self/fd/$own")[1] == $inode;
-        syscall $CLOSE, $_ for $own, values %pidfds;
-        %pidfds = ();
+    my ($fd, $inode, $again) = @_;
+    if (!$pidfds{$thread}) {
+        open my $lines, '<', "/proc/$thread/status" or return -1;
+        my ($pid) = map { /^Tgid:\s*(\d+)/ } <$lines>;
+        $pidfds{$thread} = syscall $PIDFD_OPEN, 0 + $pid, 0;
     }
-    return -1;
+    my $own = syscall $PIDFD_GETFD, $pidfds{$thread}, $fd & 0xffffffff, 0;
+    return $own if keys %pidfds < 200 && !syscall($FSTAT, $own, $status) && unpack('x8 Q', $status) == $inode;
+    syscall $CLOSE, $_ for $own, values %pidfds;
+    %pidfds = ();
+    return $again ? -1 : borrow($fd, $inode, 1);
 }
 
 sub on_writev {
@@ -199,7 +217,7 @@ sub on_writev {
 
 sub on_write {
     my ($fd, $remote, $offset, $flags) = @_;
-    my ($inode, $path) = file_of($fd, 'OUTSIDE_WRITE') or return;
+    my ($inode, $path) = file_of($fd, 'OUTSIDE_WRITE', 1) or return;
     my $length = 0;
     $length += $_ for unpack '(x8 Q)*', $remote;
     return if $length == 0;
@@ -210,7 +228,8 @@ sub on_write {
     my $local = pack 'Q2', $address + $padding, $length;
     return if syscall($VM_READV, 0 + $thread, $local, 1, $remote, length($remote) >> 4, 0) != $length;
     (my $own = borrow($fd, $inode)) >= 0 or return;
-    my $written = result(syscall $PWRITEV2, $own, $local, 1, $offset, 0, int32($flags));
+    my $written = syscall $PWRITEV2, $own, $local, 1, $offset, 0, $flags;
+    $written = -(0 + $!) if $written < 0;
     if ($written > 0) {
         my $mode = syscall $FCNTL, $own, $F_GETFL;
         $offset = $mode & $O_APPEND || $flags & $RWF_APPEND ? (-s "/proc/self/fd/$own") - $written
@@ -224,10 +243,13 @@ sub on_write {
 
 sub report_write {
     my ($inode, $path, $offset, $bytes, $syncs_inode, $syncs_data) = @_;
-    my @range = ($inode, $path, offset => $offset, length => length $bytes);
+    my $time = now();
     delete $reported{$inode};
-    report('WRITE', @range, data => $bytes);
-    push @syncs, [$syncs_inode ? 'FSYNC' : 'SYNC_RANGE', @range] if $syncs_inode || $syncs_data;
+    $batch .= pack $EVENT, 'WRITE', $time, $time, $inode, $offset, length $bytes,
+        substr("$path/", 1 + length $root, -1), '', $bytes;
+    print_batch() if length $batch > $batch_bytes;
+    push @syncs, [$syncs_inode ? 'FSYNC' : 'SYNC_RANGE', $inode, $path, offset => $offset, length => length $bytes]
+        if $syncs_inode || $syncs_data;
     return;
 }
 
@@ -405,7 +427,7 @@ sub report_content {
 sub on_sync {
     my ($kind, $fd) = @_;
     my ($inode, $path) = file_of($fd, 'OUTSIDE_SYNC') or return;
-    report_content($inode, 0, $WHOLE);
+    report_content($inode, 0, $WHOLE) if $indirect{$inode};
     push @syncs, [$kind, $inode, $path, length => $WHOLE];
     return;
 }
@@ -453,11 +475,12 @@ sub on_msync {
 # Each kind of file gets a pair for about a tenth of the time, and all kinds together for a fifth.
 my @SLOW_NANOS = map { $_ * 1_000_000 } 5, 20, 2, 10, 40;
 my ($SLOW_ONE_IN, $BURST_NANOS) = (5, 1_000_000_000);
-my (%next_pair, %second_nanos, $pairs, $paid_until);
+my (%kinds, %next_pair, %second_nanos, $pairs, $paid_until);
 
 sub sync_nanos {
     my ($path, $now) = @_;
-    my $kind = $path =~ s/[[:xdigit:]]*\d[[:xdigit:]]*//gr;
+    %kinds = () if keys %kinds > 1000;
+    my $kind = $kinds{$path} //= $path =~ s/[[:xdigit:]]*\d[[:xdigit:]]*//gr;
     return delete $second_nanos{$kind} if $second_nanos{$kind};
     return 0 if $now < $next_pair{$kind} || $now + $BURST_NANOS < $paid_until;
     %next_pair = %second_nanos = () if keys %next_pair > 1000;
@@ -479,9 +502,8 @@ sub end_syncs {
     return;
 }
 
-sub respond {
-    my ($listener, $response) = @_;
-    return syscall $IOCTL, $listener, $SEND, $response unless @syncs;
+sub begin_syncs {
+    my ($response) = @_;
     my $now = now();
     # A failed sync must not discard the pages that an earlier sync is about to save.
     my $end = $syncs[0][0] eq 'FAILED_SYNC' && @slow ? $slow[-1][0] + 1
@@ -508,14 +530,16 @@ if (!defined $root) {
     print join ',', map { join ':', @$_[$column, 3 .. $#$_] } @CALLS;
     exit;
 }
-$| = 1;
 $0 = 'minos-disk-recorder';
 $SIG{INT} = $SIG{HUP} = $SIG{TERM} = $SIG{QUIT} = 'IGNORE';
 my $listener = take_listener(0 + (<STDIN> // exit));
 syscall $IOCTL, $listener, $SET_FLAGS, 1;    # Linux 6.6 then switches to this process without the scheduler
 my $polled = pack '(l s s)2', $listener, 1, 0, 0, 1, 0;
+my $only_a_call = pack '(l s s)2', $listener, 1, 1, 0, 1, 0;
+my %may_write_socket = map { $_ => 1 } @WRITES;
+my ($timeout, $request, $id, $number, $fd, $result, $response);
 while (1) {
-    my $timeout = 0;
+    $timeout = 0;
     if (@slow) {
         my $now = now();
         end_syncs($listener, $now) if $now >= $powerless;
@@ -523,18 +547,30 @@ while (1) {
         $timeout = pack 'q2', $nanos / 1e9, $nanos % 1_000_000_000 if @slow;
     }
     syscall($PPOLL, $polled, 2, $timeout, 0, 0) > 0 or next;
-    my ($calls, $input) = unpack '(x6 s)2', $polled;
-    last if $calls & 0x10;    # POLLHUP
-    if ($input) {
-        sysread STDIN, my $line, $PAGE or last;
-        $powerless = now() + $POWERLESS_NANOS;
-        next;
+    if ($polled ne $only_a_call) {
+        my ($calls, $input) = unpack '(x6 s)2', $polled;
+        last if $calls & 0x10;    # POLLHUP
+        if ($input) {
+            sysread STDIN, my $line, $PAGE or last;
+            $powerless = now() + $POWERLESS_NANOS;
+            next;
+        }
     }
-    my $request = "\0" x 80;
-    syscall($IOCTL, $listener, $RECEIVE, $request) == 0 or next;    # a signal has interrupted the call
-    (my $id, $thread, my ($number, @arguments)) = unpack 'Q L x4 l x12 q6', $request;
-    my ($result) = $handlers{$number}->(@arguments);
-    my $response = pack 'Q q l L', $id, !defined $result ? (0, 0, 1) : $result < 0 ? (0, $result, 0) : ($result, 0, 0);
-    respond($listener, $response);
+    $request = "\0" x 80;
+    syscall $IOCTL, $listener, $RECEIVE, $request and next;    # a signal has interrupted the call
+    ($id, $thread, $number, $fd) = unpack 'Q L x4 l x12 l', $request;
+    # Most calls write to a socket or a pipe, which the filter cannot tell from a file. Their links are no paths.
+    if ($may_write_socket{$number} && ($fd_directories{$thread} || open_fd_directory())) {
+        if (syscall($READLINKAT, fileno $fd_directories{$thread}, "$fd", $letter, 1) < 0) {
+            delete $fd_directories{$thread};    # It may be that of an earlier thread with this id.
+        } elsif ($letter ne '/') {
+            syscall $IOCTL, $listener, $SEND, $response = pack 'Q x12 L', $id, 1;
+            next;
+        }
+    }
+    ($result) = $handlers{$number}->(unpack 'x32 q6', $request);
+    $response = pack 'Q q l L', $id, !defined $result ? (0, 0, 1) : $result < 0 ? (0, $result, 0) : ($result, 0, 0);
+    @syncs ? begin_syncs($response) : syscall $IOCTL, $listener, $SEND, $response;
 }
 report_creations();
+print_batch();
