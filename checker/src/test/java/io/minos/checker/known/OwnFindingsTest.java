@@ -95,6 +95,17 @@ class OwnFindingsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"torn-end, etcd panic on a truncated WAL", "kill, -"})
+    void a_nil_pointer_at_the_start_needs_damaged_files(String fault, String name) {
+        History history = Notation.history(STARTED + "fault f1 " + fault + " n2 | +3000 | healed f1 true");
+        String log = "{\"level\":\"info\",\"ts\":\"2026-01-01T00:00:02.000000Z\","
+                + "\"msg\":\"recovered/added member from store\",\"cluster-id\":\"0\"}\n"
+                + "panic: runtime error: invalid memory address or nil pointer dereference";
+
+        assertThat(names("etcd", "3.7.5", history, log, new NodeLogs(Map.of("n2", log::lines)))).containsOnly(name);
+    }
+
+    @ParameterizedTest
     @CsvSource({"SyncThread:1, zookeeper-full-disk", "CommitProcessor:1, -"})
     void a_torn_record_explains_a_loss_only_after_a_failed_write_to_the_log(String thread, String name) {
         String log = "00:00:01.000 Severe unrecoverable error, from thread : " + thread

@@ -37,6 +37,7 @@ class NodeLogsTest {
             wipe;           "Verification failed","error":"open member/wal: no such file or directory"
             disk-error;     "Verification failed","error":"backend.ConsistentIndex (34) must be <= WAL.HardState.commit (31)","stacktrace":"embed.StartEtcd.func1"
             bit-flip;       etcdmain: walpb: crc mismatch
+            torn-end;       panic: cannot use none as id
             torn-end;       tocommit(1141) is out of range [lastIndex(1140)]. Was the raft log corrupted, truncated, or lost?
             wipe;           tocommit(1566) is out of range [lastIndex(3)]. Was the raft log corrupted, truncated, or lost?
             member-remove;  etcdserver/membership: failed to find local ID 6ef775c357330fc in cluster 6208f9051c0a522a

@@ -63,6 +63,9 @@ logs:
     - message: 'crc mismatch|\bproto: |\bwal(pb)?: '
       under: [corrupts-files]
       why: a member must not start on a damaged log
+    - message: 'cannot use none as id'
+      under: [damages-files]
+      why: a member must not start on a log that has lost its header
     # A wiped member gets this far if no peer says that it has been bootstrapped, as after an earlier replacement.
     - message: 'Was the raft log corrupted, truncated, or lost'
       under: [damages-files]
@@ -103,6 +106,7 @@ circumstances:
   snapshot-with-auth: {logged: '"restoring auth store"|recovering auth store', sent: auth-change}
   old-backend-closed-with-auth: {logged: '"closing old backend file"', sent: auth-change}
   alarm-with-auth: {logged: 'alarm NOSPACE raised|"alarm raised".*"NOSPACE"', sent: auth-change}
+  damaged-files: {faults: [damages-files]}
   clock-fault: {faults: [skews-clock]}
   lost-snapshot-rename: {faults: [loses-unsynced-data], evidence: 'rename of \S+\.snap\.db to \S*snap/db\b'}
   # On a real file system, the evidence cannot list what was lost.
@@ -149,6 +153,14 @@ knownBugs:
     symptoms: [node-logs/panic]
     words: 'nil pointer dereference(?s:.*)(old backend file|(alarm|auth) store|old peers from|stopping remote peer)'
     after: old-backend-closed-with-auth
+    atSameMember: true
+  # bootstrap() in etcdserver/bootstrap.go then makes a snapshot without metadata, and writes to that metadata.
+  - name: etcd panic on a truncated WAL
+    what: a member whose WAL has lost its snapshot records dies of a nil pointer at its start, and names no damage
+    versions: [3.7 to 3.7.99]
+    symptoms: [node-logs/panic]
+    words: 'nil pointer dereference(?s:.*)"recovered/added member from store","cluster-id":"0"'
+    after: damaged-files
     atSameMember: true
   - name: Minos finding etcd-watch-start
     what: a watch without a start revision receives a concurrent write from before the revision of its creation
