@@ -258,6 +258,7 @@ class ClusterChecksTest {
             valid;     0:n1 leases 1f 2a | 0:n2 leases 1f | 0:n1 leases 1f
             unknown;   0:n1 leases 1f
             valid;     0:n1 leases 1f | phase final
+            valid;     phase load | +11000 | 0:n1 leases 1f 2a | 0:n2 leases 1f
             unknown;   fault f1 kill n1 | +11000 | 0:n1 alarms NOSPACE,a | 0:n2 alarms
             """)
     void members_list_the_same_in_the_end(String expected, String line) {

@@ -24,7 +24,8 @@ public final class Lists {
     public Lists(History history, Ruling ruling) {
         this.history = history;
         this.ruling = ruling;
-        this.from = history.phaseIndex("final").orElse(-1);
+        // The lists of a load that was cut short are of different times.
+        this.from = history.phaseIndex("final").orElse(history.phaseIndex("load").isPresent() ? Long.MAX_VALUE : -1);
     }
 
     /** Which lists were compared, in words. */
