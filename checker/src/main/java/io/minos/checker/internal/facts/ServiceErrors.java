@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** Tells the errors that show an outage from those that answer the request, such as a conflict or a missing lease. */
 public final class ServiceErrors {
 
+    /** A stream refused a request, and did not answer when the client repeated it there. */
+    public static final String UNANSWERED_REPEAT = "unanswered-after-refusal";
+
     private static final Set<String> TIMEOUTS = Set.of("timeout", "request-timed-out", "deadline-exceeded");
     private static final Set<String> REFUSALS = Set.of("temporarily-unavailable", "unavailable", "no-leader",
             "leader-changed", "too-many-requests", "proposal-dropped", "server-stopped");

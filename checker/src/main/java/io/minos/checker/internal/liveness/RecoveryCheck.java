@@ -33,7 +33,7 @@ import java.util.Set;
 /**
  * Checks that the cluster comes back: once every fault is healed, every node accepts writes and answers reads again. Only an
  * outage that lasts until the final reads is a violation; limits on passing outages belong to {@link AvailabilityCheck}.
- * The exceptions are {@link PartialOutages} and {@link MajorityProgress}, which have other proof.
+ * The exceptions are {@link PartialOutages}, {@link StuckSessions} and {@link MajorityProgress}, with other proof.
  */
 public final class RecoveryCheck implements Check {
     public static final String NAME = "recovery";
@@ -147,6 +147,7 @@ public final class RecoveryCheck implements Check {
         }
         if (!ruling.hasAnomalies() && RunOrigin.of(history) != RunOrigin.FOREIGN) {
             new PartialOutages(history).check(events.header().nodes(), ruling);
+            StuckSessions.check(history, ruling);
         }
         if (EmptiedNodes.of(history).keySet().stream().anyMatch(node -> since.stream()
                 .noneMatch(one -> one.ok() && node.equals(one.node()) && Service.WRITES.includes(one)))) {

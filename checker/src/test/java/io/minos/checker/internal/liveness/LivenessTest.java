@@ -74,6 +74,21 @@ class LivenessTest {
         assertThat(judge(new RecoveryCheck(), words, LivenessNotes.MAJORITY, List.of(note))).isEqualTo(expected);
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = ';', textBlock = """
+            keep-alives;      stuck-session; 5; 4 alive 7 0 | (4 alive 8 2 | 1 w x 1 | +500 | 4! | 4 alive 8 2
+            a connection;     stuck-session; 5; 4! w x 2 #denied | (4 r x 1 | 1 r x 1 | +500 | 4!
+            too few cases;    VALID;         4; 4! w x 2 #denied | (4 r x 1 | 1 r x 1 | +500 | 4!
+            no refusal;       VALID;         5; 4 alive 7 2 | (4 alive 8 2 | 1 w x 1 | +500 | 4! | 4 alive 8 2
+            the node stalls;  VALID;         5; 4! w x 2 #denied | (4 r x 1 | +500 | 4! | 1 r x 1
+            half is answered; VALID;         5; 4! w x 2 #denied | 4! w x 2 #denied | (4 r x 1 | 1 r x 1 | +500 | 4!
+            nodes restart;    VALID;         5; 4! w x 2 #denied | (4 r x 1 | 1 r x 1 | +500 | node n3 ready | 4!
+            """)
+    void a_session_must_answer_after_a_refusal(String name, String expected, int times, String turn) {
+        assertThat(judge(new RecoveryCheck(), "1 r x 1" + (" | " + turn).repeat(times) + SERVED, F.PHASE, List.of()))
+                .isEqualTo(expected);
+    }
+
     @ParameterizedTest
     @CsvSource({"stuck-member, 1 w x 1", "VALID, 1! w x 2"})
     void a_member_is_stuck_only_if_another_accepted_writes(String expected, String write) {
