@@ -7,6 +7,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.minos.etcd.api.LeaseKeepAliveRequest;
 import io.minos.etcd.api.LeaseKeepAliveResponse;
+import io.minos.etcd.api.RangeStreamResponse;
 import io.minos.etcd.api.WatchCreateRequest;
 import io.minos.etcd.api.WatchProgressRequest;
 import io.minos.etcd.api.WatchRequest;
@@ -68,7 +69,7 @@ public final class GrpcEndpoint implements Endpoint, Streams {
         return new GrpcEndpoint(this, token);
     }
 
-    /** Of a method that streams responses, this returns the first one. */
+    /** Of a method that streams responses, this returns the first one, except of {@link Rpc#RANGE_STREAM}. */
     @Override
     public <Q extends Message, R extends Message> CompletableFuture<Outcome<R>> call(Rpc<Q, R> rpc, Q request) {
         var outcome = new CompletableFuture<Outcome<R>>();
@@ -187,7 +188,13 @@ public final class GrpcEndpoint implements Endpoint, Streams {
         }
 
         @Override
+        @SuppressWarnings("unchecked") // The builder of a message builds that type of message.
         public void onMessage(R message) {
+            if (message instanceof RangeStreamResponse && call != null) {
+                response = response == null ? message : (R) response.toBuilder().mergeFrom(message).build();
+                call.request(1);
+                return;
+            }
             response = message;
             if (rpc.streamed() && outcome.complete(Outcome.ok(message)) && call != null) {
                 call.cancel("the first response is enough", null);

@@ -49,6 +49,7 @@ import io.minos.etcd.api.PutRequest;
 import io.minos.etcd.api.PutResponse;
 import io.minos.etcd.api.RangeRequest;
 import io.minos.etcd.api.RangeResponse;
+import io.minos.etcd.api.RangeStreamResponse;
 import io.minos.etcd.api.RequestOp;
 import io.minos.etcd.api.ResignRequest;
 import io.minos.etcd.api.ResignResponse;
@@ -75,6 +76,9 @@ import java.util.stream.Stream;
  */
 public record Rpc<Q extends Message, R extends Message>(String path, R answer, Predicate<Q> readOnly, boolean streamed) {
     public static final Rpc<RangeRequest, RangeResponse> RANGE = reading("/v3/kv/range", RangeResponse.getDefaultInstance());
+    /** Since etcd 3.7, and only by gRPC. A call returns all chunks merged, which is the response of {@link #RANGE}. */
+    public static final Rpc<RangeRequest, RangeStreamResponse> RANGE_STREAM =
+            new Rpc<>("/v3/kv/rangestream", RangeStreamResponse.getDefaultInstance(), q -> true, true);
     public static final Rpc<PutRequest, PutResponse> PUT = writing("/v3/kv/put", PutResponse.getDefaultInstance());
     public static final Rpc<DeleteRangeRequest, DeleteRangeResponse> DELETE = writing("/v3/kv/deleterange", DeleteRangeResponse.getDefaultInstance());
     public static final Rpc<TxnRequest, TxnResponse> TXN = new Rpc<>("/v3/kv/txn", TxnResponse.getDefaultInstance(), Rpc::readsOnly, false);

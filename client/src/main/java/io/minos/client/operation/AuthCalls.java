@@ -39,9 +39,10 @@ public final class AuthCalls {
                 of(AuthEnableRequest.getDefaultInstance(), null));
     }
 
-    static CompletableFuture<Outcome<Answer>> perform(AuthCall call, Endpoint endpoint) {
+    static CompletableFuture<Outcome<Answer>> perform(AuthCall call, Endpoint endpoint, boolean repeatsRefusedWatch) {
         CompletableFuture<? extends Outcome<? extends Message>> outcome = switch (call.rpc()) {
-            case "Watch" -> WatchCreation.attempt(endpoint, ApiJson.merge(call.request(), WatchCreateRequest.newBuilder()).build());
+            case "Watch" -> WatchCreation.attempt(endpoint,
+                    ApiJson.merge(call.request(), WatchCreateRequest.newBuilder()).build(), repeatsRefusedWatch);
             case "Range" -> endpoint.call(Rpc.RANGE, ApiJson.merge(call.request(), RangeRequest.newBuilder()).build());
             case "LeaseTimeToLive" -> endpoint.call(Rpc.LEASE_TIME_TO_LIVE,
                     ApiJson.merge(call.request(), LeaseTimeToLiveRequest.newBuilder()).build());

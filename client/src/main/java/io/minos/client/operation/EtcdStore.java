@@ -30,6 +30,7 @@ import io.minos.etcd.api.TxnResponse;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdStore implements Store {
     private final Endpoint endpoint;
     private final Wording wording;
+    /** Null unless it was made by {@link #exercisingStreams}. */
+    private final @Nullable BooleanSupplier streamsRange;
 
     public EtcdStore(Endpoint endpoint) {
         this(endpoint, Wording.uncached());
@@ -44,8 +47,22 @@ public final class EtcdStore implements Store {
 
     /** @param wording may be shared with other stores of the same cluster, most of whose answers show the same */
     public EtcdStore(Endpoint endpoint, Wording wording) {
+        this(endpoint, wording, null);
+    }
+
+    private EtcdStore(Endpoint endpoint, Wording wording, @Nullable BooleanSupplier streamsRange) {
         this.endpoint = endpoint;
         this.wording = wording;
+        this.streamsRange = streamsRange;
+    }
+
+    /**
+     * Returns a store that repeats a denied watch on its stream, and reads some ranges by {@code RangeStream}.
+     *
+     * @param decision is asked for each range that can be read that way
+     */
+    public EtcdStore exercisingStreams(BooleanSupplier decision) {
+        return new EtcdStore(endpoint, wording, decision);
     }
 
     @Override
@@ -71,9 +88,10 @@ public final class EtcdStore implements Store {
             return send(Rpc.COMPACT, CompactionRequest.newBuilder().setRevision(compact.revision()).setPhysical(compact.physical()).build(),
                     answer -> asked);
         } else if (asked instanceof ApiCall call) {
-            return ApiCalls.perform(call, call.as() == null ? this : new EtcdStore(endpoint.as(call.as()), wording));
+            return ApiCalls.perform(call,
+                    call.as() == null ? this : new EtcdStore(endpoint.as(call.as()), wording, streamsRange));
         } else if (asked instanceof AuthCall call) {
-            return AuthCalls.perform(call, call.as() == null ? endpoint : endpoint.as(call.as()));
+            return AuthCalls.perform(call, call.as() == null ? endpoint : endpoint.as(call.as()), streamsRange != null);
         } else if (asked instanceof ElectionAction.Observe observe) {
             return LeaderObserver.observe(observe.name(), endpoint, wording);
         } else if (asked instanceof ElectionAction call) {
@@ -145,7 +163,7 @@ public final class EtcdStore implements Store {
     /** Sends one request; its answer is told by the last argument. */
     <Q extends Message, R extends Message> CompletableFuture<Outcome<Answer>> send(
             Rpc<Q, R> rpc, Q request, Function<R, Action> told) {
-        return endpoint.call(rpc, request).thenApply(outcome -> {
+        return call(rpc, request).thenApply(outcome -> {
             try {
                 return outcome.map(answer -> new Answer(told.apply(answer), Wording.facts(header(answer))));
             } catch (IndexOutOfBoundsException missingPart) {
@@ -153,6 +171,15 @@ public final class EtcdStore implements Store {
                         "answered with fewer results than the request demands"));
             }
         });
+    }
+
+    @SuppressWarnings("unchecked") // R is the range's response if Q is its request.
+    private <Q extends Message, R extends Message> CompletableFuture<Outcome<R>> call(Rpc<Q, R> rpc, Q request) {
+        if (request instanceof RangeRequest range && StreamedRanges.canSend(range) && streamsRange != null
+                && streamsRange.getAsBoolean() && endpoint.streams().isPresent()) {
+            return (CompletableFuture<Outcome<R>>) (CompletableFuture<?>) StreamedRanges.send(endpoint, range);
+        }
+        return endpoint.call(rpc, request);
     }
 
     /** Every response of etcd has this field. Reflection is too slow for the frequent ones. */

@@ -43,6 +43,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,6 +51,7 @@ import javax.net.ssl.SSLContext;
 
 /** The members of an etcd cluster, and what they say of themselves when asked. */
 public class EtcdNodes implements StoreNodes {
+    private static final int RANGE_STREAM_SINCE = 7;
     private static final Duration GATEWAY_TIMEOUT = Duration.ofSeconds(1);
 
     private final Optional<NodeTls.ClientCertificates> certificates;
@@ -69,6 +71,8 @@ public class EtcdNodes implements StoreNodes {
     /** Both change only while the cluster starts. */
     private volatile ClientMix mix = new ClientMix(0);
     private volatile boolean mixWasChosen;
+    private volatile boolean hasRangeStream;
+    private final AtomicLong ranges = new AtomicLong();
 
     protected EtcdNodes(List<NodePlace> places, Predicate<String> runs, Journal journal) {
         certificates = places.stream().flatMap(place -> place.tls().stream()).findFirst().map(NodeTls::clients);
@@ -85,8 +89,11 @@ public class EtcdNodes implements StoreNodes {
     public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
         String url = url(entrances.get(node));
         Endpoint client = mix.connect(asRoot(node), url, timeout);
-        return counted(certificates.<Endpoint>map(authority -> new CertificateUsers(client,
-                user -> new ClientMix(0).connect(connector.withTls(authority.named(user)), url, timeout))).orElse(client));
+        Endpoint ofUsers = certificates.<Endpoint>map(authority -> new CertificateUsers(client,
+                user -> new ClientMix(0).connect(connector.withTls(authority.named(user)), url, timeout)))
+                .orElse(client);
+        return new EtcdStore(requests.counting(ofUsers))
+                .exercisingStreams(() -> hasRangeStream && ranges.incrementAndGet() % 2 == 0);
     }
 
     /** etcd knows users by their certificates only over TLS, and not through its gateway. */
@@ -251,6 +258,8 @@ public class EtcdNodes implements StoreNodes {
             nodeOfMemberId.put(id, node);
             memberIds.put(node, id);
         });
+        outcome.success()
+                .ifPresent(status -> hasRangeStream = Takeover.minor(status.getVersion()) >= RANGE_STREAM_SINCE);
         return outcome.success();
     }
 

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 final class Takeover {
     private static final Pattern MINOR = Pattern.compile("3\\.(\\d{1,3})(\\..*)?");
-    private static final int CAN_GO_DOWN = 6;
+    static final int CAN_GO_DOWN = 6;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Of this member; or of another one, if it does not run. */
@@ -69,7 +69,7 @@ final class Takeover {
     }
 
     /** 0: it is none of etcd 3's. */
-    private static int minor(String version) {
+    static int minor(String version) {
         Matcher matcher = MINOR.matcher(version);
         return matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
     }
