@@ -43,7 +43,11 @@ public enum Capability {
     /** The user's shell commands can reach the nodes. */
     COMMANDS,
     /** A standby can be promoted. A store has this only if it declares that operator action. */
-    STANDBYS;
+    STANDBYS,
+    /** The store declares its operator actions one by one. */
+    DECLARED_ACTIONS,
+    /** The running cluster can be told to convert its data for the previous version, and to give that up. */
+    DOWNGRADES;
 
     /** Returns the capabilities that depend on the store as well as on the place. */
     public static Set<Capability> ofStores() {

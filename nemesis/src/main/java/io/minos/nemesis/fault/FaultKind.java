@@ -14,6 +14,8 @@ import io.minos.nemesis.internal.disk.LostFiles;
 import io.minos.nemesis.internal.disk.PowerCut;
 import io.minos.nemesis.internal.disk.ReadOnlyDisk;
 import io.minos.nemesis.internal.etcd.Failpoint;
+import io.minos.nemesis.internal.members.BegunDowngrade;
+import io.minos.nemesis.internal.members.DroppedReplica;
 import io.minos.nemesis.internal.members.ExtraMember;
 import io.minos.nemesis.internal.members.Failover;
 import io.minos.nemesis.internal.members.HandOver;
@@ -141,7 +143,13 @@ public enum FaultKind {
     /** Every {@code interval} the clients' connections are reset as soon as the targets send anything on them. */
     CLIENT_RESET(Reset.OF_CLIENTS),
     /** Each connection between the targets and other nodes is closed after {@code bytes}. */
-    DATA_LIMIT(DataLimit.DEFINITION);
+    DATA_LIMIT(DataLimit.DEFINITION),
+    /** Data that no workload uses expires. */
+    EXPIRE(Housekeeping.EXPIRE),
+    /** The targets lose their replicas and keep running; healing gives them new ones. */
+    DROP_REPLICA(DroppedReplica.DEFINITION),
+    /** The cluster is told to prepare for its previous version; healing cancels that. */
+    BEGIN_DOWNGRADE(BegunDowngrade.DEFINITION);
 
     /** By kind; found out once, since many runs may ask. */
     private static final Map<FaultKind, Optional<String>> MISSING = new ConcurrentHashMap<>();

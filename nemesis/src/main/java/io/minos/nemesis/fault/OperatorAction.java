@@ -16,15 +16,22 @@ public enum OperatorAction {
     TRANSFER_LEADER,
     SNAPSHOT,
     COMPACT,
-    DEFRAGMENT;
+    DEFRAGMENT,
+    /** Makes data expire that no workload uses. */
+    EXPIRE,
+    /** Takes the node's replica of the data away. The node keeps running, and stays a member. */
+    DROP_REPLICA,
+    /** Undoes {@link #DROP_REPLICA}, also one that failed. */
+    ADD_REPLICA;
 
     /** Returns what a trigger calls it. */
     public Moment.Work work() {
         return switch (this) {
-            case ADD_MEMBER, ADD_LEARNER, REMOVE_MEMBER, PROMOTE -> Moment.Work.MEMBERSHIP_CHANGE;
+            case ADD_MEMBER, ADD_LEARNER, REMOVE_MEMBER, PROMOTE, DROP_REPLICA, ADD_REPLICA ->
+                    Moment.Work.MEMBERSHIP_CHANGE;
             case TRANSFER_LEADER -> Moment.Work.LEADERSHIP_TRANSFER;
             case SNAPSHOT -> Moment.Work.SNAPSHOT;
-            case COMPACT -> Moment.Work.COMPACTION;
+            case COMPACT, EXPIRE -> Moment.Work.COMPACTION;
             case DEFRAGMENT -> Moment.Work.DEFRAGMENTATION;
         };
     }

@@ -42,6 +42,16 @@ public interface Operators {
         throw unknown("how to read all of it");
     }
 
+    /** The cluster begins to convert its data for the previous version. */
+    default String beginDowngrade(String node) throws IOException {
+        throw unknown("how to downgrade it");
+    }
+
+    /** The cluster gives its downgrade up, if it has begun one. */
+    default void cancelDowngrade() throws IOException {
+        throw unknown("how to downgrade it");
+    }
+
     /** Where the node's failpoints are set, by gofail's HTTP API. */
     default URI failpoints(String node) throws IOException {
         throw unknown("of failpoints in it");

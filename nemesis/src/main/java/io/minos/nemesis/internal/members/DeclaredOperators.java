@@ -67,6 +67,22 @@ public final class DeclaredOperators implements Operators, Membership {
         perform(request(OperatorAction.PROMOTE, node, node, 0));
     }
 
+    /** Repeats the action, since the cluster may still be recovering from another fault. */
+    void addReplica(String node) throws IOException {
+        long endNanos = System.nanoTime() + CHANGE_WITHIN.toNanos();
+        while (true) {
+            try {
+                String via = runningLeaderFirst().stream().findFirst().orElse(node);
+                perform(request(OperatorAction.ADD_REPLICA, node, via, 0));
+                return;
+            } catch (IOException e) {
+                if (System.nanoTime() - endNanos > 0 || !Deadline.pause(POLL_MILLIS)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     @Override
     public String compact(String node, long keep) throws IOException {
         return maintain(OperatorAction.COMPACT, node, keep);
@@ -82,8 +98,11 @@ public final class DeclaredOperators implements Operators, Membership {
         return maintain(OperatorAction.SNAPSHOT, node, 0);
     }
 
-    private String maintain(OperatorAction action, String node, long keep) throws IOException {
+    String maintain(OperatorAction action, String node, long keep) throws IOException {
         Request request = request(action, node, cluster.leader().orElse(node), keep);
+        if (store.actions() instanceof VerifiedActions) {
+            return perform(request);
+        }
         Optional<String> before = store.actions().evidence(request);
         if (before.isEmpty()) {
             perform(request);
@@ -201,12 +220,15 @@ public final class DeclaredOperators implements Operators, Membership {
         return new Request(action, node, via, cluster.get(DataFiles.class).data(node), keep);
     }
 
-    private void perform(Request request) throws IOException {
+    private String perform(Request request) throws IOException {
         OperatorAction action = request.action();
         if (!store.declared().contains(action)) {
             throw new IOException("the store does not declare the operator action " + action.text());
         }
-        MomentSources.send(cluster, action.work(), action.text(), request.node(), request.node(), () -> {
+        return MomentSources.send(cluster, action.work(), action.text(), request.node(), request.node(), () -> {
+            if (store.actions() instanceof VerifiedActions verified) {
+                return verified.performAndVerify(request);
+            }
             store.actions().perform(request);
             return "";
         });

@@ -40,6 +40,12 @@ public final class Housekeeping implements Fault {
             .drawn(Role.OPERATION.of(1, RANDOM))
             .says("A snapshot of the targets' databases is taken, and checked by its hash.");
 
+    public static final FaultDefinition EXPIRE = of(it -> (operators, node) ->
+                    it.cluster().get(DeclaredOperators.class).maintain(OperatorAction.EXPIRE, node, 0))
+            .needs(Capability.OPERATORS, Capability.DECLARED_ACTIONS).performs(OperatorAction.EXPIRE)
+            .drawn(Role.OPERATION.of(2, RANDOM))
+            .says("Data that no workload uses expires.");
+
     interface Request {
         /** What was seen to come of it. */
         String send(Operators operators, String node) throws IOException;

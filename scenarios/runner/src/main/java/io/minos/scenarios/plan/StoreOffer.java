@@ -65,6 +65,11 @@ public final class StoreOffer implements Offer {
     public Optional<Lack> lacks(Capability capability) {
         if (capability == Capability.CLOCKS) {
             return Optional.empty(); // A clock fault also has evidence if the store reports no clock.
+        } else if (capability == Capability.DECLARED_ACTIONS) {
+            return !actions.isEmpty() || (installed.isEmpty() && capabilities.contains(capability)) ? Optional.empty()
+                    : Lack.byNature("needs an operator action that the store does not declare");
+        } else if (capability == Capability.DOWNGRADES && !capabilities.contains(capability)) {
+            return Lack.byNature("needs a request that prepares a downgrade, which the store does not have");
         } else if (capability == Capability.STANDBYS) {
             boolean promotes = installed.isEmpty() && actions.isEmpty() ? capabilities.contains(capability)
                     : actions.contains(OperatorAction.PROMOTE) && !actions.contains(OperatorAction.ADD_LEARNER);

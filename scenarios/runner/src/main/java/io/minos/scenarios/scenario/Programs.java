@@ -233,13 +233,17 @@ public record Programs(String name, Path directory, Template start, Template ada
                 case REMOVE_MEMBER -> "members";
                 case PROMOTE -> operators.has("add-learner") ? "members" : "leader";
                 case TRANSFER_LEADER -> "leader";
-                case SNAPSHOT, COMPACT, DEFRAGMENT -> "";
+                case DROP_REPLICA -> "add-replica";
+                case SNAPSHOT, COMPACT, DEFRAGMENT, EXPIRE, ADD_REPLICA -> "";
             };
+            boolean undoes = needed.equals("remove-member") || needed.equals("add-replica");
+            boolean takesEvidence = action == OperatorAction.DROP_REPLICA
+                    || (needed.isEmpty() && action != OperatorAction.ADD_REPLICA);
             Fields owner = needed.equals("leader") ? cluster : operators;
             if (!needed.isEmpty() && owner.optionalText(needed).isEmpty()) {
                 throw operators.complaint(operators.pathOf(field), "needs " + owner.pathOf(needed)
-                        + (needed.equals("remove-member") ? ", which undoes it" : ", which shows its effect"));
-            } else if (needed.isEmpty() && !operators.isText(field)) {
+                        + (undoes ? ", which undoes it" : ", which shows its effect"));
+            } else if (takesEvidence && !operators.isText(field)) {
                 Fields proved = operators.mapping(field, List.of("run", "evidence"));
                 commands.put(field, required(proved, "run", names));
                 template(proved, "evidence", names).ifPresent(evidence -> commands.put(field + ".evidence", evidence));

@@ -50,6 +50,25 @@ class NatsTest {
                 .contains("linearizable-register", "set", "watch", "versions", "durability", "convergence");
     }
 
+    @Test
+    @Tag("long")
+    void every_operator_action_takes_effect_and_keeps_keys_and_queues() throws IOException {
+        StoreRuns.assumeInstalled("nats-server");
+
+        Judgement judgement = StoreRuns.run(directory, Verdict.VALID, """
+                cluster: {target: nats, flags: {bucket.small_blocks: true, client.purge: true}}
+                workloads: [{kind: register}, {kind: total-queue}]
+                duration: 2s
+                faults:
+                  - {kind: compact, at: 500ms, for: 10ms}
+                  - {kind: expire, at: 600ms, for: 10ms}
+                  - {kind: snapshot, at: 700ms, for: 10ms}
+                  - {kind: drop-replica, target: leader, at: 800ms, for: 10ms}
+                """);
+
+        assertThat(StoreRuns.checks(judgement, Verdict.VALID)).contains("faults", "workload-total-queue", "durability");
+    }
+
     /** Any replica may serve a get. At this load the lagging one serves about 20 stale reads. */
     @Test
     void direct_gets_alone_are_stale_there() throws IOException {

@@ -38,6 +38,6 @@ public final class ProgramKind implements StoreKind {
     @Override
     public Set<Capability> capabilitiesOnceInstalled() {
         return Set.of(Capability.LEADER, Capability.CLOCKS, Capability.NAMES, Capability.MEMBERS, Capability.OPERATORS,
-                Capability.STANDBYS);
+                Capability.STANDBYS, Capability.DECLARED_ACTIONS);
     }
 }

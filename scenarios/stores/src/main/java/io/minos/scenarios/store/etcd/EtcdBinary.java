@@ -65,7 +65,8 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
 
     @Override
     public Set<Capability> capabilities() {
-        return support().restrict(Capability.ofStores());
+        return support().restrict(Takeover.minor(version()) >= Takeover.CAN_GO_DOWN
+                ? new EtcdKind().capabilitiesOnceInstalled() : Capability.ofStores());
     }
 
     /** Beside it, and so of its version. Before 3.5 there was no etcdutl, and since 3.6 etcdctl restores nothing. */
@@ -119,7 +120,7 @@ public record EtcdBinary(Path executable) implements EtcdProgram {
 
     @Override
     public boolean knows(String flag) {
-        return has(flag) || has(RenamedFlags.otherName(flag));
+        return has(flag) || has(RenamedFlags.otherName(flag)) || has(RenamedFlags.holder(flag));
     }
 
     @Override

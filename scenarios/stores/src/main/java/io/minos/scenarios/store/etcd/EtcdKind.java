@@ -1,10 +1,13 @@
 package io.minos.scenarios.store.etcd;
 
+import io.minos.nemesis.cluster.Capability;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** The etcd on the PATH, or the one at a path. */
 public final class EtcdKind implements StoreKind {
@@ -21,6 +24,13 @@ public final class EtcdKind implements StoreKind {
     @Override
     public StoreProgram program(String path) throws IOException {
         return new EtcdBinary(Executables.find("etcd", path, "there is no etcd on the PATH; install it (Debian, Ubuntu: etcd-server) or give --target etcd:PATH"));
+    }
+
+    @Override
+    public Set<Capability> capabilitiesOnceInstalled() {
+        Set<Capability> all = EnumSet.of(Capability.DOWNGRADES);
+        all.addAll(Capability.ofStores());
+        return all;
     }
 
     @Override

@@ -69,6 +69,16 @@ record EtcdOperators(EtcdNodes nodes, Operator operator) implements Operators, C
     }
 
     @Override
+    public String beginDowngrade(String node) throws IOException {
+        return new Downgrades(nodes).begin(node, status(node).getVersion());
+    }
+
+    @Override
+    public void cancelDowngrade() throws IOException {
+        new Downgrades(nodes).cancel();
+    }
+
+    @Override
     public String defragment(String node) throws IOException {
         StatusResponse before = status(node);
         long startNanos = System.nanoTime();

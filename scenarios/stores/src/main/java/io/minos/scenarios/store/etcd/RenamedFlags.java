@@ -35,6 +35,11 @@ public final class RenamedFlags {
         return NAMES.contains(flag) || flag.equals(GATES);
     }
 
+    /** Returns the flag that holds this switch since 3.6; of any other flag, its own name. */
+    static String holder(String flag) {
+        return SWITCH_BY_GATE.containsValue(flag) ? GATES : flag;
+    }
+
     /** The other name of a renamed flag; of any other flag, its own. */
     static String otherName(String flag) {
         if (NAMES.contains(flag)) {

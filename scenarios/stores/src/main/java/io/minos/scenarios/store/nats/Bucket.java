@@ -46,15 +46,15 @@ final class Bucket implements AutoCloseable {
     static final String FENCE = "fence";
 
     private static final String NAME = "minos";
-    private static final String STREAM = NatsKeyValueUtil.toStreamName(NAME);
-    private static final String SUBJECTS = NatsKeyValueUtil.toKeyPrefix(NAME);
-    private static final int NO_MESSAGE = 10037;
+    static final String STREAM = NatsKeyValueUtil.toStreamName(NAME);
+    static final String SUBJECTS = NatsKeyValueUtil.toKeyPrefix(NAME);
+    static final int NO_MESSAGE = 10037;
     /** The key has another revision, or a write to it is in flight. The leader then proposes nothing. */
     private static final Set<Integer> WRONG_REVISION = Set.of(10071, 10164);
     /** The server that got the request had no subscriber for it, and so did not forward it. */
-    private static final String NO_RESPONDERS = "503 No Responders";
+    static final String NO_RESPONDERS = "503 No Responders";
 
-    private interface Request<T> {
+    interface Request<T> {
         T send() throws IOException, JetStreamApiException, InterruptedException;
     }
 
@@ -83,7 +83,7 @@ final class Bucket implements AutoCloseable {
     }
 
     /** @param writes whether the request may change a key of a workload */
-    private static <T> T send(boolean writes, Request<T> request) {
+    static <T> T send(boolean writes, Request<T> request) {
         try {
             return request.send();
         } catch (JetStreamApiException e) {
@@ -109,12 +109,15 @@ final class Bucket implements AutoCloseable {
         return connection.getStatus() == Connection.Status.CONNECTED;
     }
 
-    void create(NatsSettings settings, int replicas) {
-        StreamConfiguration usual = KeyValueConfiguration.builder().name(NAME).replicas(replicas)
+    JetStreamApi api() {
+        return new JetStreamApi(connection, options.getRequestTimeout());
+    }
+
+    static String configuration(NatsSettings settings) {
+        StreamConfiguration usual = KeyValueConfiguration.builder().name(NAME)
                 .storageType(StorageType.File).maxHistoryPerKey(settings.history()).compression(settings.compresses())
                 .build().getBackingConfig();
-        send(false, () -> management.addStream(
-                StreamConfiguration.builder(usual).allowDirect(settings.allowsDirectGets()).build()));
+        return StreamConfiguration.builder(usual).allowDirect(settings.allowsDirectGets()).build().toJson();
     }
 
     /** The first call reads the stream's configuration, by which jnats chooses between direct gets and the leader's. */
@@ -151,9 +154,9 @@ final class Bucket implements AutoCloseable {
         return send(true, () -> bucket.update(key, RawBytes.of(value), revision));
     }
 
-    /** Sends the request of {@code KeyValue.delete}, which would not return its revision. */
-    long delete(String key, long revision) {
-        return publish(true, key, NatsKeyValueUtil.getDeleteHeaders(),
+    /** Sends the request of {@code KeyValue.delete} or {@code purge}, which would not return its revision. */
+    long delete(String key, long revision, boolean purge) {
+        return publish(true, key, purge ? NatsKeyValueUtil.getPurgeHeaders() : NatsKeyValueUtil.getDeleteHeaders(),
                 PublishOptions.builder().expectedLastSubjectSequence(revision));
     }
 

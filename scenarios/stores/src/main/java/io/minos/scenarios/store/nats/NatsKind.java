@@ -1,6 +1,7 @@
 package io.minos.scenarios.store.nats;
 
 import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.OperatorAction;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.StoreKind;
@@ -47,6 +48,11 @@ public final class NatsKind implements StoreKind {
     @Override
     public boolean wouldAnswer(String f) {
         return NatsProgram.SUPPORTED.contains(f);
+    }
+
+    @Override
+    public Set<OperatorAction> operatorActionsOnceInstalled() {
+        return NatsOperator.ACTIONS;
     }
 
     @Override

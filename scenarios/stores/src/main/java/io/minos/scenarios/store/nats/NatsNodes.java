@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.check.WatchLimits;
 import io.minos.client.CallFailedException;
 import io.minos.client.operation.Store;
+import io.minos.nemesis.fault.OperatorActions;
 import io.minos.scenarios.store.DateHeader;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
@@ -32,7 +33,6 @@ import java.util.function.Predicate;
 final class NatsNodes implements StoreNodes {
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(1);
     private static final Duration STATUS_WITHIN = Duration.ofMillis(500);
-    private static final int REPLICAS_MAX = 5;
     /** jnats replaces a watch's consumer after 15 s without a heartbeat, and may have to try twice. */
     private static final Duration WATCH_DELAY = Duration.ofSeconds(35);
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -42,28 +42,32 @@ final class NatsNodes implements StoreNodes {
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY).build();
     private final Map<String, String> reasons = new ConcurrentHashMap<>();
-    private volatile NatsSettings settings = new NatsSettings(Map.of());
-    /** The bucket is created once, so that a cluster which loses it is seen to. */
-    private volatile boolean hasBucket;
+    private volatile NatsStreams streams;
 
     NatsNodes(List<NodePlace> places, Predicate<String> runs) {
         places.forEach(place -> this.places.put(place.name(), place));
         this.runs = runs;
+        streams = new NatsStreams(new NatsSettings(Map.of()), places.size());
     }
 
     @Override
     public void useFlags(Map<String, String> flags) {
-        settings = new NatsSettings(Map.copyOf(flags));
+        streams = new NatsStreams(new NatsSettings(Map.copyOf(flags)), places.size());
     }
 
     @Override
     public Map<String, String> facts() {
-        return new WatchLimits(settings.history(), WATCH_DELAY).facts();
+        return new WatchLimits(streams.settings().guaranteedHistory(), WATCH_DELAY).facts();
     }
 
     @Override
     public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
-        return new NatsStore(node, Objects.requireNonNull(entrances.get(node)), settings, timeout);
+        return new NatsStore(node, Objects.requireNonNull(entrances.get(node)), streams, timeout);
+    }
+
+    @Override
+    public Optional<OperatorActions> operatorActions() {
+        return Optional.of(new NatsOperator(node -> place(node).client(), () -> streams));
     }
 
     private NodePlace place(String node) {
@@ -73,10 +77,7 @@ final class NatsNodes implements StoreNodes {
     @Override
     public boolean serves(String node) {
         try (var bucket = new Bucket(place(node).client(), SERVES_WITHIN, () -> {})) {
-            if (!hasBucket) {
-                bucket.create(settings, Math.min(places.size(), REPLICAS_MAX));
-                hasBucket = true;
-            }
+            streams.create(bucket.api(), Bucket.STREAM);
             bucket.fence();
             reasons.remove(node);
             return true;
@@ -115,8 +116,9 @@ final class NatsNodes implements StoreNodes {
         if (places.size() == 1) {
             return Optional.of(new Leader(node, 1));
         }
-        return accounts.path("$G").valueStream().filter(group -> group.path("state").asText().equals("LEADER"))
-                .findFirst().map(group -> new Leader(node, group.path("term").asLong()));
+        JsonNode group = accounts.path("$G").path(streams.bucketGroup());
+        return group.path("state").asText().equals("LEADER")
+                ? Optional.of(new Leader(node, group.path("term").asLong())) : Optional.empty();
     }
 
     private CompletableFuture<Optional<JsonNode>> page(String node, String path, Duration within) {

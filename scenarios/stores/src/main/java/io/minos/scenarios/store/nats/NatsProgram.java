@@ -3,10 +3,11 @@ package io.minos.scenarios.store.nats;
 import io.minos.checker.history.F;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.IoTracer;
+import io.minos.nemesis.fault.OperatorAction;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.ReplicatedProgram;
 import io.minos.scenarios.store.StoreNodes;
-import io.minos.scenarios.store.StoreProgram;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +16,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** A NATS server with JetStream. */
-record NatsProgram(Path server, String version) implements StoreProgram {
+record NatsProgram(Path server, String version) implements ReplicatedProgram {
     static final Set<String> SUPPORTED = Set.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.ADD, F.MEMBERS, F.RANGE, F.READ_AT,
-            F.FINAL_READ, F.WATCH);
+            F.FINAL_READ, F.WATCH, WorkQueues.WORKLOAD);
 
     /** The configuration is written where the node sees it. */
     private static final String START =
@@ -58,6 +59,16 @@ record NatsProgram(Path server, String version) implements StoreProgram {
     @Override
     public Set<Capability> capabilities() {
         return new NatsKind().capabilitiesOnceInstalled();
+    }
+
+    @Override
+    public Set<OperatorAction> operatorActions() {
+        return NatsOperator.ACTIONS;
+    }
+
+    @Override
+    public boolean letsEmptyNodesJoin() {
+        return true;
     }
 
     @Override

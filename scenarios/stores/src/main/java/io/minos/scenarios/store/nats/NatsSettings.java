@@ -17,11 +17,13 @@ record NatsSettings(Map<String, String> flags) {
     static final String DIRECT = "bucket.allow_direct";
     static final String COMPRESSION = "bucket.compression";
     static final String FENCE = "client.fence";
+    static final String SMALL_BLOCKS = "bucket.small_blocks";
+    static final String PURGE = "client.purge";
 
     private static final String BOOLEAN = "true|false";
     /** The flags that are no part of the server's configuration, each with the pattern of its values. */
     private static final Map<String, String> OWN = Map.of(HISTORY, "[1-9]|[1-5]\\d|6[0-4]", DIRECT, BOOLEAN,
-            COMPRESSION, BOOLEAN, FENCE, BOOLEAN);
+            COMPRESSION, BOOLEAN, FENCE, BOOLEAN, SMALL_BLOCKS, BOOLEAN, PURGE, BOOLEAN);
 
     /** Returns a sentence on the first flag of the bucket or the clients that is unknown or has a wrong value. */
     Optional<String> refusal() {
@@ -42,6 +44,19 @@ record NatsSettings(Map<String, String> flags) {
 
     int history() {
         return Integer.parseInt(flags.getOrDefault(HISTORY, "1"));
+    }
+
+    /** Returns how many values of a key are sure to be kept. A purge leaves only its own marker. */
+    int guaranteedHistory() {
+        return deletesByPurge() ? 1 : history();
+    }
+
+    boolean deletesByPurge() {
+        return "true".equals(flags.get(PURGE));
+    }
+
+    boolean hasSmallBlocks() {
+        return "true".equals(flags.get(SMALL_BLOCKS));
     }
 
     boolean allowsDirectGets() {

@@ -1,6 +1,7 @@
 package io.minos.scenarios.store.nats;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Seen;
@@ -52,15 +53,17 @@ final class NatsStore implements Store {
 
     private final String node;
     private final InetSocketAddress server;
+    private final NatsStreams streams;
     private final NatsSettings settings;
     private final Duration timeout;
     private final OutdatedVersions outdated = new OutdatedVersions();
     private volatile @Nullable Bucket connected;
 
-    NatsStore(String node, InetSocketAddress server, NatsSettings settings, Duration timeout) {
+    NatsStore(String node, InetSocketAddress server, NatsStreams streams, Duration timeout) {
         this.node = node;
         this.server = server;
-        this.settings = settings;
+        this.streams = streams;
+        this.settings = streams.settings();
         this.timeout = timeout;
     }
 
@@ -98,6 +101,9 @@ final class NatsStore implements Store {
             return range.serializable() ? ownRange(bucket, range) : range(bucket, range);
         } else if (request instanceof Action.ReadAt read) {
             return history(bucket, read);
+        } else if (request instanceof CustomAction custom) {
+            streams.create(bucket.api(), NatsStreams.QUEUES);
+            return new Answer(new WorkQueues(bucket.api()).answer(custom));
         }
         throw new IllegalArgumentException("NATS does not support " + request.f());
     }
@@ -111,7 +117,8 @@ final class NatsStore implements Store {
         if (request instanceof Action.Cas cas) {
             return cas(bucket, key, cas, seen, revision);
         } else if (request instanceof Action.Delete) {
-            return at(seen.missing() ? bucket.fence(key, revision) : bucket.delete(key, revision),
+            return at(seen.missing() ? bucket.fence(key, revision)
+                            : bucket.delete(key, revision, settings.deletesByPurge()),
                     new Action.Delete(request.key(), seen.missing() ? 0L : 1L, seen));
         }
         boolean fenced = !request.serializable() && settings.fencesReads();
@@ -198,7 +205,7 @@ final class NatsStore implements Store {
         }
         long revision = bucket.fence(key, entries.isEmpty() ? 0 : entries.get(entries.size() - 1).getRevision());
         List<Long> revisions = entries.stream().map(KeyValueEntry::getRevision).toList();
-        if (request.revision() > revision || !covers(revisions, settings.history(), request.revision())) {
+        if (request.revision() > revision || !covers(revisions, settings.guaranteedHistory(), request.revision())) {
             throw new CallFailedException(new CallError("not-in-history", true, ""));
         }
         Optional<KeyValueEntry> then = entries.stream().filter(entry -> entry.getRevision() <= request.revision())

@@ -44,6 +44,7 @@ public final class ReferenceKind implements StoreKind {
 
     @Override
     public Set<Capability> capabilitiesOnceInstalled() {
-        return EnumSet.complementOf(EnumSet.of(Capability.FAILPOINTS));
+        return EnumSet.complementOf(
+                EnumSet.of(Capability.FAILPOINTS, Capability.DECLARED_ACTIONS, Capability.DOWNGRADES));
     }
 }

@@ -49,6 +49,12 @@ settings:
     - experimental-compaction-batch-limit: ['', 1, 10, 100]
     - max-snapshots: ['', 1]
     - max-wals: ['', 1]
+    # A starting member waits seconds for each peer that is starting too, so its check is drawn less often.
+    - experimental-corrupt-check-time: ['', '', 1s, 3s, '']
+      experimental-compact-hash-check-enabled: ['', true, true, '', true]
+      experimental-compact-hash-check-time: ['', 500ms, 1s, '', 1s]
+      experimental-initial-corrupt-check: ['', '', '', '', true]
+    - experimental-txn-mode-write-with-shared-buffer: ['', '', false]
     - ETCD_VERIFY: [all]
     # The last value of each of these is the store's default, which Minos otherwise replaces.
     - bcrypt-cost: ['', '', '', '', '', '', '', 10]
@@ -73,6 +79,9 @@ logs:
     - message: '"Verification failed"'
       under: [damages-files]
       why: with ETCD_VERIFY, etcd checks the damaged files when it stops
+    - message: 'found data inconsistency with peers'
+      under: [damages-files]
+      why: with its initial corruption check, a member must not start on damaged data
     # etcd does not sync a commit index alone, so after a crash the WAL's may lag until the next start is over.
     - message: '"Verification failed".*must be <= WAL\.HardState\.commit.*embed\.StartEtcd'
       under: [fills-disk, fails-disk]
@@ -431,3 +440,14 @@ states:
   purging-log-file: {from: 'purged.*\.wal\b', for: 100ms, settings: [max-wals]}
   purging-snapshot: {from: 'purged.*\.snap\b', for: 100ms, settings: [max-snapshots]}
   under-back-pressure: {from: 'buffer is full', for: 100ms}
+  campaigning: {from: 'is starting a new election', for: 100ms, settings: [election-timeout, pre-vote]}
+  comparing-hashes: {from: 'finished peer corruption check.*checked":[1-9]', for: 100ms, settings: [experimental-corrupt-check-time]}
+  comparing-compaction-hashes:
+    from: 'successfully checked hash on whole cluster'
+    for: 100ms
+    settings: [experimental-compact-hash-check-enabled, experimental-compact-hash-check-time]
+  comparing-hashes-at-start:
+    from: 'starting initial corruption check'
+    until: 'initial corruption checking passed'
+    settings: [experimental-initial-corrupt-check]
+  setting-password: {from: 'added a (new )?user|changed a password', for: 100ms, settings: [bcrypt-cost]}

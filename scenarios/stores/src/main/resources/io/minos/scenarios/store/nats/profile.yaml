@@ -1,4 +1,4 @@
-wal: jetstream/*/streams/*/msgs/*.blk
+wal: jetstream/*/streams/KV_minos/msgs/*.blk
 guarantees:
   availableWith: majority
   # By default a server syncs every two minutes, and the manual says that a crash of its OS may then lose writes.
@@ -22,7 +22,12 @@ settings:
     - sync_interval: [always, always, 1s, '']
     - bucket.history: [1, 1, 5, 64]
     - bucket.allow_direct: [true, true, false]
-    - bucket.compression: ['', '', true]
+    # Only a full block is compressed, and the usual one holds 4 MB.
+    - bucket.compression: ['', '', '', true]
+      bucket.small_blocks: ['', true, true, true]
+    - client.purge: ['', '', true]
+    - jetstream.key: ['', '', '', '', minos, minos]
+      jetstream.cipher: ['', '', '', '', chachapoly, aes]
     - cluster.pool_size: ['', -1]
 
 circumstances:
