@@ -1,7 +1,9 @@
 package io.minos.reports;
 
+import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.episode.EpisodesSection;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Patterns;
 import java.util.ArrayList;
@@ -68,6 +70,9 @@ final class HtmlReport {
         sections.add(new Section("Over time", new OverTimeSection(page, report, noTimeline)::write));
         sections.add(new Section("Run", new RunSection(page, report)::write));
         sections.add(new Section("Checks", new ChecksSection(page, judgement)::write));
+        if (!PlayedEpisode.in(judgement.run()).isEmpty()) {
+            sections.add(new Section("Episodes", new EpisodesSection(page, judgement)::write));
+        }
         sections.add(new Section("Faults", new FaultsSection(page, judgement.faults(), report.facts().isForeign())::write));
         if (!judgement.coverage().isEmpty()) {
             sections.add(new Section("Coverage", new CoverageSection(page, judgement.coverage())::write));

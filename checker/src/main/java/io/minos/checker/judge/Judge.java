@@ -17,6 +17,7 @@ import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.checker.internal.state.StateReach;
 import io.minos.checker.known.Circumstances;
 import io.minos.checker.known.KnownBugs;
@@ -200,6 +201,7 @@ public final class Judge {
         }
         Map<String, Object> facts = new LinkedHashMap<>(run(history, excused));
         if (!logs.isEmpty() && history.run().has("started")) facts.put(StateReach.FACT, StateReach.fact(history, logs));
+        if (!PlayedEpisode.of(history).isEmpty()) facts.put(PlayedEpisode.FACT, PlayedEpisode.fact(history));
         List<String> failures = harnessFailures(history, results);
         if (!failures.isEmpty()) {
             facts.put(Judgement.HARNESS_FAILURES, failures);

@@ -192,6 +192,28 @@ public sealed interface Moment {
         }
     }
 
+    /**
+     * A step of an episode is due. The episode injects the fault itself, so no schedule can wait for this.
+     *
+     * @param state whose sign the episode has just seen; empty if the step follows no sign
+     */
+    record InEpisode(String state) implements OnEvent {
+        @Override
+        public Duration delay() {
+            return Duration.ZERO;
+        }
+
+        @Override
+        public String name() {
+            return state.isEmpty() ? "episode" : state;
+        }
+
+        @Override
+        public String words() {
+            return "its step of an episode was due";
+        }
+    }
+
     private static void requireShort(Duration delay) {
         if (delay.isNegative() || delay.compareTo(Duration.ofSeconds(2)) > 0) {
             throw new IllegalArgumentException("delay must be from 0ms to 2s, not " + delay.toMillis() + "ms");

@@ -15,6 +15,7 @@ import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.LastingKeys;
 import io.minos.nemesis.internal.NodeHolds;
+import io.minos.nemesis.internal.process.GracefulStop;
 import io.minos.nemesis.internal.trigger.MomentSources;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Network;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,7 +121,18 @@ public final class Nemesis {
         }
         Optional<String> leader = spec.target().needsLeader() ? cluster.leader() : Optional.empty();
         leadersToHit.compute(Thread.currentThread(), (thread, earlier) -> leader.orElse(null));
-        return targets.any(spec, leader);
+        return targets.any(spec, leader) || endsStart(spec);
+    }
+
+    /** An episode may end a process that the heal of a crash has only just started. */
+    private boolean endsStart(FaultSpec spec) {
+        return spec.trigger().moment().filter(Moment.InEpisode.class::isInstance).isPresent()
+                && (spec.facts().has(FaultTrait.CRASHES) || GracefulStop.isMeantBy(spec))
+                && spec.target() instanceof Target.Named named && allowed(named.nodes())
+                && named.nodes().stream().allMatch(node -> cluster.pid(node).isPresent())
+                && unhealed().stream().filter(active -> !Collections.disjoint(active.targets(), named.nodes()))
+                        .filter(active -> active.spec().kind().definition().breaks(FaultDefinition.Part.PROCESS))
+                        .allMatch(active -> active.spec().facts().has(FaultTrait.CRASHES));
     }
 
     /** Returns a sensor for the events that begin this moment. The caller closes it. */
@@ -215,7 +228,7 @@ public final class Nemesis {
         FaultDefinition definition = spec.kind().definition();
         boolean takesDown = definition.breaks(FaultDefinition.Part.PROCESS)
                 && definition.facts(spec.parameters()).traits().contains(FaultTrait.ENDS_PROCESS);
-        return holds.of(takesDown ? hit : List.of());
+        return holds.of(takesDown || GracefulStop.isMeantBy(spec) ? hit : List.of());
     }
 
     private Fault create(Injection injection) {

@@ -41,6 +41,11 @@ public interface Restarts {
     /** Whether the node serves clients, with all that takes: for most stores a leader and a majority. About a second. */
     boolean serves(String node);
 
+    /** Stops the node gracefully, whatever state the cluster is in, and returns when the node has ended. */
+    default void stop(String node) throws IOException {
+        throw new IOException("this cluster cannot stop " + node + " gracefully");
+    }
+
     /** As the node itself says; empty: it does not. */
     String version(String node);
 

@@ -87,6 +87,12 @@ public final class NodeHolds {
             }
         }
 
+        private boolean isWaiting(String node) {
+            synchronized (holds) {
+                return waiting.contains(node);
+            }
+        }
+
         private void startUnlessHeld(String node, Attempts.Step start) throws IOException {
             starting.add(node);
             try {
@@ -94,8 +100,10 @@ public final class NodeHolds {
                     start.run();
                 }
             } catch (IOException e) {
+                boolean isLeftToThis = isWaiting(node); // Another fault has come and gone during the start.
                 if (!defers(node)) { // Otherwise another fault has ended the node while it started.
-                    throw e;
+                    if (!isLeftToThis) throw e;
+                    start.run();
                 }
             } finally {
                 starting.remove(node);

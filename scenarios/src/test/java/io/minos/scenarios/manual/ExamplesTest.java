@@ -86,7 +86,7 @@ class ExamplesTest {
     @ParameterizedTest
     @ValueSource(strings = {"io-points.yaml", "crash-before-wal.yaml", "crash-in-compaction.yaml", "crash-in-defragmentation.yaml",
         "faults.yaml", "files.yaml", "links.yaml", "packets.yaml", "operators.yaml", "disks.yaml", "failpoints.yaml",
-            "experiment.yaml"})
+            "experiment.yaml", "episodes.yaml"})
     void a_scenario_is_fit_for_real_nodes_and_is_read_as_it_is_written(String file) {
         Scenario scenario = RealRun.checked(ScenarioFile.read(EXAMPLES.resolve(file)), file);
 

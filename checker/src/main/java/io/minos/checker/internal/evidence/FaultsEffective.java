@@ -7,6 +7,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.EvidenceKind;
 import io.minos.checker.internal.events.RecordedFault;
+import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement.FaultRecord;
@@ -27,7 +28,8 @@ public final class FaultsEffective implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return !history.notes(F.FAULT_INJECT).isEmpty() || !history.notes(F.FAULT_MISSED).isEmpty() || isPlanned(history);
+        return !history.notes(F.FAULT_INJECT).isEmpty() || !history.notes(F.FAULT_MISSED).isEmpty() || isPlanned(history)
+                || !unfinishedEpisodes(history).isEmpty();
     }
 
     /** Returns whether the run's scenario has faults, including those that its cluster cannot have. */
@@ -44,6 +46,8 @@ public final class FaultsEffective implements Check {
             if (fault.healedNanos() == null) ruling.doubt("fault " + fault.describe() + " was never healed" + (fault.effective() ? "" : ", so whether it took effect is not known"));
             else if (!fault.effective() && !fault.missed()) ruling.doubt("fault " + fault.describe() + " has no evidence that it took effect" + counterEvidence(recorded));
         }
+        unfinishedEpisodes(history).forEach(episode ->
+                ruling.doubt("episode " + episode.number() + " was not completed: " + episode.missed()));
         ruling.fact("injected", faults.size());
         ruling.fact("effective", faults.stream().filter(FaultRecord::effective).count());
         long met = faults.stream().filter(fault -> !fault.missed()).count();
@@ -55,6 +59,10 @@ public final class FaultsEffective implements Check {
         ruling.proved();
         return ruling.result((met == 1 ? "1 fault, with evidence" : met + " faults, each with evidence")
                 + (missed == 0 ? "" : "; " + missed + " optional missed"));
+    }
+
+    private static List<PlayedEpisode> unfinishedEpisodes(History history) {
+        return PlayedEpisode.of(history).stream().filter(one -> !one.optional() && !one.missed().isEmpty()).toList();
     }
 
     /** Quotes the first observation that speaks against the fault, a malfunction before others. */

@@ -3,20 +3,30 @@ package io.minos.checker.internal.profile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The log lines by which a node shows that it is in some state: an entry of {@code states} in a profile.
+ * How a node shows that it is in some state, and how a hunt brings it there: an entry of {@code states} in a profile.
  *
+ * @param from the log line that begins the state
+ * @param file matches the path of a file that appears in the data directory
+ * @param metric a counter or gauge that rises
  * @param length how long the state lasts if no line ends it
  * @param settings the flags that have no effect unless a node reaches the state
  */
-public record StateSign(LogPattern from, Optional<LogPattern> until, Duration length, List<String> settings) {
+public record StateSign(Optional<LogPattern> from, Optional<LogPattern> until, Optional<LogPattern> file,
+        Optional<String> metric, Duration length, List<String> settings, Optional<StateCause> cause) {
     public static final Duration USUAL_LENGTH = Duration.ofSeconds(1);
 
     static StateSign read(ProfileNode state) {
-        state.withOnly("from", "until", "for", "settings");
-        return new StateSign(state.required("from").pattern(), state.at("until").optional(ProfileNode::pattern),
+        state.withOnly("from", "until", "file", "metric", "for", "settings", "by", "writes", "mebibytes", "needs");
+        if (Stream.of("from", "file", "metric").filter(state::has).count() != 1) {
+            throw state.wrong("must have exactly one of from, file and metric");
+        }
+        return new StateSign(state.at("from").optional(ProfileNode::pattern),
+                state.at("until").optional(ProfileNode::pattern), state.at("file").optional(ProfileNode::pattern),
+                state.at("metric").optional(ProfileNode::text),
                 state.at("for").optional(ProfileNode::duration).orElse(USUAL_LENGTH),
-                state.at("settings").list(ProfileNode::text));
+                state.at("settings").list(ProfileNode::text), state.at("by").optional(any -> StateCause.read(state)));
     }
 }

@@ -25,8 +25,10 @@ import java.util.stream.Stream;
  * @param overlaps in how many visits each action met the same node, such as "fault kill", "request cas" or
  *     "state compacting"
  * @param settings the flags that have no effect without a visit
+ * @param awaited how many episodes were to bring a node into the state
+ * @param shown how many of those saw its sign
  */
-public record StateReach(int visits, Map<String, Integer> overlaps, List<String> settings) {
+public record StateReach(int visits, Map<String, Integer> overlaps, List<String> settings, int awaited, int shown) {
     /** The fact of a run that has the reach of each state, by its name. */
     public static final String FACT = "states";
 
@@ -35,6 +37,10 @@ public record StateReach(int visits, Map<String, Integer> overlaps, List<String>
     public StateReach {
         overlaps = new TreeMap<>(overlaps);
         settings = List.copyOf(settings);
+    }
+
+    public StateReach(int visits, Map<String, Integer> overlaps, List<String> settings) {
+        this(visits, overlaps, settings, 0, 0);
     }
 
     /** Returns the value of {@link #FACT}, as it would be read from a file. */
@@ -54,7 +60,7 @@ public record StateReach(int visits, Map<String, Integer> overlaps, List<String>
     public StateReach plus(StateReach other) {
         Map<String, Integer> sums = new TreeMap<>(overlaps);
         other.overlaps.forEach((action, count) -> sums.merge(action, count, Integer::sum));
-        return new StateReach(visits + other.visits, sums, settings);
+        return new StateReach(visits + other.visits, sums, settings, awaited + other.awaited, shown + other.shown);
     }
 
     private static Map<String, StateReach> of(History history, Map<String, Supplier<Stream<String>>> logs) {
@@ -76,6 +82,12 @@ public record StateReach(int visits, Map<String, Integer> overlaps, List<String>
                 reach.merge(state, new StateReach(visits.size(), overlaps, settings), StateReach::plus);
             });
         });
+        for (PlayedEpisode episode : PlayedEpisode.of(history)) {
+            for (int step = 0; step < episode.awaited().size(); step++) {
+                reach.merge(episode.awaited().get(step),
+                        new StateReach(0, Map.of(), List.of(), 1, step < episode.signs().size() ? 1 : 0), StateReach::plus);
+            }
+        }
         return reach;
     }
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -22,10 +23,12 @@ import java.util.stream.Stream;
 
 /** Finds when one node was in each state, by the signs in its log and by those that every history has. */
 final class StateVisits {
-    private static final String STARTING = "starting";
-    private static final String ELECTED = "just-elected";
-    private static final String DEPOSED = "just-deposed";
+    private static final String STARTING = GeneralState.STARTING.text();
+    private static final String ELECTED = GeneralState.JUST_ELECTED.text();
+    private static final String DEPOSED = GeneralState.JUST_DEPOSED.text();
 
+    /** How long a state counts of which only the beginning was seen. */
+    private static final Duration SIGHTING = Duration.ofMillis(200);
     private final History history;
     private final String node;
     private final NavigableSet<Long> exits = new TreeSet<>();
@@ -44,18 +47,41 @@ final class StateVisits {
         var visits = new StateVisits(history, node);
         visits.fromHistory();
         List<LogPattern> patterns = signs.values().stream()
-                .flatMap(sign -> Stream.concat(Stream.of(sign.from()), sign.until().stream())).toList();
+                .flatMap(sign -> Stream.concat(sign.from().stream(), sign.until().stream())).toList();
         Map<LogPattern, NavigableSet<Long>> lines = new HashMap<>();
         if (!patterns.isEmpty()) {
             LogSearch.allHits(history, node, log, patterns).forEach(hit -> times(lines, hit.pattern()).add(hit.nanos()));
         }
-        signs.forEach((state, sign) -> visits.put(state, times(lines, sign.from()),
+        signs.forEach((state, sign) -> visits.put(state,
+                sign.from().map(from -> times(lines, from)).orElseGet(TreeSet::new),
                 sign.until().map(until -> times(lines, until)).orElseGet(TreeSet::new), sign.length()));
+        visits.fromEpisodes(signs);
         return visits.byState;
     }
 
     private static <K> NavigableSet<Long> times(Map<K, NavigableSet<Long>> all, K key) {
         return all.computeIfAbsent(key, absent -> new TreeSet<>());
+    }
+
+    /** Adds what only a running cluster shows, and the lines of a log without timestamps. */
+    private void fromEpisodes(Map<String, StateSign> signs) {
+        Map<String, NavigableSet<Long>> seen = new HashMap<>();
+        for (PlayedEpisode episode : PlayedEpisode.of(history)) {
+            episode.awaited().forEach(state -> times(seen, state));
+            episode.signs().stream().filter(sign -> sign.node().equals(node))
+                    .forEach(sign -> times(seen, sign.state()).add(sign.nanos()));
+        }
+        seen.forEach((state, beginnings) -> {
+            if (!signs.containsKey(state) && Set.of(ELECTED, DEPOSED).contains(state)) {
+                // The history learns of a new leader later than the episode does.
+                byState.getOrDefault(state, new TreeMap<>()).keySet().stream()
+                        .filter(at -> beginnings.subSet(at - 2 * StateSign.USUAL_LENGTH.toNanos(),
+                                at + StateSign.USUAL_LENGTH.toNanos()).isEmpty()).toList().forEach(beginnings::add);
+                put(state, beginnings, new TreeSet<>(), StateSign.USUAL_LENGTH);
+            } else if (byState.getOrDefault(state, new TreeMap<>()).isEmpty()) {
+                put(state, beginnings, new TreeSet<>(), signs.containsKey(state) ? signs.get(state).length() : SIGHTING);
+            }
+        });
     }
 
     private void fromHistory() {

@@ -12,7 +12,7 @@ import io.minos.nemesis.disk.Devices;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.nemesis.fault.Trigger;
+import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.CrashParameters;
 import io.minos.nemesis.internal.Deadline;
@@ -74,7 +74,7 @@ public final class PowerCut implements Fault {
         injection = it;
         disks = it.disks();
         cluster = it.cluster();
-        targets = leaderLast(nodes, it.cluster().leader());
+        targets = nodes.size() < 2 ? nodes : leaderLast(nodes, it.cluster().leader());
         kill = new Kill(it.cluster(), targets);
     }
 
@@ -126,7 +126,8 @@ public final class PowerCut implements Fault {
      */
     private void holdSyncs(RecordedDisks recorded) {
         targets.forEach(node -> recorded.of(node).holdSyncs());
-        if (injection.spec().kind() == FaultKind.POWER_CUT && !(injection.spec().trigger() instanceof Trigger.When)) {
+        if (injection.spec().kind() == FaultKind.POWER_CUT && injection.spec().trigger().moment().stream()
+                .allMatch(new Moment.InEpisode("")::equals)) {
             Deadline.pause(LAST_SYNC_MILLIS);
         }
     }

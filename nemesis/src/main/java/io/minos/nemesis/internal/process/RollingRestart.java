@@ -30,7 +30,9 @@ import java.util.function.Consumer;
  * when it is called again.
  */
 public final class RollingRestart implements Fault {
-    public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS, it -> new RollingRestart(it.cluster(), it.targets()))
+    public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS,
+                    it -> GracefulStop.isMeantBy(it.spec()) ? new GracefulStop(it.cluster(), it.targets())
+                            : new RollingRestart(it.cluster(), it.targets()), GracefulStop.WAITS)
             .needs(Capability.RESTARTS)
             .traits(FaultTrait.ENDS_PROCESS)
             .drawn(Role.EXCLUSIVE.of(1.5, ALL, LEADER))

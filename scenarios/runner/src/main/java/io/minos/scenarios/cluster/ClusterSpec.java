@@ -54,15 +54,15 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
     public ClusterSpec(StoreProgram program, Scenario scenario, Path directory, Optional<URI> toxiproxy,
             RandomGenerator random) {
         this(program, scenario.cluster(), directory, toxiproxy, random, kinds(scenario),
-                scenario.faults().stream().anyMatch(FaultSpec::fillsQuota), Optional.empty(),
+                scenario.allFaults().stream().anyMatch(FaultSpec::fillsQuota), Optional.empty(),
                 imposedFlags(program, scenario), scenario.definitions());
     }
 
     private static Set<FaultKind> kinds(Scenario scenario) {
         Set<FaultKind> kinds = new TreeSet<>(scenario.faultKinds());
-        scenario.faults().forEach(fault -> kinds.addAll(fault.includedKinds()));
+        scenario.allFaults().forEach(fault -> kinds.addAll(fault.includedKinds()));
         // A failed sync loses unsynced data, which only a store that bears power cuts has to expect.
-        if (scenario.faults().stream().anyMatch(ClusterSpec::failsSyncs)
+        if (scenario.allFaults().stream().anyMatch(ClusterSpec::failsSyncs)
                 && scenario.promises().covers(FaultKind.POWER_CUT.text()) && DiskRecorder.missing().isEmpty()) {
             kinds.add(FaultKind.POWER_CUT);
         }
@@ -94,7 +94,7 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
 
     private static Map<String, String> imposedFlags(StoreProgram program, Scenario scenario) {
         Map<String, String> flags = new TreeMap<>();
-        if (scenario.faults().isEmpty()) {
+        if (scenario.allFaults().isEmpty()) {
             flags.putAll(program.flagsWithoutFaults(scenario.duration()));
         }
         if (scenario.hasUsers()) {

@@ -54,6 +54,11 @@ final class PlannedRestarts implements Restarts {
         return notYet.isPresent() ? notYet : restart(node, () -> before.computeIfAbsent(node, any -> new ArrayDeque<>()).push(runs(node, next)));
     }
 
+    @Override
+    public void stop(String node) throws IOException {
+        roster.member(node).process().stop(STOP_SECONDS);
+    }
+
     private StoreProgram runs(String node, StoreProgram next) {
         return roster.member(node).start().runs(next);
     }

@@ -4,9 +4,12 @@ import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.fault.Trigger;
 import io.minos.nemesis.internal.Aim;
 import io.minos.nemesis.internal.DrawRule;
 import io.minos.nemesis.internal.DrawRule.Role;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +58,18 @@ record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Par
         return new FaultRecipe(kind, rule.role(), rule.weight(), rule.aims(),
                 (dice, setup) -> rule.parameters().apply(new Choices(dice, setup)),
                 setup -> setup.nodes() >= rule.nodesMin() && (rule.withLargeValues() || !setup.hasLargeValues()));
+    }
+
+    /** Draws the parameters of one fault. A store that cannot promote a learner is not asked to. */
+    Map<String, String> draw(Dice dice, Setup setup) {
+        var fault = new FaultSpec(kind, new Target.Any(), parameters.draw(dice, setup),
+                new Trigger.After(Duration.ZERO), Duration.ZERO);
+        return fault.promotingParameter().filter(name -> !setup.offer().promotesLearners())
+                .map(name -> fault.with(name, "false")).orElse(fault).parameters();
+    }
+
+    boolean has(FaultTrait... traits) {
+        return kind.definition().has(traits);
     }
 
     /** Returns whether it is an outage after which a node has to start again. */

@@ -1,10 +1,5 @@
 package io.minos.scenarios.draw;
 
-import static io.minos.nemesis.fault.FaultKind.CLIENT_PARTITION;
-import static io.minos.nemesis.fault.FaultKind.KILL;
-import static io.minos.nemesis.fault.FaultKind.POWER_CUT;
-import static io.minos.nemesis.internal.Aim.ALL;
-
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
@@ -19,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The faults of one move. Times are milliseconds from its start on the faults' clock, which stands still while a fault
+ * A few timed faults. Times are milliseconds from their start on the faults' clock, which stands still while a fault
  * is injected or healed. Each method that adds a fault returns when it ends. A fault that the run cannot have is left
- * out, so a move is written once for all stores.
+ * out, so a timetable is written once for all stores.
  */
 final class FaultTimetable {
     /** As a length, this keeps a fault in force until the load ends. */
@@ -42,7 +37,7 @@ final class FaultTimetable {
         this.setup = setup;
     }
 
-    /** Returns how often the move has come before. */
+    /** Returns how many such timetables have come before. */
     long visit() {
         return visit;
     }
@@ -56,9 +51,8 @@ final class FaultTimetable {
         return entries.stream().sorted(Comparator.comparingLong(Entry::at)).toList();
     }
 
-    /** Draws a time between two percentages of the election timeout, in steps of 50 ms. */
     long elections(int percentMin, int percentMax) {
-        return Math.max(1, dice.scaled(percentMin, percentMax) * setup.electionMillis() / 5_000) * 50;
+        return setup.elections(dice, percentMin, percentMax);
     }
 
     /** Draws a time that is long enough for an election, and for the load to leave a node far behind. */
@@ -70,31 +64,16 @@ final class FaultTimetable {
         return aim.targets(setup.nodes(), setup.hasRoles());
     }
 
-    static List<Target> named(List<String> nodes) {
-        return nodes.isEmpty() ? List.of() : List.of(new Target.Named(nodes));
-    }
-
-    /** Draws a node by name, so that several faults can hit the same one. */
-    List<Target> victim() {
-        return named(List.of(dice.pick(setup.dataNodes())));
-    }
-
     /** Adds one fault for each target, or one for the target that the subject's file gives it. */
-    long add(FaultRecipe recipe, List<Target> targets, long at, long length, Optional<Moment> moment) {
-        Map<String, String> parameters = recipe.parameters().draw(dice, setup);
+    long add(FaultRecipe recipe, List<Target> targets, long at, long length) {
+        Map<String, String> parameters = recipe.draw(dice, setup);
         for (Target target : recipe.own().map(fault -> List.of(fault.target())).orElse(targets)) {
             var fault = new FaultSpec(recipe.kind(), target, parameters, new Trigger.After(Duration.ZERO),
                     Duration.ofMillis(length), true);
-            entries.add(new Entry(fault.promotingParameter().filter(name -> !setup.offer().promotesLearners())
-                    .map(name -> fault.with(name, "false")).orElse(fault), at,
-                    moment.filter(setup.offer()::reveals), recipe.isExclusive()));
+            entries.add(new Entry(fault, at, recipe.ownMoment().filter(setup.offer()::reveals), recipe.isExclusive()));
             end = Math.max(end, at + length);
         }
         return at + length;
-    }
-
-    long add(FaultRecipe recipe, List<Target> targets, long at, long length) {
-        return add(recipe, targets, at, length, recipe.ownMoment());
     }
 
     /** Adds a fault with one of its recipe's usual targets. */
@@ -112,17 +91,7 @@ final class FaultTimetable {
     }
 
     long crash(List<Target> targets, long at) {
-        return crash(targets, at, Optional.empty());
-    }
-
-    /** Adds a short crash. A power cut can leave all that a kill leaves and more, so it is the more likely one. */
-    long crash(List<Target> targets, long at, Optional<Moment> moment) {
-        List<FaultRecipe> crashes = setup.recipesOf(POWER_CUT, POWER_CUT, POWER_CUT, KILL);
-        return crashes.isEmpty() ? at : add(dice.pick(crashes), targets, at, elections(5, 80), moment);
-    }
-
-    /** Keeps all clients away, so that no later write syncs or replaces what the nodes write meanwhile. */
-    void withoutLoad(long from, long until) {
-        add(ALL, from, until - from, CLIENT_PARTITION);
+        List<FaultRecipe> crashes = setup.crashes();
+        return crashes.isEmpty() ? at : add(dice.pick(crashes), targets, at, elections(5, 80));
     }
 }

@@ -28,7 +28,7 @@ public record Feature(String dimension, String value) implements Comparable<Feat
         features.add(new Feature(NODES, Integer.toString(scenario.cluster().nodes())));
         scenario.workloads().forEach(workload -> features.add(new Feature(WORKLOAD, workload.kind())));
         scenario.cluster().flags().forEach((name, value) -> features.add(setting(name, value)));
-        for (FaultSpec fault : scenario.faults()) {
+        for (FaultSpec fault : scenario.allFaults()) {
             features.add(of(fault.kind()));
             fault.trigger().moment().ifPresent(moment -> features.add(of(moment)));
         }

@@ -75,30 +75,16 @@ final class IoPointDraw {
         return recipe((dice, setup) -> parameters(Dice.of(card.visit(), name), setup, point, actions(point)));
     }
 
-    Optional<FaultRecipe> crashAtStart(Dice dice) {
-        return oneOf(dice, during(IoActivity.START), IoPointDraw::crashes);
-    }
-
-    /** The rest of its move is in vain unless the call is reached, so this takes only the load's frequent points. */
-    Optional<FaultRecipe> failedCall(Dice dice) {
-        List<Point> ofLoad = during(IoActivity.LOAD).stream().filter(IoPointDraw::changesFiles).toList();
-        int most = ofLoad.stream().mapToInt(Point::count).max().orElse(0);
-        return oneOf(dice, ofLoad.stream().filter(point -> point.count() >= most / 4).toList(), IoAction::failsCall);
-    }
-
-    Optional<FaultRecipe> crashAtFileChange(Dice dice) {
-        return oneOf(dice, Stream.of("rename", "rename,ftruncate", "rename,ftruncate,unlink")
-                .map(calls -> new Point(IoActivity.LOAD, calls, "*", 3 * LEARNED_LOAD_PER_WAIT)).toList(),
-                IoPointDraw::crashes);
-    }
-
     /** A crash at any other call leaves the same files as a crash at the next change, so those are only delayed. */
     private static boolean changesFiles(Point point) {
         return IoRule.CALLS.contains(point.call()) || !IoPointSpec.ALL_CALLS.contains(point.call());
     }
 
-    private static boolean crashes(IoAction action) {
-        return action == IoAction.KILL || action.cutsPower();
+    /** Returns a fault at one of the next calls on any file, also on one that the learning run did not have. */
+    Optional<FaultRecipe> nextCalls(Dice dice) {
+        return oneOf(dice, Stream.of(ANY_CALL, ANY_CALL, "rename,ftruncate,unlink").filter(any -> hasPoints())
+                .map(calls -> new Point(IoActivity.LOAD, calls, "*",
+                        (calls.equals(ANY_CALL) ? 8 : 1) * LEARNED_LOAD_PER_WAIT)).toList(), action -> true);
     }
 
     private List<Point> during(IoActivity activity) {

@@ -25,7 +25,7 @@ record LoadDraw(double rate, int clients, Duration timeout, Duration compactEver
         // A node that starts slowly takes several times as long while the load uses all processors.
         double cost = slowdown * (1 + setup.subject().startMillis() / 1_000.0);
         double rate = setup.light() ? dice.scaled(15, 45)
-                : Math.max(RATE_MIN, Math.round(dice.scaled(120, setup.hasLargeValues() ? 300 : 1_000) / cost));
+                : Math.max(RATE_MIN, Math.round(dice.scaled(80, setup.hasLargeValues() ? 200 : 500) / cost));
         int clients = (int) dice.scaled(10, 48) + WorkloadDraw.waitingClients(setup.workloads());
         // Clients that wait for longer than an outage lasts all hang in its first moments, and see nothing of the rest.
         long patience = dice.scaled(TIMEOUT_MIN_MILLIS, dice.chance(0.75) ? 1_200 : 4_000);
@@ -36,9 +36,9 @@ record LoadDraw(double rate, int clients, Duration timeout, Duration compactEver
     }
 
     /** Returns how long the load must last for its checks to have their evidence, given what its faults need. */
-    Duration duration(Duration forFaults, Setup setup) {
+    Duration duration(FaultDraw faults, Setup setup) {
         boolean needsMany = WorkloadDraw.forLightLoad(setup.workloads()).size() < setup.workloads().size();
         long seconds = needsMany ? (long) Math.ceil(OPERATIONS_MIN / rate) : 0;
-        return Collections.max(List.of(forFaults, Duration.ofSeconds(seconds)));
+        return Collections.max(List.of(faults.load(), Duration.ofSeconds(seconds - faults.episodes().size())));
     }
 }

@@ -1,11 +1,11 @@
 package io.minos.scenarios.draw;
 
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
-import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.Upgrades;
+import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.internal.EpisodeStep;
 import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreProgram;
 import java.time.Duration;
@@ -58,12 +58,12 @@ record MixedVersions(List<String> targets, List<StoreProgram> programs) {
                 .filter(range -> programs.stream().allMatch(program -> program.settingRanges().contains(range))).toList();
     }
 
-    List<FaultSpec> upgrades(Dice dice, Setup setup) {
+    List<Episode> upgrades(Dice dice, Setup setup) {
         if (targets.isEmpty() || dice.chance(0.5)) {
             return List.of();
         }
         var nodes = new Target.Named(dice.some(setup.names(), dice.between(1, Math.max(1, setup.nodes() - 1))));
-        return List.of(new FaultSpec(FaultKind.UPGRADE, nodes, Map.of("to", dice.pick(targets), "back", "false"),
-                new Trigger.After(Duration.ZERO), Duration.ZERO, true));
+        return List.of(new Episode("upgrade", new Target.Any(), List.of(new EpisodeStep.Inject(FaultKind.UPGRADE, nodes,
+                Map.of("to", dice.pick(targets), "back", "false"), Duration.ZERO)), true));
     }
 }

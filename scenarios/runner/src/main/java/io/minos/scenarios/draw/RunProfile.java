@@ -1,47 +1,42 @@
 package io.minos.scenarios.draw;
 
-import java.util.List;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.plan.Plan;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 
-/** The kinds of run in a hunt. They are the same for all stores, and one is dropped if none of its moves applies. */
+/** The themes of a hunt's runs. They are the same for all stores, and one is dropped if it does not apply. */
+@SuppressWarnings("ImmutableEnumChecker")
 enum RunProfile {
-    RECOVERY(3, 5, 0.3, Set.of("set"), Move.CRASH_AFTER_CATCH_UP, Move.CRASH_AFTER_CATCH_UP, Move.SECOND_CRASH,
-            Move.SECOND_CRASH, Move.SURVIVOR_CARRIES_QUORUM, Move.SURVIVOR_CARRIES_QUORUM, Move.CRASH_AT_FILE_CHANGE,
-            Move.CRASH_AT_FILE_CHANGE, Move.CRASH_IN_MAINTENANCE, Move.CRASH_AFTER_OVERWRITE),
-    SWEEP(2, 1, 0, Set.of("set"), Move.CRASH_STATES),
-    IO_POINTS(2, 10, 0.3, Set.of(), Move.IO_POINT),
+    RECOVERY(3, 0.3, Set.of("set"), Setup::canCrash),
+    /** {@link SweepScenario} has the faults of the run whose crash states are tried. */
+    SWEEP(2, 0, Set.of("set"), setup -> setup.has(FaultKind.KILL) && setup.points().hasPoints()
+            && !setup.subject().hasTestCommands() && setup.workloads().stream().anyMatch(Plan::canSweep)
+            && Plan.missingForSweep(setup.offer()).isEmpty()),
+    IO_POINTS(2, 0.3, Set.of(), setup -> setup.points().hasPoints()),
     /** Its workloads depend on what a node holds only in memory: its read index, lease timers and watchers. */
-    ELECTIONS(2, 5, 0, Set.of("register", "readers", "lease", "watch"), Move.LEADERS_FALL, Move.LEADER_RETURNS,
-            Move.LEADER_RETURNS, Move.LEADER_WAKES, Move.LAGGARD_TAKES_OVER, Move.SUCCESSOR_CRASHES),
-    SWARM(2, 1, 0, Set.of(), Move.OVERLAPPING_FAULTS),
+    ELECTIONS(2, 0, Set.of("register", "readers", "lease", "watch"),
+            setup -> setup.isReplicated() && setup.has(FaultKind.PARTITION, FaultKind.PAUSE)),
+    SWARM(2, 0, Set.of(), setup -> true),
     /** A set's elements are never overwritten, so the final reads still show damage to an old record. */
-    OPERATIONS(2, 1, 0, Set.of("set"), Move.OPERATOR_SERIES, Move.DAMAGE_SERIES),
-    LEAKS(2, 1, 0, Set.of("watch"), Move.FAILED_REQUESTS),
-    FILE(4, 3, 0, Set.of(), Move.OWN_FAULT);
+    OPERATIONS(2, 0, Set.of("set"), setup -> !setup.recipes(recipe -> recipe.isExclusive() && !recipe.isOwn()).isEmpty()),
+    LEAKS(2, 0, Set.of("watch"), setup -> setup.subject().generatesLoad()),
+    FILE(4, 0, Set.of(), setup -> !setup.recipes(FaultRecipe::isOwn).isEmpty());
 
     /** How many runs it has in each pass through the profiles. */
     final int weight;
-    final int movesPerRun;
     /** The chance of a light load, under which later writes do not cover up what a node did before its crash. */
     final double lightShare;
     /** The workloads that each run has, if the store supports them. */
-    @SuppressWarnings("ImmutableEnumChecker")
     final Set<String> workloads;
-    @SuppressWarnings("ImmutableEnumChecker")
-    private final List<Move> moves;
+    final Predicate<Setup> applies;
 
-    RunProfile(int weight, int movesPerRun, double lightShare, Set<String> workloads, Move... moves) {
+    RunProfile(int weight, double lightShare, Set<String> workloads, Predicate<Setup> applies) {
         this.weight = weight;
-        this.movesPerRun = movesPerRun;
         this.lightShare = lightShare;
         this.workloads = workloads;
-        this.moves = List.of(moves);
-    }
-
-    /** Returns the moves that apply. One that is listed twice comes twice as often. */
-    List<Move> moves(Setup setup) {
-        return moves.stream().filter(move -> move.applies(setup)).toList();
+        this.applies = applies;
     }
 
     String text() {

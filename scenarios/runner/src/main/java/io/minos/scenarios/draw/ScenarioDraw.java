@@ -2,11 +2,11 @@ package io.minos.scenarios.draw;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.internal.durability.BallastWorkload;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;
-import io.minos.nemesis.fault.Moment;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Connections;
@@ -15,6 +15,7 @@ import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreProgram;
@@ -30,7 +31,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Draws scenarios for one store. The same seed gives the same scenario on machines that allow the same faults. */
@@ -55,7 +55,7 @@ public final class ScenarioDraw {
     private final List<FaultRecipe> damage;
     private final Optional<KnownBugTriggers> knownBugs;
     private final IoPoints learned;
-    /** The sizes of cluster on which each profile has a move. */
+    /** The sizes of cluster on which each profile applies. */
     private final Map<RunProfile, List<Integer>> sizes = new TreeMap<>();
     private final Deck<RunProfile> profiles;
     private final WorkloadDeal deal;
@@ -78,7 +78,7 @@ public final class ScenarioDraw {
         settings = new SettingsDraw(subject, versions.common(subject.settings()));
         for (int nodes : subject.sizes()) {
             Setup setup = widest(nodes);
-            Stream.of(RunProfile.values()).filter(profile -> !profile.moves(setup).isEmpty())
+            Stream.of(RunProfile.values()).filter(profile -> profile.applies.test(setup))
                     .forEach(profile -> sizes.computeIfAbsent(profile, none -> new ArrayList<>()).add(nodes));
         }
         profiles = new Deck<>(sizes.keySet().stream()
@@ -135,24 +135,24 @@ public final class ScenarioDraw {
                 dealt.stream().flatMap(workload -> WorkloadDeal.threats(workload).stream()).distinct().toList());
         boolean leaks = profile == RunProfile.LEAKS;
         // A member that joins would run the first version, which an upgraded cluster may refuse.
-        List<FaultSpec> faults = new ArrayList<>(
-                drawn.hasExclusive() || leaks ? List.of() : versions.upgrades(dice.apply("versions"), setup));
-        faults.addAll(drawn.faults());
-
+        List<FaultSpec> faults = drawn.allFaults();
+        boolean mixes = !leaks && profile != RunProfile.OPERATIONS && faults.stream().noneMatch(fault ->
+                fault.kind().definition().has(FaultTrait.CHANGES_MEMBERS, FaultTrait.DAMAGES_FILES, FaultTrait.RUNS_COMMAND));
+        List<Episode> episodes = new ArrayList<>(mixes ? versions.upgrades(dice.apply("versions"), setup) : List.of());
+        episodes.addAll(drawn.episodes());
         Scenario base = subject.scenario();
         var cluster = new Scenario.Cluster(base.cluster().target(), nodes, settings.fitted(flags, faults),
                 diskBytes(faults, load), base.cluster().hosts(), connections(dice.apply("connections"), setup));
         LoadDraw pace = LoadDraw.of(dice.apply("load"), setup, cluster.connections().tls(), slowdown);
         String description = "profile " + profile.text() + ", drawn from seed " + seed
-                + (slowdown > 1 ? " for a slowdown of " + slowdown : "")
-                + drawn.moves().stream().map(Move::text).distinct().collect(Collectors.joining(", ", " (", ")"));
-        Scenario whole = new Scenario(NAME, description, cluster, setup.workloads(), faults,
-                pace.duration(drawn.load(), setup), pace.rate(), pace.clients(), pace.timeout(), pace.compactEvery(),
+                + (slowdown > 1 ? " for a slowdown of " + slowdown : "");
+        Scenario whole = new Scenario(NAME, description, cluster, setup.workloads(), drawn.faults(),
+                pace.duration(drawn, setup), pace.rate(), pace.clients(), pace.timeout(), pace.compactEvery(),
                 List.of(), base.limits(), OptionalLong.of(seed), Experiment.NONE,
                 subject.with(cluster.flags()).promises(nodes), base.avoidKnownBugs())
-                .withLeaks(leaks).withMajorityFirst(drawn.moves().contains(Move.MAJORITY_HEALS));
+                .withLeaks(leaks).withMajorityFirst(drawn.majorityFirst()).withEpisodes(episodes);
         whole = whole.withShapes(shapes(dice.apply("shapes"), whole));
-        Scenario scenario = drawn.moves().contains(Move.CRASH_STATES)
+        Scenario scenario = profile == RunProfile.SWEEP && profile.applies.test(setup)
                 ? SweepScenario.of(whole, setup.offer(), Duration.ofMillis(setup.electionMillis())).withSweep(SWEEP)
                 : dice.apply("held-back").chance(KEEPS_HELD_BACK) ? whole
                 : knownBugs.isPresent() ? knownBugs.get().withoutCorruption(whole) : whole;
@@ -242,10 +242,6 @@ public final class ScenarioDraw {
         settings.ranges().stream().flatMap(range -> range.choices().stream())
                 .forEach(choice -> choice.forEach((name, value) -> features.add(Feature.setting(name, value))));
         Stream.of(FaultKind.values()).map(Feature::of).forEach(features::add);
-        MomentRecipe.RECIPES.forEach(recipe -> features.add(Feature.of(recipe.example())));
-        if (subject.offer().reveals(new Moment.Recovered())) {
-            features.add(Feature.of(new Moment.Recovered()));
-        }
         if (mayUseTls()) {
             features.add(new Feature(Feature.CONNECTION, Connections.TLS));
         }
@@ -256,7 +252,7 @@ public final class ScenarioDraw {
         return features;
     }
 
-    /** Returns the workloads, faults and moments that no seed draws for this store here, each with the reason. */
+    /** Returns the workloads and faults that no seed draws for this store here, each with the reason. */
     public Map<Feature, String> impossible() {
         Map<Feature, String> reasons = new TreeMap<>();
         unsupportedWorkloads.forEach((kind, reason) -> reasons.put(new Feature(Feature.WORKLOAD, kind), reason));
@@ -265,11 +261,6 @@ public final class ScenarioDraw {
             largest.subject().whyNot(kind, largest.nodes()).or(() -> whyNoRecipe(kind, largest))
                     .ifPresent(reason -> reasons.put(Feature.of(kind), reason));
         }
-        MomentRecipe.RECIPES.forEach(recipe ->
-                reasons.put(Feature.of(recipe.example()), "is not reported by this store, or cannot come here"));
-        MomentRecipe.RECIPES.stream()
-                .filter(recipe -> recipe.canCome(largest))
-                .forEach(recipe -> reasons.remove(Feature.of(recipe.example())));
         return reasons;
     }
 

@@ -7,10 +7,12 @@ import static io.minos.nemesis.fault.FaultKind.POWER_CUT;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.DrawRule;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.Backends;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,12 +48,30 @@ record Setup(Subject subject, int nodes, List<Workload> workloads, boolean light
         return !recipesOf(kinds).isEmpty();
     }
 
+    /** Draws a time between two percentages of the election timeout, in steps of 50 ms. */
+    long elections(Dice dice, int percentMin, int percentMax) {
+        return Math.max(1, dice.scaled(percentMin, percentMax) * electionMillis() / 5_000) * 50;
+    }
+
+    /** A power cut can leave all that a kill leaves and more, so it is the more likely crash. */
+    List<FaultRecipe> crashes() {
+        return recipesOf(POWER_CUT, POWER_CUT, KILL);
+    }
+
+    /** Returns the graceful stop that waits for nothing, if the run can have it. */
+    List<FaultRecipe> stops() {
+        return recipesOf(FaultKind.ROLLING_RESTART).stream().map(restart -> new FaultRecipe(restart.kind(),
+                DrawRule.Role.OUTAGE, 4, restart.aims(), (dice, setup) -> Map.of("waits", "false"), restart.applies()))
+                .toList();
+    }
+
     boolean canCrash() {
         return has(KILL, POWER_CUT);
     }
 
+    /** Returns whether the nodes elect a new leader by themselves, and Minos can tell. */
     boolean canDepose() {
-        return isReplicated() && has(PARTITION);
+        return isReplicated() && hasRoles() && has(PARTITION) && offer().lacks(Capability.STANDBYS).isPresent();
     }
 
     boolean isReplicated() {

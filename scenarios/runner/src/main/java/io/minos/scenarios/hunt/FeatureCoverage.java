@@ -63,9 +63,12 @@ final class FeatureCoverage {
     Optional<String> statesInWords() {
         List<String> never = states.entrySet().stream().filter(state -> state.getValue().visits() == 0)
                 .map(Map.Entry::getKey).toList();
+        int awaited = states.values().stream().mapToInt(StateReach::awaited).sum();
         return Optional.of("The nodes reached " + (states.size() - never.size()) + " of "
                 + Units.count(states.size(), "known state")
-                + (never.isEmpty() ? "." : ", and never these: " + String.join(", ", never) + "."))
+                + (never.isEmpty() ? "." : ", and never these: " + String.join(", ", never) + ".")
+                + (awaited == 0 ? "" : " Of " + Units.count(awaited, "episode") + " that aimed at a state, "
+                        + states.values().stream().mapToInt(StateReach::shown).sum() + " showed its sign."))
                 .filter(sentence -> !states.isEmpty());
     }
 

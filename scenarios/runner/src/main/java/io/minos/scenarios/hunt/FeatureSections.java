@@ -63,6 +63,10 @@ record FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverag
         page.open("tr").open("th", "scope", "row").leaf("strong", "times reached").close();
         coverage.states().values().forEach(state -> cell(state.visits()));
         page.close();
+        page.open("tr").leaf("th", "episodes with the sign", "scope", "row");
+        coverage.states().values()
+                .forEach(state -> page.leaf("td", state.awaited() == 0 ? "" : state.shown() + "/" + state.awaited()));
+        page.close();
         for (String action : actions) {
             page.open("tr").leaf("th", action, "scope", "row");
             coverage.states().values().forEach(state -> Optional.ofNullable(state.overlaps().get(action))

@@ -47,11 +47,11 @@ record RunFeatures(long millis, List<Feature> drawn, List<Feature> met, Map<Stri
     static RunFeatures of(long millis, DrawnScenario run, Optional<Judgement> judgement,
             Map<String, String> machineLacks) {
         Scenario scenario = run.scenario();
-        List<Feature> drawn = features(run, scenario.faults());
+        List<Feature> drawn = features(run, scenario.allFaults());
         Map<String, StateReach> states = judgement.filter(judged -> judged.verdict() != Verdict.UNKNOWN)
                 .map(judged -> StateReach.in(judged.run())).orElse(Map.of());
         List<Feature> met = judgement.filter(judged -> judged.verdict() != Verdict.UNKNOWN)
-                .map(judged -> scenario.faults().stream().filter(fault -> tookEffect(fault, judged)).toList())
+                .map(judged -> scenario.allFaults().stream().filter(fault -> tookEffect(fault, judged)).toList())
                 .map(effective -> features(run, effective)).orElse(List.of()).stream()
                 .filter(feature -> !isIdleSetting(feature, states.values())).toList();
         AssertionCoverage assertions = AssertionCoverage.of(judgement.stream().toList());
@@ -67,7 +67,7 @@ record RunFeatures(long millis, List<Feature> drawn, List<Feature> met, Map<Stri
 
     private static List<Feature> features(DrawnScenario run, List<FaultSpec> faults) {
         return Stream.concat(run.profile().map(name -> new Feature(Feature.PROFILE, name)).stream(),
-                Feature.of(run.scenario().withFaults(faults)).stream()).toList();
+                Feature.of(run.scenario().withEpisodes(List.of()).withFaults(faults)).stream()).toList();
     }
 
     private static List<Feature> withAssertions(Collection<Feature> features, Collection<String> messages) {
@@ -78,7 +78,7 @@ record RunFeatures(long millis, List<Feature> drawn, List<Feature> met, Map<Stri
     private static boolean tookEffect(FaultSpec fault, Judgement judgement) {
         Optional<String> trigger = fault.trigger().moment().map(Moment::name);
         return judgement.effectiveFaults().stream().anyMatch(injected -> injected.kind().equals(fault.kind().text())
-                && Optional.ofNullable(injected.when()).equals(trigger));
+                && (trigger.isEmpty() || trigger.get().equals(injected.when())));
     }
 
     static List<String> values(List<Feature> features, String dimension) {

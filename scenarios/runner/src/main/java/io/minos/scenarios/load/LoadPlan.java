@@ -53,7 +53,8 @@ public final class LoadPlan<C> {
 
     private final Predicate<Operation> answers;
     private final RandomGenerator random;
-    private final Pace pace;
+    private Pace pace;
+    private boolean paused;
     private final CompactionSchedule compactions;
     private final List<C> working;
     private final Deque<C> idle;
@@ -144,12 +145,21 @@ public final class LoadPlan<C> {
         generator = generator.withShares(shares);
     }
 
+    /** Changes the rate. At zero, only the readers go on. */
+    public void setRate(double perSecond, long nowNanos) {
+        if (perSecond > 0 && (paused || perSecond != pace.perSecond())) {
+            pace = new Pace(perSecond);
+            dueNanos = nowNanos;
+        }
+        paused = perSecond == 0;
+    }
+
     /** What is to be done now; empty: nothing, for now. */
     public Optional<Order<C>> next(long nowNanos) {
         wake(nowNanos);
         Optional<Order<C>> order = Optional.ofNullable(immediate.poll()).or(() -> readers.next(nowNanos, random))
-                .or(() -> sessions.next(nowNanos, random));
-        if (order.isEmpty() && nowNanos >= dueNanos && !idle.isEmpty()) {
+                .or(() -> paused ? Optional.empty() : sessions.next(nowNanos, random));
+        if (order.isEmpty() && !paused && nowNanos >= dueNanos && !idle.isEmpty()) {
             order = work(nowNanos);
             dueNanos = order.isEmpty() ? nowNanos + ASK_AGAIN_AFTER.toNanos()
                     : Math.max(dueNanos, nowNanos - ARREARS_MAX.toNanos()) + pace.intervalNanos(random);
@@ -201,6 +211,7 @@ public final class LoadPlan<C> {
 
     /** When something is to be done, unless an operation ends before; the end of time if all that can be done is to wait for one. */
     public long nextDueNanos() {
+        if (paused) return readers.nextDueNanos(Long.MAX_VALUE);
         long woken = resting.isEmpty() ? Long.MAX_VALUE : resting.peek().untilNanos();
         return readers.nextDueNanos(sessions.nextDueNanos(Math.min(idle.isEmpty() ? Long.MAX_VALUE : dueNanos, woken)));
     }

@@ -15,7 +15,7 @@ final class BackendFaults {
     /** @throws ScenarioException if a fault names a backend that the cluster does not have */
     static Scenario fitted(Scenario scenario, int count) {
         List<String> backends = Backends.names(count);
-        scenario.faults().stream().flatMap(fault -> Stream.concat(fault.target().named(), fault.namedNodes().stream()))
+        scenario.allFaults().stream().flatMap(fault -> Stream.concat(fault.target().named(), fault.namedNodes().stream()))
                 .filter(node -> Backends.includes(node) && !backends.contains(node)).findFirst().ifPresent(node -> {
                     throw new ScenarioException(scenario.name() + ": a fault names " + node + ", and the cluster has "
                             + (count == 0 ? "no backends; its nodes are n1, n2 and so on" : "the backends " + String.join(", ", backends)));

@@ -26,7 +26,7 @@ public final class DetectedDamage {
      */
     static Scenario promisedOnly(Scenario scenario, StoreProgram program, List<String> sentences) {
         List<Damage> detected = of(scenario, program);
-        List<Damage> others = scenario.faults().stream().filter(FaultSpec::needsDetection)
+        List<Damage> others = scenario.allFaults().stream().filter(FaultSpec::needsDetection)
                 .map(fault -> damage(fault, program)).filter(damage -> !detected.contains(damage)).distinct().toList();
         Guarantees promises = scenario.promises();
         for (Damage damage : others) {

@@ -120,6 +120,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
 
     private static Plan forProgram(Scenario asked, StoreProgram program, boolean askHosts) {
         Upgrades.requirePrograms(asked);
+        EpisodeNeeds.requireStates(asked, program);
         requireConnections(asked, program);
         if (Place.of(asked.cluster()) != Place.HOSTS) {
             program.missingExecutable().ifPresent(missing -> {
@@ -136,7 +137,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             return of(fitted, offer);
         }
         Plan alone = of(judged, SINGLE_NODE.and(offer));
-        if (alone.scenario().faults().stream().anyMatch(fault -> fault.target() instanceof Target.Follower)) {
+        if (alone.scenario().allFaults().stream().anyMatch(fault -> fault.target() instanceof Target.Follower)) {
             throw new ScenarioException(asked.name() + ": a fault is aimed at a follower, and one node has none;"
                     + " add nodes, or aim it at the leader");
         }
@@ -263,9 +264,10 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
 
     /** @throws ScenarioException if the run is refused; one line says why and what to do */
     public static Plan of(Scenario asked, Offer offer) {
+        EpisodeNeeds.require(asked, offer);
         Map<String, String> workloads = unsupportedWorkloads(asked, offer);
         Map<String, String> faults = impossibleFaults(asked, offer);
-        Scenario possible = asked
+        Scenario possible = EpisodeNeeds.without(faults.keySet(), asked)
                 .withFaults(asked.faults().stream().filter(fault -> !faults.containsKey(fault.kind().text())).toList());
         var conditions = new WorkloadDefinition.Conditions(offer::supports, Place.of(asked.cluster()).isAttached(),
                 changesMembers(possible));
@@ -273,7 +275,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 .filter(workload -> !workloads.containsKey(workload.kind()))
                 .map(workload -> Workload.of(workload.fittedTo(conditions))).toList());
         Scenario left = supported;
-        left.faults().forEach(fault -> requireInputs(asked.name(), fault, offer));
+        left.allFaults().forEach(fault -> requireInputs(asked.name(), fault, offer));
         if (Place.of(asked.cluster()) == Place.ATTACHED && left.faults().stream().anyMatch(FaultSpec::runsOnHost)) {
             throw new ScenarioException(asked.name() + ": a command with where: host needs the members' hosts:"
                     + " add --hosts");
@@ -294,7 +296,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             left = SweepNeeds.unmetBy(left).isPresent() ? left.withSweep(Duration.ZERO) : left;
         }
         boolean retargeted = offer.lacks(Capability.LEADER).isPresent()
-                && left.faults().stream().anyMatch(fault -> fault.target().needsLeader());
+                && !left.withoutLeader().equals(left);
         return new Plan(asked, retargeted ? left.withoutLeader() : left, workloads, faults,
                 unfoundedChecks(left, offer), retargeted);
     }
@@ -344,12 +346,12 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
 
     private static Map<String, String> impossibleFaults(Scenario asked, Offer offer) {
         Map<String, String> skipped = new LinkedHashMap<>();
-        List<FaultKind> kinds = asked.faults().stream().map(FaultSpec::kind).distinct().toList();
+        List<FaultKind> kinds = asked.allFaults().stream().map(FaultSpec::kind).distinct().toList();
         for (FaultKind kind : kinds) {
             offer.lacks(kind).ifPresent(lack -> {
                 if (lack.remediable()) {
                     int index = asked.faults().stream().map(FaultSpec::kind).toList().indexOf(kind);
-                    throw new ScenarioException(asked.name(), "faults[" + index + "].kind",
+                    throw new ScenarioException(asked.name(), index < 0 ? EpisodeNeeds.pathOf(kind, asked) : "faults[" + index + "].kind",
                             "cannot be " + kind.text() + ", which " + lack.reason());
                 }
                 skipped.put(kind.text(), lack.reason());
@@ -393,7 +395,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         if (!skippedChecks.isEmpty()) {
             sentences.add("Skipped checks: " + grouped(skippedChecks) + ".");
         }
-        List<String> uncovered = scenario.faults().stream().sorted(Comparator.comparing(FaultSpec::kind))
+        List<String> uncovered = scenario.allFaults().stream().sorted(Comparator.comparing(FaultSpec::kind))
                 .flatMap(fault -> fault.kindsToCover().stream()).map(FaultKind::text).distinct()
                 .filter(kind -> !scenario.promises().covers(kind)).toList();
         if (!uncovered.isEmpty()) {
@@ -448,7 +450,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         }
         if (!skippedFaults.isEmpty()) {
             sentences.add("Skipped faults: " + grouped(skippedFaults) + "."
-                    + (scenario.faults().isEmpty() ? " No fault is left, so the run cannot be VALID." : ""));
+                    + (scenario.allFaults().isEmpty() ? " No fault is left, so the run cannot be VALID." : ""));
         }
         for (WorkloadDefinition fitted : scenario.definitions()) {
             asked.definitions().stream().filter(fitted.getClass()::isInstance)

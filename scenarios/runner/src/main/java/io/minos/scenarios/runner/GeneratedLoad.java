@@ -29,6 +29,8 @@ import io.minos.scenarios.runner.internal.companion.BallastWriter;
 import io.minos.scenarios.runner.internal.companion.IdleConnections;
 import io.minos.scenarios.runner.internal.companion.LastingLease;
 import io.minos.scenarios.runner.internal.companion.UnansweredRequests;
+import io.minos.scenarios.runner.internal.episode.EpisodeClients;
+import io.minos.scenarios.runner.internal.episode.SteeredClients;
 import io.minos.scenarios.runner.internal.recovery.FinalState;
 import io.minos.scenarios.runner.internal.recovery.NodeRecovery;
 import io.minos.scenarios.runner.internal.schedule.LoadedState;
@@ -101,6 +103,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
     private final Watchers watchers;
     private final RunningInformers informers;
     private final IdleConnections idle;
+    private final SteeredClients steering;
     private @Nullable LastingLease lease;
     private @Nullable Load clients;
     private boolean rateRecorded;
@@ -118,6 +121,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
                 String.valueOf(facts.get("targetVersion"))).withoutCorruption(scenario);
         recovery = new NodeRecovery(scenario.timeout(), system, recorder, ids);
         finals = new FinalState(system, recovery, scenario.writtenPrefixes(), scenario.ballastPrefixes());
+        steering = new SteeredClients(scenario, system, recovery.client());
         idle = new IdleConnections(recovery.client());
         apiRequests = new EtcdFinalRequests(system, recovery);
         informers = new RunningInformers(scenario.informers(), system, recorder, ids, random.split());
@@ -129,6 +133,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
     public void connect(RandomGenerator random) {
         this.random = random;
         clients = new Load(withoutCorruption, system, recorder, ids, random, progress);
+        if (!scenario.episodes().isEmpty()) clients.follow(steering);
         scenario.definitions(LongLivedWorkload.class).forEach(this::connectLongLived);
         system.capability(Shapes.class).flatMap(accepted -> ScriptedGenerator.watched(scenario, accepted))
                 .ifPresent(prefix -> watchers.addOneOf(prefix.text()));
@@ -169,6 +174,11 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
             recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RATE, clients().rate(), null, null);
         }
         rateRecorded = true;
+    }
+
+    @Override
+    public Optional<EpisodeClients> steering() {
+        return Optional.of(steering);
     }
 
     @Override
@@ -284,7 +294,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
 
     @Override
     public void close() {
-        try (watchers; informers) {
+        try (watchers; informers; steering) {
             recovery.client().hangUp();
             disconnect();
         }

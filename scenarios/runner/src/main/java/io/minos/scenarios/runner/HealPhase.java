@@ -6,6 +6,7 @@ import io.minos.scenarios.liveness.internal.MajorityHeal;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.plan.Place;
 import io.minos.scenarios.process.internal.ShutdownHook;
+import io.minos.scenarios.runner.internal.episode.EpisodeSeries;
 import io.minos.scenarios.runner.internal.schedule.FaultSchedule;
 import io.minos.scenarios.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ final class HealPhase {
     private final Faults faults;
     private final @Nullable ShutdownHook atShutdown;
     private @Nullable FaultSchedule schedule;
+    private @Nullable EpisodeSeries episodes;
     private boolean hasLoadBegun;
 
     /** From now on, a shutdown of the JVM heals an experiment too. */
@@ -35,7 +37,7 @@ final class HealPhase {
 
     /** Returns whether a fault of this run can do harm that outlasts the run, or a person has stated a hypothesis. */
     private boolean isExperiment() {
-        return !scenario.faults().isEmpty() && (Place.of(scenario.cluster()).isAttached()
+        return !scenario.allFaults().isEmpty() && (Place.of(scenario.cluster()).isAttached()
                 || scenario.faultKinds().contains(FaultKind.COMMAND) || !scenario.experiment().hypothesis().isEmpty());
     }
 
@@ -46,6 +48,11 @@ final class HealPhase {
     /** Names the schedule that the next heal ends. */
     void follow(FaultSchedule begun) {
         schedule = begun;
+        hasLoadBegun = true;
+    }
+
+    void follow(EpisodeSeries begun) {
+        episodes = begun;
         hasLoadBegun = true;
     }
 
@@ -64,6 +71,7 @@ final class HealPhase {
         try {
             run.phases.enter(phase);
         } finally { // The faults are healed even if the history can no longer be written.
+            if (open == null && episodes != null) episodes.end();
             if (open != null) faults.missed(open.end()).forEach(new FaultJournal(run.recorder)::missed);
         }
     }

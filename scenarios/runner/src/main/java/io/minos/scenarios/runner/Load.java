@@ -14,6 +14,7 @@ import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.load.LoadPlan;
 import io.minos.scenarios.runner.internal.companion.UnansweredRequests;
 import io.minos.scenarios.runner.internal.companion.VanishingClients;
+import io.minos.scenarios.runner.internal.episode.SteeredClients;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.shape.internal.ScriptedGenerator;
@@ -51,6 +52,7 @@ final class Load implements AutoCloseable {
     private final DriverGauge gauge;
     private final List<FinalOperations> finalOperations;
     private final long startNanos;
+    private @Nullable SteeredClients steering;
     private long worked;
     private @Nullable Throwable failure;
 
@@ -90,6 +92,11 @@ final class Load implements AutoCloseable {
         return new ClientProcess(nodes, recorder, ids, node -> system.connect(node, scenario.timeout()), completions::add);
     }
 
+    /** Lets episodes set the rate from now on. */
+    void follow(SteeredClients episodes) {
+        steering = episodes;
+    }
+
     /** Continues the load for a second, and returns when every operation has ended. */
     void resume() throws InterruptedException {
         workUntil(System.nanoTime() + RESUMED.toNanos(), () -> false);
@@ -105,6 +112,7 @@ final class Load implements AutoCloseable {
 
     void workUntil(long end, BooleanSupplier isOver) throws InterruptedException {
         for (long now = System.nanoTime(); now - end < 0 && failure == null && !isOver.getAsBoolean(); now = System.nanoTime()) {
+            if (steering != null) plan.setRate(steering.rate().orElse(scenario.rate()), now);
             Optional<LoadPlan.Order<ClientProcess>> order = plan.next(now);
             if (order.isPresent()) {
                 progress.invoked(1);
@@ -132,6 +140,7 @@ final class Load implements AutoCloseable {
             return;
         }
         progress.completed(outcome);
+        if (steering != null && outcome instanceof Outcome.Ok) steering.acknowledged(completion.operation().asked());
         if (!(outcome instanceof Outcome.Fail)) {
             finalOperations.forEach(finals ->
                     finals.observe(outcome.success().map(Answer::told).orElseGet(completion.operation()::asked)));

@@ -65,7 +65,7 @@ final class LoadEvidence {
     /** After faults the load always resumes once, to show that the healed cluster works. */
     void complete() throws InterruptedException {
         var extension = new Extension();
-        if (!scenario.faults().isEmpty() || scenario.majorityFirst()) {
+        if (!scenario.allFaults().isEmpty() || scenario.majorityFirst()) {
             extension.playRound("each workload needs answers after the faults");
         }
         while (!extension.isOver()) {

@@ -1,10 +1,16 @@
 package io.minos.scenarios.runner;
 
+import io.minos.checker.history.Event;
+import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.nemesis.fault.FaultJournal;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.liveness.internal.LeakRounds;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.plan.Place;
+import io.minos.scenarios.runner.internal.episode.EpisodeClients;
+import io.minos.scenarios.runner.internal.episode.EpisodeSeries;
+import io.minos.scenarios.runner.internal.episode.EpisodeStage;
 import io.minos.scenarios.runner.internal.schedule.FaultSchedule;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
 import io.minos.scenarios.runner.internal.schedule.ScheduleEvents;
@@ -12,18 +18,23 @@ import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the load while the schedule injects the faults. A search for leaks plays several such rounds.
+ * Runs the load during the episodes, and then while the schedule injects the faults.
+ * A search for leaks plays several such rounds.
  *
  * @param endsLoad is a further reason to end the load early, and is asked again and again
  */
 record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSupplier endsLoad) {
     /** How much longer than planned a load may be at most, if it is not twice as long. */
     private static final Duration OVERTIME = Duration.ofMinutes(5);
+    private static final Duration EPISODES_MAX = Duration.ofDays(1);
 
     /** @param whole whether the load ran to its end, without an abort or a violation */
     record Result(boolean whole, boolean foundViolation) {}
@@ -35,6 +46,9 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
                 .map(monitor -> new LeakRounds(monitor, run.progress::because));
         if (scenario.experiment().isBounded()) heal.faults().keepTo(scenario.experiment().nodesMax());
         load.connect(random);
+        Optional<Result> early = scenario.episodes().isEmpty() ? Optional.empty()
+                : playEpisodes(run, load, heal, new SplittableRandom(random.nextLong()));
+        if (early.isPresent()) return early.get();
         Result result = playRound(run, load, heal, scenario.faults());
         if (result.whole() && scenario.majorityFirst() && !run.progress.isTimeUp()) heal.healMajority(load);
         while (leaks.isPresent()) {
@@ -49,6 +63,50 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
         return result;
     }
 
+    /** Returns a result if the load ends with the episodes, because it was stopped or the cluster did not recover. */
+    private Optional<Result> playEpisodes(RunContext run, TimedLoad load, HealPhase heal, RandomGenerator random)
+            throws InterruptedException {
+        var stage = new EpisodeStage(run.cluster, load.state(), heal.faults(),
+                load.steering().orElseGet(() -> countingResponses(run)), run.recorder::timeNanos, played -> run.recorder
+                        .record(Event.RUNNER, null, Event.Type.INFO, PlayedEpisode.EVENT, played.json(), null, null));
+        var series = new EpisodeSeries(scenario.episodes(), stage, random, run.progress::faults);
+        heal.follow(series);
+        try (FailFast failFast = failsFast ? new FailFast(run, scenario.definitions()) : null) {
+            var brake = new Brake(scenario.experiment().abort(), run, series);
+            var stopped = new AtomicBoolean();
+            BooleanSupplier isOver = isOver(run, brake, failFast, stopped);
+            load.workUntil(clock.nanos() + EPISODES_MAX.toNanos(),
+                    () -> isOver.getAsBoolean() || series.isThrough() || brake.isScheduleBlocked());
+            if (series.end() && !stopped.get()) return Optional.empty();
+            scenario.faults().forEach(new FaultJournal(run.recorder)::missed);
+            return Optional.of(drain(run, load, failFast, stopped.get()));
+        }
+    }
+
+    /** Minos cannot tell the writes of test commands and Maelstrom's workloads from their reads. */
+    private static EpisodeClients countingResponses(RunContext run) {
+        var responses = new AtomicLong();
+        run.recorder.tell(event -> responses.addAndGet(event.type() == Event.Type.OK ? 1 : 0));
+        return responses::get;
+    }
+
+    private BooleanSupplier isOver(RunContext run, Brake brake, @Nullable FailFast failFast, AtomicBoolean stopped) {
+        return () -> {
+            stopped.compareAndSet(false, brake.isPulled() || endsLoad.getAsBoolean()
+                    || run.phases.hangs().filter(HangMonitor::hasStuckMember).isPresent()
+                    || (failFast != null && failFast.hasFoundViolation()));
+            return stopped.get() || brake.isDecided() || run.progress.isTimeUp();
+        };
+    }
+
+    private static Result drain(RunContext run, TimedLoad load, @Nullable FailFast failFast, boolean stopped)
+            throws InterruptedException {
+        load.drain();
+        var result = new Result(!stopped, failFast != null && failFast.hasFoundViolation());
+        if (failFast != null) failFast.recordIn(run.recorder, stopped);
+        return result;
+    }
+
     private Result playRound(RunContext run, TimedLoad load, HealPhase heal, List<FaultSpec> specs)
             throws InterruptedException {
         var schedule = new FaultSchedule(specs, scenario.duration(), heal.faults(), clock,
@@ -57,12 +115,7 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
         try (FailFast failFast = failsFast ? new FailFast(run, scenario.definitions()) : null) {
             var brake = new Brake(scenario.experiment().abort(), run, schedule);
             var stopped = new AtomicBoolean();
-            BooleanSupplier isOver = () -> {
-                stopped.compareAndSet(false, brake.isPulled() || endsLoad.getAsBoolean()
-                        || run.phases.hangs().filter(HangMonitor::hasStuckMember).isPresent()
-                        || (failFast != null && failFast.hasFoundViolation()));
-                return stopped.get() || brake.isDecided() || run.progress.isTimeUp();
-            };
+            BooleanSupplier isOver = isOver(run, brake, failFast, stopped);
             BooleanSupplier isThrough = () -> isOver.getAsBoolean() || schedule.isThrough()
                     || brake.isScheduleBlocked();
             double halfway = run.progress.invocations() + scenario.rate() * scenario.duration().toMillis() / 2_000;
@@ -80,10 +133,7 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
                         () -> isOver.getAsBoolean() || run.progress.invocations() >= halfway
                                 || !(schedule.hasPendingFault() || schedule.hasFault()));
             }
-            load.drain();
-            var result = new Result(!stopped.get(), failFast != null && failFast.hasFoundViolation());
-            if (failFast != null) failFast.recordIn(run.recorder, stopped.get());
-            return result;
+            return drain(run, load, failFast, stopped.get());
         } catch (InterruptedException e) {
             schedule.abort();
             throw e;

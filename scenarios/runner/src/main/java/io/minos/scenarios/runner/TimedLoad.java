@@ -5,6 +5,7 @@ import io.minos.checker.history.Recorder;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.liveness.internal.LivenessClients;
+import io.minos.scenarios.runner.internal.episode.EpisodeClients;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +43,11 @@ public interface TimedLoad extends LoadDriver, AutoCloseable {
 
     /** Returns the load's part in the majority heal and in the rounds that look for leaks. It is not for users. */
     default Optional<LivenessClients> liveness() {
+        return Optional.empty();
+    }
+
+    /** Returns the load's part in episodes. It is not for users. */
+    default Optional<EpisodeClients> steering() {
         return Optional.empty();
     }
 

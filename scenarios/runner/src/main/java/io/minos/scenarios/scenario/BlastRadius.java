@@ -3,6 +3,7 @@ package io.minos.scenarios.scenario;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.scenarios.scenario.internal.Episode;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +18,10 @@ import java.util.stream.Stream;
 public record BlastRadius(int nodes, int ofNodes, int clients, int ofClients, boolean bounded) {
     public static BlastRadius of(Scenario s) {
         int all = s.cluster().nodes();
-        int nodes = Math.min(s.experiment().nodesMax(), Math.min(all, planned(s.faults(), all)));
+        int planned = s.episodes().stream()
+                .mapToInt(episode -> episode.faults().mapToInt(fault -> nodes(fault, all)).sum())
+                .reduce(planned(s.faults(), all), Math::max);
+        int nodes = Math.min(s.experiment().nodesMax(), Math.min(all, planned));
         int clients = nodes * (s.concurrency() / all) + Math.min(nodes, s.concurrency() % all); // they take the nodes in turn
         return new BlastRadius(nodes, all, clients, s.concurrency(), s.experiment().isBounded());
     }
@@ -28,6 +32,7 @@ public record BlastRadius(int nodes, int ofNodes, int clients, int ofClients, bo
     }
 
     private static int nodes(Target target, int all) {
+        if (target.equals(Episode.PEERS)) return all - 1;
         return target instanceof Target.All ? all : target instanceof Target.Named named ? named.nodes().size()
                 : target instanceof Target.OneOf one ? one.targets().stream().mapToInt(each -> nodes(each, all)).max().orElse(1) : 1;
     }

@@ -72,7 +72,7 @@ public final class KnownBugTriggers {
     public Scenario withoutCorruption(Scenario scenario) {
         List<String> heldBack = bugs.stream().filter(BugDescription::heldBack)
                 .flatMap(bug -> bug.triggers().stream()).toList();
-        return !heldBack.isEmpty() && (scenario.cluster().nodes() > 1 || !scenario.faults().isEmpty())
+        return !heldBack.isEmpty() && (scenario.cluster().nodes() > 1 || !scenario.allFaults().isEmpty())
                 ? without(scenario, heldBack) : scenario;
     }
 

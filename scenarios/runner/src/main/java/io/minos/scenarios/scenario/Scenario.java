@@ -13,6 +13,7 @@ import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
+import io.minos.scenarios.scenario.internal.Episode;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -48,6 +49,7 @@ import java.util.stream.Stream;
  * @param sweep how long the cluster is restarted on crash states of the run, after the run; zero for not at all
  * @param shapes of keys and values, as far as the store accepts them; empty for the usual ones
  * @param swept the ids of the crash points that earlier sweeps have tried, and which its sweep tries last
+ * @param episodes played in turn under load, before the duration and the times of the faults begin to count
  */
 public record Scenario(
         String name,
@@ -70,7 +72,8 @@ public record Scenario(
         boolean leaks,
         Duration sweep,
         Optional<List<String>> shapes,
-        List<String> swept) {
+        List<String> swept,
+        List<Episode> episodes) {
     public static final int NODES_MAX = 9;
     /** The key of scenario and suite files. */
     public static final String AVOID_KNOWN_BUGS = "avoidKnownBugs";
@@ -126,6 +129,7 @@ public record Scenario(
         workloads = List.copyOf(workloads);
         faults = List.copyOf(faults);
         checks = List.copyOf(checks);
+        episodes = List.copyOf(episodes);
         swept = List.copyOf(swept);
         shapes = shapes.map(List::copyOf);
         require(name.matches("[A-Za-z0-9-]+"), "name must consist of letters, digits and dashes, not \"" + name + "\"");
@@ -151,7 +155,7 @@ public record Scenario(
             Guarantees promises, boolean avoidKnownBugs, boolean majorityFirst, boolean leaks, Duration sweep) {
         this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks,
                 limits, seed, experiment, promises, avoidKnownBugs, majorityFirst, leaks, sweep, Optional.empty(),
-                List.of());
+                List.of(), List.of());
     }
 
     /** Creates a scenario of one round, after which all faults are healed together. */
@@ -257,12 +261,26 @@ public record Scenario(
     public Duration expectedRunTime() {
         Duration leases = definitions().stream().map(WorkloadDefinition::leases)
                 .max(Comparator.naturalOrder()).orElse(Duration.ZERO);
-        return duration.plus(AROUND_LOAD).plus(leases.multipliedBy(2)).plus(sweep);
+        return expectedLoadTime().plus(AROUND_LOAD).plus(leases.multipliedBy(2)).plus(sweep);
+    }
+
+    /** Returns its duration, and about the time that its episodes take before that. */
+    public Duration expectedLoadTime() {
+        return episodes.stream().map(Episode::expectedTime).reduce(duration, Duration::plus);
+    }
+
+    /** Returns the faults of its episodes, and then its timed ones. */
+    public List<FaultSpec> allFaults() {
+        return Stream.concat(episodes.stream().flatMap(Episode::faults), faults.stream()).toList();
+    }
+
+    public Scenario withEpisodes(List<Episode> others) {
+        return with(Map.of("episodes", others));
     }
 
     /** Those of its faults. */
     public Set<FaultKind> faultKinds() {
-        return faults.stream().map(FaultSpec::kind).collect(Collectors.toCollection(() -> EnumSet.noneOf(FaultKind.class)));
+        return allFaults().stream().map(FaultSpec::kind).collect(Collectors.toCollection(() -> EnumSet.noneOf(FaultKind.class)));
     }
 
     /** The same with other workloads. */
@@ -318,7 +336,8 @@ public record Scenario(
     public Scenario withoutLeader() {
         return withFaults(faults.stream()
                 .map(fault -> fault.target().needsLeader() ? fault.withTarget(new Target.Any()) : fault)
-                .toList());
+                .toList()).withEpisodes(episodes.stream()
+                .map(episode -> episode.retargeted(target -> target.needsLeader() ? new Target.Any() : target)).toList());
     }
 
     /** Puts into the run event what promises are judged by, beside the answers. */

@@ -1,5 +1,6 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,8 @@ public final class ScenarioContent {
                 "seed", OptionalLong.empty(),
                 "cluster", new Scenario.Cluster(target, nodes, flags, cluster.diskBytes(), Optional.empty(), cluster.connections()),
                 "workloads", performed.workloads(),
+                "episodes", written.episodes().stream().filter(episode ->
+                        episode.faults().map(FaultSpec::kind).allMatch(performed.faultKinds()::contains)).toList(),
                 "compactEvery", performed.compactEvery(),
                 "faults", written.faults().stream().filter(fault -> performed.faultKinds().contains(fault.kind()))
                         .toList()))).toString();

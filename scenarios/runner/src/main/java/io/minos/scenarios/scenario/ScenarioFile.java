@@ -58,7 +58,7 @@ public final class ScenarioFile {
 
     private static final List<String> TOP = Stream.of(List.of("name", "description", "cluster", "workloads", "faults", "duration",
             "rate", "concurrency", "timeout", "compactEvery", "checks", Scenario.AVOID_KNOWN_BUGS, Guarantees.FIELD, LIMITS),
-            List.of(HEAL, LEAKS, SWEEP, SWEPT, SHAPES),
+            List.of(HEAL, LEAKS, SWEEP, SWEPT, SHAPES, EpisodeForm.FIELD),
             Experiment.FIELDS, List.of("seed", REPEAT, ScenarioParameters.FIELD, SIMULATION)).flatMap(List::stream).toList();
     private static final String ATTACH = "attach";
     private static final String MAELSTROM = "maelstrom";
@@ -178,7 +178,7 @@ public final class ScenarioFile {
                 top.has("cluster") ? top.mapping("cluster", CLUSTER).made(ScenarioFile::cluster) : new Scenario.Cluster(Stores.DEFAULT_TARGET, 3, Map.of(), DISK_BYTES),
                 top.list("workloads", WorkloadForm::read),
                 top.list("faults", ScenarioFile::fault),
-                top.duration("duration", Duration.ofSeconds(30)),
+                top.duration("duration", Duration.ofSeconds(top.has(EpisodeForm.FIELD) && !top.has("faults") ? 2 : 30)),
                 top.perSecond("rate", 200),
                 top.integer("concurrency", 6),
                 top.duration("timeout", Duration.ofSeconds(3)),
@@ -193,7 +193,8 @@ public final class ScenarioFile {
                 top.truth(LEAKS, false),
                 top.duration(SWEEP, Duration.ZERO),
                 top.has(SHAPES) ? Optional.of(shapes(top, SHAPES)) : Optional.empty(),
-                top.list(SWEPT, Fields.Element::text)));
+                top.list(SWEPT, Fields.Element::text),
+                top.list(EpisodeForm.FIELD, EpisodeForm::read)));
     }
 
     static List<String> shapes(Fields fields, String name) {

@@ -66,6 +66,7 @@ public final class ScenarioText {
         text.mapping("limits", limits);
         s.experiment().write(text);
         s.seed().ifPresent(seed -> text.field("seed", Long.toString(seed)));
+        EpisodeForm.write(s.episodes(), text);
         text.list("faults", s.faults().stream().map(ScenarioText::fault).toList());
         return text;
     }
@@ -100,7 +101,7 @@ public final class ScenarioText {
         return text.toString();
     }
 
-    private static Map<String, Object> fault(FaultSpec fault) {
+    static Map<String, Object> fault(FaultSpec fault) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("kind", fault.kind().text());
         fields.put("target", fault.target() instanceof Target.OneOf one ? one.targets().stream().map(ScenarioText::target).toList() : target(fault.target()));

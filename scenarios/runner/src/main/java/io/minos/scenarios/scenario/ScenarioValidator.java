@@ -3,8 +3,12 @@ package io.minos.scenarios.scenario;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.workload.CustomWorkload;
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.Target;
+import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.internal.EpisodeStep;
 import io.minos.scenarios.store.Backends;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,6 +42,9 @@ public final class ScenarioValidator {
         for (int i = 0; i < scenario.faults().size(); i++) {
             check(scenario.faults().get(i), "faults[" + i + "]");
         }
+        for (int i = 0; i < scenario.episodes().size(); i++) {
+            check(scenario.episodes().get(i), "episodes[" + i + "]");
+        }
         List<String> checks = new ArrayList<>(CheckRegistry.names());
         scenario.definitions().stream().filter(CustomWorkload.class::isInstance)
                 .forEach(workload -> checks.add(PlannedWorkloads.CHECK_PREFIX + workload.kind()));
@@ -45,6 +52,29 @@ public final class ScenarioValidator {
             String name = scenario.checks().get(i);
             if (!checks.contains(name)) {
                 throw new ScenarioException(file, "checks[" + i + "]", "cannot be \"" + name + "\"; allowed are " + String.join(", ", checks) + Spelling.hint(name, checks));
+            }
+        }
+    }
+
+    private void check(Episode episode, String path) {
+        if (episode.node() instanceof Target.All || episode.node().named().count() > 1) {
+            throw new ScenarioException(file, path + ".node", "must be one node: leader, follower, random or a name");
+        }
+        episode.node().named().forEach(node -> requireNode(node, path + ".node", CHOSEN.subList(0, 3)));
+        List<FaultKind> open = new ArrayList<>();
+        for (int i = 0; i < episode.steps().size(); i++) {
+            String place = path + ".steps[" + i + "]";
+            EpisodeStep step = episode.steps().get(i);
+            if (step instanceof EpisodeStep.Inject inject) {
+                FaultSpec fault = inject.fault();
+                check(Episode.ROLES.contains(fault.target()) ? fault.withTarget(new Target.Any()) : fault, place);
+                open.add(fault.kind());
+            } else if (step instanceof EpisodeStep.Heal heal) {
+                if (heal.kind().isEmpty()) {
+                    open.clear();
+                } else if (!open.remove(heal.kind().get())) {
+                    throw new ScenarioException(file, place + ".heal", "names no fault that is in force at this step");
+                }
             }
         }
     }

@@ -58,7 +58,7 @@ public final class Upgrades {
         Map<String, String> running = new TreeMap<>();
         IntStream.rangeClosed(1, scenario.cluster().nodes())
                 .forEach(node -> running.put("n" + node, scenario.cluster().target()));
-        List<FaultSpec> lasting = scenario.faults().stream()
+        List<FaultSpec> lasting = scenario.allFaults().stream()
                 .filter(fault -> fault.kind() == FaultKind.UPGRADE && outlastsLoad(fault, scenario))
                 .sorted(Comparator.comparing(fault -> fault.trigger().first())).toList();
         for (FaultSpec upgrade : lasting) {
@@ -75,8 +75,9 @@ public final class Upgrades {
     }
 
     private static boolean outlastsLoad(FaultSpec upgrade, Scenario scenario) {
-        return upgrade.duration().isZero() || "false".equals(upgrade.parameters().get("back"))
-                || upgrade.trigger().first().plus(upgrade.duration()).compareTo(scenario.duration()) >= 0;
+        return "false".equals(upgrade.parameters().get("back")) || (scenario.faults().contains(upgrade)
+                && (upgrade.duration().isZero()
+                        || upgrade.trigger().first().plus(upgrade.duration()).compareTo(scenario.duration()) >= 0));
     }
 
     /** @throws ScenarioException one of them is not here; the message says what to do */
@@ -97,7 +98,7 @@ public final class Upgrades {
     }
 
     private static Stream<String> programs(Scenario scenario) {
-        return scenario.faults().stream().filter(fault -> fault.kind() == FaultKind.UPGRADE).map(fault -> fault.parameters().get(TO)).distinct();
+        return scenario.allFaults().stream().filter(fault -> fault.kind() == FaultKind.UPGRADE).map(fault -> fault.parameters().get(TO)).distinct();
     }
 
     /** @throws ScenarioException it is not here; the message says what to do */

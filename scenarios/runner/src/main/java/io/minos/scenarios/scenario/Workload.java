@@ -25,11 +25,11 @@ import java.util.function.Predicate;
  * A workload of a scenario. Its {@link #definition} says everything about it. The records here are those of earlier
  * releases: each has the parameters of the definition of its kind, and lets that definition check them.
  */
-public sealed interface Workload permits Workload.Writing, Workload.Watch, Workload.Readers, DefinedWorkload.Companion {
+public sealed interface Workload permits Workload.Writing, Workload.Watch, Workload.Readers, WorkloadForm.DefinedWorkload.Companion {
     /** Returns the workload for a scenario. */
     static Workload of(WorkloadDefinition definition) {
-        if (definition instanceof CompanionWorkload companion) return new DefinedWorkload.Companion(companion);
-        return ReleasedWorkloads.recordOf(definition).orElseGet(() -> new DefinedWorkload(definition));
+        if (definition instanceof CompanionWorkload companion) return new WorkloadForm.DefinedWorkload.Companion(companion);
+        return ReleasedWorkloads.recordOf(definition).orElseGet(() -> new WorkloadForm.DefinedWorkload(definition));
     }
 
     /** Returns its definition, which is a record of its parameters. */
@@ -38,7 +38,7 @@ public sealed interface Workload permits Workload.Writing, Workload.Watch, Workl
     }
 
     default String kind() {
-        return this instanceof DefinedWorkload ? definition().kind() : ReleasedWorkloads.kindOf(this);
+        return this instanceof WorkloadForm.DefinedWorkload ? definition().kind() : ReleasedWorkloads.kindOf(this);
     }
 
     default List<String> asks() {

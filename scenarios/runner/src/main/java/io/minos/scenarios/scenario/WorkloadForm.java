@@ -3,6 +3,8 @@ package io.minos.scenarios.scenario;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.assertion.TestTemplate;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
+import io.minos.checker.internal.workload.CompanionWorkload;
+import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.workload.CustomWorkload;
@@ -159,5 +161,20 @@ final class WorkloadForm {
         return workloads.stream().flatMap(workload -> Components.of((Record) workload).values().stream())
                 .filter(Path.class::isInstance).map(path -> YamlText.quoted(path.toString()))
                 .reduce(text, (shorter, path) -> shorter.replace(path, "path"));
+    }
+
+    /** Any workload for which {@link Workload} has no record. */
+    record DefinedWorkload(WorkloadDefinition definition) implements Workload.Operating {
+        DefinedWorkload {
+            WorkloadBounds.positive("share", definition.share());
+        }
+
+        /** One that takes no share of the load. */
+        record Companion(CompanionWorkload definition) implements Workload {
+            @Override
+            public String kind() {
+                return definition.kind();
+            }
+        }
     }
 }

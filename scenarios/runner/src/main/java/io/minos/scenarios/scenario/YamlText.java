@@ -33,6 +33,11 @@ public final class YamlText {
         }
     }
 
+    /** Begins a field whose indented lines the caller writes. */
+    void heading(String name) {
+        text.append(name).append(":\n");
+    }
+
     /** A line of its own. */
     public void comment(String comment) {
         text.append("# ").append(comment).append('\n');
@@ -42,7 +47,8 @@ public final class YamlText {
     public void list(String name, List<Map<String, Object>> elements) {
         if (!elements.isEmpty()) {
             text.append(name).append(":\n");
-            elements.forEach(element -> text.append("  - ").append(inBraces(element)).append('\n'));
+            String indent = " ".repeat(name.length() - name.stripLeading().length());
+            elements.forEach(element -> text.append(indent).append("  - ").append(inBraces(element)).append('\n'));
         }
     }
 

@@ -81,6 +81,8 @@ public record Segmentation(Duration length, int count) {
         if (!promises.durable() || !promises.hasLinearizableReads()) {
             return Optional.of("segments need a store that guarantees durable writes and linearizable reads; if this one"
                     + " does, state that under promises");
+        } else if (!scenario.episodes().isEmpty()) {
+            return Optional.of("episodes take no fixed time, so they cannot be divided into segments");
         } else if (scenario.faultKinds().contains(FaultKind.UPGRADE)) {
             return Optional.of("an upgrade cannot be repeated in each segment");
         } else if (scenario.definitions().stream().anyMatch(CustomWorkload.class::isInstance)) {

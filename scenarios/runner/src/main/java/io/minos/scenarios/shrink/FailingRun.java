@@ -9,6 +9,7 @@ import io.minos.checker.internal.liveness.StuckKeys;
 import io.minos.checker.internal.liveness.VanishingWorkload;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.internal.profile.StoreTerms;
+import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.CheckResult;
@@ -198,7 +199,8 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
     /** Returns how long the load ran by the scenario's clock, which is less than planned after fail-fast. */
     private long loadLengthNanos() {
         Duration untilHeal = events.scenarioTime(events.phaseNanos("heal").orElse(0));
-        return Math.min(scenario.duration().toNanos(), untilHeal.toNanos());
+        return Math.min(scenario.expectedLoadTime().toNanos(), scenario.episodes().isEmpty() ? untilHeal.toNanos()
+                : events.phaseNanos("heal").orElse(0) - events.loadNanos());
     }
 
     @Override
@@ -221,7 +223,9 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
         return new Observation(injected().stream()
                 .filter(fault -> fault.effective() && fault.injectedNanos() < endNanos)
                 .flatMap(this::injection).toList(),
-                scenarioTime(began), scenarioTime(seen), workloads(first), isFirst);
+                scenarioTime(began), scenarioTime(seen), workloads(first), isFirst,
+                PlayedEpisode.in(judgement.run()).stream().filter(one -> one.beganNanos() <= seen.orElse(Long.MAX_VALUE))
+                        .mapToInt(PlayedEpisode::number).max());
     }
 
     private boolean is(long operation, String f) {

@@ -32,7 +32,7 @@ final class GuaranteeBounds {
     /** Returns whether {@code smaller} asks no more of the store than {@code larger} does. */
     static boolean hold(Scenario larger, Scenario smaller) {
         boolean needsMajority = !smaller.limits().isEmpty()
-                || smaller.faults().stream().anyMatch(GuaranteeBounds::needsMajority);
+                || smaller.allFaults().stream().anyMatch(GuaranteeBounds::needsMajority);
         if (!needsMajority) {
             return true;
         }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -16,9 +17,15 @@ import java.util.Set;
  * @param seen when the violation showed, which may be after the load; empty if that is not known
  * @param workloads the kinds of the workloads that the violation involves; empty if that is not known
  * @param isFirst whether no other violation showed before it, so that fail-fast would not have hidden it
+ * @param episode the number of the last episode that began before the violation showed
  */
 record Observation(List<Injection> injections, Optional<Duration> began, Optional<Duration> seen,
-        Set<String> workloads, boolean isFirst) {
+        Set<String> workloads, boolean isFirst, OptionalInt episode) {
+    Observation(List<Injection> injections, Optional<Duration> began, Optional<Duration> seen, Set<String> workloads,
+            boolean isFirst) {
+        this(injections, began, seen, workloads, isFirst, OptionalInt.empty());
+    }
+
 
     /**
      * @param targets named as in a scenario file

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  */
 public record ScenarioSize(long faults, long loadMillis, int nodes, int workloads, int clients, int settings) {
     public static ScenarioSize of(Scenario scenario) {
-        return new ScenarioSize(scenario.faults().stream().mapToLong(fault -> injections(fault, scenario)).sum(),
-                scenario.duration().toMillis(), scenario.cluster().nodes(),
+        return new ScenarioSize(scenario.allFaults().stream().mapToLong(fault -> injections(fault, scenario)).sum(),
+                scenario.expectedLoadTime().toMillis(), scenario.cluster().nodes(),
                 scenario.cluster().isMaelstrom() ? 1 : scenario.workloads().size(), scenario.concurrency(),
                 scenario.cluster().flags().size());
     }
@@ -34,10 +34,10 @@ public record ScenarioSize(long faults, long loadMillis, int nodes, int workload
     /** Returns how much a reader has to understand. Every step of the search lowers this, so the search ends. */
     static double weight(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
-        double weight = 0.5 * seconds(scenario.duration()) + 0.75 * cluster.nodes() + cluster.flags().size()
+        double weight = 0.5 * seconds(scenario.expectedLoadTime()) + 0.75 * cluster.nodes() + cluster.flags().size()
                 + 0.15 * scenario.concurrency() + scenario.limits().size()
                 + 0.2 * scenario.shapes().map(List::size).orElse(0);
-        for (FaultSpec fault : scenario.faults()) {
+        for (FaultSpec fault : scenario.allFaults()) {
             boolean drawn = fault.target() instanceof Target.Any || fault.target() instanceof Target.OneOf
                     || fault.trigger().repetition().isPresent();
             weight += 0.5 + injections(fault, scenario) * (4 + (drawn ? 1 : 0) + 0.3 * seconds(fault.duration()));

@@ -8,8 +8,11 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioValidator;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.internal.EpisodeStep;
 import io.minos.scenarios.shrink.Observation.Injection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +56,7 @@ final class ShrinkCandidates {
     static List<Candidate> of(Scenario scenario, Observation observed, List<Set<String>> optionalFlags) {
         var all = new ShrinkCandidates(scenario, observed);
         all.addFromEvidence();
+        all.addFewerEpisodes();
         all.addBlind(optionalFlags);
         return List.copyOf(all.candidates.values());
     }
@@ -72,6 +76,10 @@ final class ShrinkCandidates {
 
     /** Adds the faults as they happened until the violation, and the few of them that were nearest to it. */
     private void addTimelines(Scenario base, String also, double chance) {
+        if (!scenario.episodes().isEmpty()) {
+            addEpisodes(base, also, chance);
+            return;
+        }
         Duration seen = observed.seen().orElse(scenario.duration());
         List<Injection> before = observed.injections().stream().filter(each -> each.at().compareTo(seen) <= 0).toList();
         add("only the time until the violation" + also, 0.9 * chance, lasting(base, seen.plus(MARGIN)));
@@ -98,6 +106,38 @@ final class ShrinkCandidates {
         }
     }
 
+    /** Adds the episodes until the violation, and the last few of those. An episode stays whole. */
+    private void addEpisodes(Scenario base, String also, double chance) {
+        int until = Math.min(base.episodes().size(), observed.episode().orElse(0));
+        boolean sawEnding = until == base.episodes().size();
+        for (int count : List.of(1, 2, 4, until)) {
+            Scenario fewer = base.withEpisodes(base.episodes().subList(Math.max(0, until - count), until));
+            double likely = chance * (count >= until ? 0.8 : 0.45 + 0.05 * count);
+            String step = "only the episodes nearest to the violation" + also;
+            add(step, likely * (sawEnding ? 0.7 : 1),
+                    lasting(fewer.withFaults(List.of()).withMajorityFirst(false), MARGIN));
+            if (sawEnding) add(step, likely, List.of(fewer));
+        }
+    }
+
+    /** Steps go only from the last episodes that are left. A step that waits for a sign stays, to aim the next one. */
+    private void addFewerEpisodes() {
+        List<Episode> all = scenario.episodes();
+        for (List<Episode> kept : ScenarioReductions.complements(all)) {
+            add("fewer episodes", 0.2 + 0.4 * kept.size() / all.size(), List.of(scenario.withEpisodes(kept)));
+        }
+        for (int index = 0; index < all.size() && all.size() <= 2; index++) {
+            Episode episode = all.get(index);
+            for (List<EpisodeStep> steps : ScenarioReductions.complements(episode.steps())) {
+                List<Episode> changed = new ArrayList<>(all);
+                changed.set(index, episode.with(steps));
+                if (!steps.isEmpty() && changed.get(index).states().equals(episode.states())) {
+                    add("fewer steps", 0.35, List.of(scenario.withEpisodes(changed)));
+                }
+            }
+        }
+    }
+
     /** Damage can show long after its fault, but a violation during a fault seldom happens without it. */
     private double chanceWithoutFaults() {
         Duration seen = observed.seen().orElse(scenario.duration());
@@ -120,7 +160,8 @@ final class ShrinkCandidates {
     private void addBlind(List<Set<String>> optionalFlags) {
         for (Scenario fewer : ScenarioReductions.fewerFaults(scenario)) {
             double kept = (double) fewer.faults().size() / scenario.faults().size();
-            add(kept == 0 ? "no faults" : "fewer faults", kept == 0 ? chanceWithoutFaults() : 0.2 + 0.4 * kept,
+            add(fewer.allFaults().isEmpty() ? "no faults" : "fewer faults",
+                    kept == 0 ? chanceWithoutFaults() : 0.2 + 0.4 * kept,
                     List.of(fewer));
         }
         for (Scenario fewer : ScenarioReductions.fewerWorkloads(scenario)) {
@@ -196,7 +237,8 @@ final class ShrinkCandidates {
         }
         boolean needsPeers = scenario.faultKinds().stream().anyMatch(kind -> kind.definition().needsPeers());
         return needsPeers ? Stream.empty() : Stream.of(scenario.withFaults(scenario.faults().stream()
-                .map(fault -> ScenarioReductions.changed(fault, Map.of("target", new Target.All()))).toList()));
+                .map(fault -> ScenarioReductions.changed(fault, Map.of("target", new Target.All()))).toList())
+                .withoutLeader());
     }
 
     /** Returns the scenario with a load of whole seconds, never a longer one, whose faults end with it. */

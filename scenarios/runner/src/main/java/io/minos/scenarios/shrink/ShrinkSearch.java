@@ -262,7 +262,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     }
 
     private Duration length(Scenario scenario) {
-        return scenario.duration().plus(best().failure.overhead());
+        return scenario.expectedLoadTime().plus(best().failure.overhead());
     }
 
     /** Returns the time that is kept for the repeat rate if this scenario is the result. */

@@ -38,7 +38,7 @@ final class IoPointDrawTest {
     }
 
     private static List<Map<String, String>> ioFaults(Scenario scenario) {
-        return scenario.faults().stream().filter(fault -> fault.kind() == FaultKind.IO_POINT).map(FaultSpec::parameters).toList();
+        return scenario.allFaults().stream().filter(fault -> fault.kind() == FaultKind.IO_POINT).map(FaultSpec::parameters).toList();
     }
 
     private static List<Scenario> sweeps(List<Scenario> scenarios) {

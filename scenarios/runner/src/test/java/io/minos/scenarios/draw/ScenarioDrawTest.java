@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.state.GeneralState;
 import io.minos.checker.known.KnownBugs;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;
-import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
@@ -20,6 +20,8 @@ import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.ScenarioValidator;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.internal.EpisodeStep;
 import io.minos.scenarios.store.Stores;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,9 +31,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -96,14 +98,14 @@ class ScenarioDrawTest {
         List<Scenario> slow = drawn("cluster: {target: etcd}").stream()
                 .filter(run -> "1".equals(run.cluster().flags().get("experimental-compaction-batch-limit"))).toList();
 
-        assertThat(slow).isNotEmpty().flatMap(Scenario::faults).noneMatch(fault -> fault.kind() == FaultKind.DISK_FULL);
+        assertThat(slow).isNotEmpty().flatMap(Scenario::allFaults).noneMatch(fault -> fault.kind() == FaultKind.DISK_FULL);
     }
 
     @Test
     void a_seed_draws_the_same_again_and_its_neighbour_something_else() {
         ScenarioDraw draw = ScenarioDraw.of(subject(""), List.of());
         assertThat(ScenarioDraw.of(subject(""), List.of()).draw(7)).isEqualTo(draw.draw(7));
-        assertThat(draw.draw(8).scenario().faults()).isNotEqualTo(draw.draw(7).scenario().faults());
+        assertThat(draw.draw(8).scenario().allFaults()).isNotEqualTo(draw.draw(7).scenario().allFaults());
     }
 
     @Test
@@ -113,21 +115,10 @@ class ScenarioDrawTest {
         drawn("cluster: {target: etcd}").forEach(scenario -> reached.addAll(Feature.of(scenario)));
         LongStream.rangeClosed(1, 15)
                 .forEach(seed -> reached.add(new Feature(Feature.PROFILE, draw.draw(seed).profile().orElseThrow())));
+        reached.removeIf(feature -> feature.dimension().equals(Feature.MOMENT));
         assertThat(reached).containsExactlyElementsOf(draw.possible());
         assertThat(reached).contains(new Feature("nodes", "1"), new Feature("nodes", "5"),
                 new Feature("setting", "ETCD_VERIFY=all"));
-    }
-
-    @Test
-    void a_crash_during_a_snapshot_waits_for_the_line_that_its_receiver_logs() {
-        Moment.LogLine arrival = (Moment.LogLine) MomentRecipe.snapshotArrives(Dice.of(1, "any"));
-        Predicate<String> fires = Pattern.compile(arrival.regex()).asPredicate();
-
-        assertThat(List.of("\"msg\":\"receiving database snapshot\"", "n1 received a snapshot at index 104",
-                "Learner - Getting a snapshot from leader 0x200000142")).allMatch(fires);
-        assertThat(List.of("\"msg\":\"saved snapshot\"", "\"msg\":\"sending database snapshot to client\"")).noneMatch(fires);
-        assertThat(drawn("")).flatMap(Scenario::faults).anyMatch(fault -> fault.trigger().event()
-                .filter(event -> event instanceof Moment.LogLine line && line.regex().equals(arrival.regex())).isPresent());
     }
 
     @Test
@@ -143,11 +134,11 @@ class ScenarioDrawTest {
         Set<FaultKind> losses = EnumSet.of(FaultKind.WIPE, FaultKind.BIT_FLIP, FaultKind.TORN_END, FaultKind.ROLL_BACK);
         int seen = 0;
         for (Scenario scenario : drawn("")) {
-            for (FaultSpec loss : scenario.faults().stream().filter(fault -> losses.contains(fault.kind())).toList()) {
+            for (FaultSpec loss : scenario.allFaults().stream().filter(fault -> losses.contains(fault.kind())).toList()) {
                 seen++;
                 assertThat(scenario.cluster().nodes()).isGreaterThanOrEqualTo(3);
-                assertThat(scenario.faults()).filteredOn(other -> !other.equals(loss)).noneMatch(other ->
-                        other.trigger().first().compareTo(end(loss)) < 0 && loss.trigger().first().compareTo(end(other)) < 0);
+                assertThat(scenario.episodes()).filteredOn(episode -> episode.faults().anyMatch(loss::equals))
+                        .isNotEmpty().allMatch(episode -> episode.faults().count() == 1);
             }
         }
         assertThat(seen).isPositive();
@@ -157,7 +148,7 @@ class ScenarioDrawTest {
     void damage_stays_only_where_the_store_promises_to_detect_it() {
         Scenario subject = subject("cluster: {target: etcd}\npromises: {detects: {wipe: [\"*.tmp\"]}}");
 
-        assertThat(drawn(ScenarioDraw.of(subject, List.of())).stream().flatMap(scenario -> scenario.faults().stream())
+        assertThat(drawn(ScenarioDraw.of(subject, List.of())).stream().flatMap(scenario -> scenario.allFaults().stream())
                 .filter(FaultSpec::needsDetection).map(fault -> fault.kind().text() + " " + fault.parameters().get("files"))
                 .distinct()).containsExactlyInAnyOrder("bit-flip member/wal/*.wal", "bit-flip member/snap/*.snap", "wipe *.tmp");
         assertThat(ScenarioFile.parse("again", ScenarioText.of(subject).toString())).isEqualTo(subject);
@@ -174,10 +165,6 @@ class ScenarioDrawTest {
         assertThat(log.scenario().promises().covers("bit-flip")).isTrue();
     }
 
-    private static Duration end(FaultSpec fault) {
-        return fault.trigger().first().plus(fault.duration());
-    }
-
     @Test
     void faults_that_the_promises_do_not_cover_are_not_drawn() {
         ScenarioDraw draw = ScenarioDraw.of(subject("promises: {except: [kill, pause]}"), List.of());
@@ -190,8 +177,10 @@ class ScenarioDrawTest {
     void any_sixteen_seeds_have_a_leader_that_is_cut_off_and_a_crash_of_all_nodes() {
         List<Scenario> all = drawn("");
         for (int first = 0; first + 16 <= SEEDS; first += 16) {
-            assertThat(all.subList(first, first + 16)).flatMap(Scenario::faults)
-                    .anyMatch(fault -> fault.kind() == FaultKind.PARTITION && fault.target() instanceof Target.Leader)
+            assertThat(all.subList(first, first + 16)).flatMap(Scenario::episodes)
+                    .filteredOn(episode -> episode.node() instanceof Target.Leader).flatMap(one -> one.faults().toList())
+                    .anyMatch(fault -> fault.kind() == FaultKind.PARTITION && fault.target().equals(Episode.NODE));
+            assertThat(all.subList(first, first + 16)).flatMap(Scenario::allFaults)
                     .anyMatch(fault -> Set.of(FaultKind.KILL, FaultKind.POWER_CUT).contains(fault.kind())
                             && fault.target() instanceof Target.All);
         }
@@ -220,15 +209,11 @@ class ScenarioDrawTest {
 
     @Test
     void any_two_sweeps_have_every_workload_of_transactions() {
-        List<Scenario> sweeps = with(Move.CRASH_STATES, drawn(""));
+        List<Scenario> sweeps = drawn("").stream().filter(run -> !run.sweep().isZero()).toList();
 
         assertThat(IntStream.range(1, sweeps.size())).isNotEmpty().allSatisfy(second ->
                 assertThat(sweeps.subList(second - 1, second + 1)).flatMap(Scenario::workloads).map(Workload::kind)
                         .contains("txn", "bank", "counter", "list-append", "long-fork"));
-    }
-
-    private static List<Scenario> with(Move move, List<Scenario> runs) {
-        return runs.stream().filter(run -> run.description().contains(move.text())).toList();
     }
 
     @Test
@@ -244,49 +229,33 @@ class ScenarioDrawTest {
     }
 
     @Test
-    void nearly_every_hunt_of_30_runs_has_each_move() {
-        List<Scenario> all = drawn("cluster: {target: etcd}");
-        for (Move move : EnumSet.complementOf(EnumSet.of(Move.OWN_FAULT))) {
-            assertThat(IntStream.range(0, 100).filter(hunt ->
-                    with(move, all.subList(10 * hunt, 10 * hunt + 30)).isEmpty())).as(move.text()).hasSizeLessThan(8);
+    void every_state_meets_every_action() {
+        Map<String, Set<String>> actions = new TreeMap<>();
+        drawn("cluster: {target: etcd}").stream().flatMap(run -> run.episodes().stream()).forEach(episode ->
+                episode.states().forEach(state -> actions.computeIfAbsent(state, none -> new TreeSet<>())
+                        .addAll(List.of(episode.name().replaceFirst(" while .*", "").split(" and ", -1)))));
+        assertThat(actions).containsKeys("stopping", "beginning-log-file", "under-back-pressure")
+                .containsKeys(Stream.of(GeneralState.values()).map(GeneralState::text).toArray(String[]::new))
+                .allSatisfy((state, met) -> assertThat(met).as(state).contains("requests", "kill", "rolling-restart",
+                        "pause", "partition", "partition-one-way", "flapping", "compact", "defragment", "transfer-leader"));
+    }
+
+    @Test
+    void a_node_that_is_to_install_a_snapshot_misses_as_many_writes_as_the_settings_demand() {
+        assertThat(drawn("")).flatMap(Scenario::episodes).flatMap(Episode::states).contains("installing-snapshot");
+        for (Scenario run : drawn("")) {
+            long needed = Stream.of("snapshot-count", "experimental-snapshot-catchup-entries")
+                    .map(run.cluster().flags()::get).mapToLong(Long::parseLong).sum();
+            assertThat(run.episodes()).filteredOn(episode -> episode.states().contains("installing-snapshot"))
+                    .allMatch(episode -> episode.steps(EpisodeStep.Writes.class).anyMatch(step -> step.count() > needed));
         }
-    }
-
-    @Test
-    void each_move_after_the_first_waits_until_the_cluster_has_recovered() {
-        assertThat(with(Move.IO_POINT, drawn(""))).isNotEmpty().allSatisfy(run ->
-                assertThat(run.faults().subList(1, 11)).allMatch(fault -> fault.trigger().awaitsRecovery()));
-    }
-
-    @Test
-    void the_survivor_of_an_io_error_is_left_with_only_the_nodes_that_fell_behind() {
-        Subject store = Subject.of(subject(""), List.of());
-        var setup = new Setup(store, 5, List.of(), false, FaultRecipes.RECIPES, new IoPointDraw(store, IoPoints.NONE));
-        for (int visit = 0; visit < 16; visit++) {
-            List<FaultTimetable.Entry> steps = Move.SURVIVOR_CARRIES_QUORUM.draw(visit, setup).entries();
-            List<FaultTimetable.Entry> minorities = steps.stream()
-                    .filter(step -> step.fault().target().named().count() == 2).toList();
-            FaultTimetable.Entry stale = minorities.get(0);
-
-            assertThat(steps.stream().map(step -> step.fault().target()).distinct().flatMap(Target::named))
-                    .containsExactlyInAnyOrderElementsOf(setup.names());
-            assertThat(minorities.get(1)).isEqualTo(steps.get(steps.size() - 1))
-                    .returns(stale.at() + stale.fault().duration().toMillis(), FaultTimetable.Entry::at);
-        }
-    }
-
-    @Test
-    void a_run_with_an_exclusive_fault_has_no_trigger_that_could_fire_in_it_by_chance() {
-        assertThat(drawn("")).filteredOn(run -> run.faultKinds().contains(FaultKind.DISK_FULL))
-                .flatMap(Scenario::faults).flatMap(fault -> fault.trigger().moment().stream().toList())
-                .map(Moment::name).containsOnly("recovered", "during membership-change", "after membership-change");
     }
 
     @Test
     void a_run_that_looks_for_leaks_is_short_and_leaves_most_nodes_running() {
         assertThat(drawn("")).filteredOn(Scenario::leaks).isNotEmpty().allSatisfy(run -> {
             assertThat(run.duration()).isLessThan(Duration.ofSeconds(15));
-            assertThat(run.faults()).filteredOn(fault -> fault.kind().definition().has(FaultTrait.ENDS_PROCESS))
+            assertThat(run.allFaults()).filteredOn(fault -> fault.kind().definition().has(FaultTrait.ENDS_PROCESS))
                     .hasSizeLessThan(Math.min(2, run.cluster().nodes()));
         });
     }
@@ -311,7 +280,7 @@ class ScenarioDrawTest {
 
     @Test
     void a_light_run_waits_only_for_the_first_call_of_its_load() {
-        assertThat(drawn("")).filteredOn(scenario -> scenario.rate() < 50).flatMap(Scenario::faults).map(FaultSpec::parameters)
+        assertThat(drawn("")).filteredOn(scenario -> scenario.rate() < 50).flatMap(Scenario::allFaults).map(FaultSpec::parameters)
                 .filteredOn(parameters -> "load".equals(parameters.get("during")))
                 .isNotEmpty().allMatch(parameters -> parameters.get("count").equals("1"));
     }
@@ -319,10 +288,10 @@ class ScenarioDrawTest {
     @Test
     void lasting_damage_hits_a_log_that_no_snapshot_covers_on_a_node_that_the_series_does_not_replace() {
         assertThat(drawn(""))
-                .filteredOn(scenario -> scenario.faults().stream().filter(FaultSpec::needsDetection).count() == 2)
+                .filteredOn(scenario -> scenario.allFaults().stream().filter(FaultSpec::needsDetection).count() == 2)
                 .hasSizeGreaterThan(SEEDS / 20).allSatisfy(scenario -> {
-                    List<Target> targets = scenario.faults().stream().map(FaultSpec::target).toList();
-                    assertThat(scenario.faults().get(0).kind()).isEqualTo(FaultKind.BIT_FLIP);
+                    List<Target> targets = scenario.episodes().stream().map(Episode::node).toList();
+                    assertThat(scenario.allFaults().get(0).kind()).isEqualTo(FaultKind.BIT_FLIP);
                     assertThat(scenario.cluster().flags()).containsEntry("snapshot-count", "1000");
                     assertThat(targets).containsOnlyOnce(targets.get(0), targets.get(1));
                 });

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +41,21 @@ class ShrinkCandidatesTest {
     private static Injection injection(FaultKind kind, String node, long atMillis, long endMillis) {
         return new Injection(kind, List.of(node), Map.of(), Duration.ofMillis(atMillis), Duration.ofMillis(endMillis),
                 Optional.of("n1"));
+    }
+
+    @Test
+    void episodes_are_dropped_whole_and_the_one_that_showed_the_violation_is_tried_alone() {
+        Scenario run = ScenarioFile.parse("s", """
+                name: s
+                workloads: [{kind: register}]
+                episodes:
+                  - {name: a, steps: [{kind: pause}]}
+                  - {name: b, steps: [{kind: partition}, {await: just-elected}, {kind: kill}]}
+                  - {name: c, steps: [{kind: kill}]}
+                """);
+        var observed = new Observation(List.of(), Optional.empty(), Optional.empty(), Set.of(), true, OptionalInt.of(2));
+        assertThat(ShrinkCandidates.of(run, observed, List.of())).map(candidate -> candidate.scenario().episodes())
+                .contains(run.episodes().subList(1, 2)).allMatch(run.episodes()::containsAll);
     }
 
     @Test

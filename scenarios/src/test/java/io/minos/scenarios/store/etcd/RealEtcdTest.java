@@ -14,6 +14,7 @@ import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.store.Stores;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,6 +68,30 @@ class RealEtcdTest {
 
         out.getBuffer().setLength(0);
         assertThat(execute("recheck", run.toString())).as(out.toString()).isZero();
+    }
+
+    @Test
+    void an_episode_acts_on_its_sign_and_one_whose_sign_never_comes_makes_the_run_unknown() throws Exception {
+        Path scenario = Files.writeString(directory.resolve("episodes.yaml"), """
+                name: episodes
+                cluster: {target: etcd, nodes: 1, flags: {heartbeat-interval: 20, election-timeout: 100}}
+                workloads: [{kind: register}]
+                duration: 100ms
+                episodes:
+                  - name: crash in a start
+                    steps: [{kind: kill}, {heal: kill}, {await: starting, within: 1m}, {kind: kill, for: 10ms}]
+                  - name: stop
+                    steps: [{kind: rolling-restart, parameters: {waits: false}}, {await: stopping, within: 1m}]
+                  - name: in vain
+                    steps: [{await: defragmenting, within: 10ms}, {kind: kill}]
+                """);
+        Path run = directory.resolve("run");
+        assertThat(execute("run", scenario.toString(), "--out", run.toString())).as(out + "" + err).isEqualTo(2);
+        Judgement judgement = JudgementFile.read(run.resolve("result.json"));
+        assertThat(judgement.reason()).contains("episode 3 was not completed: no sign of defragmenting");
+        assertThat(judgement.effectiveFaults()).map(fault -> fault.kind() + " " + fault.when())
+                .containsExactly("kill episode", "kill starting", "rolling-restart episode");
+        assertThat(run.resolve("report.html")).content(StandardCharsets.UTF_8).contains("n1 is stopping");
     }
 
     @Test

@@ -54,6 +54,16 @@ public final class NodeResources {
         return new ResourceSample.OfNode(node.pid(), processors, figures, missing);
     }
 
+    /** Reads one metric, which is 0 while the node does not list it. Returns nothing if the node does not respond. */
+    public static OptionalLong metric(RunningNode node, Diagnostics profile, String name) {
+        try {
+            return profile.metrics().isEmpty() ? OptionalLong.empty()
+                    : OptionalLong.of(gauge(NodeQueries.ask(node, profile.metrics().get()), name).orElse(0));
+        } catch (IOException notServed) {
+            return OptionalLong.empty();
+        }
+    }
+
     private static Map<String, Long> goroutines(RunningNode node, NodeQuery page) {
         try {
             return goroutines(NodeQueries.ask(node, page));

@@ -40,7 +40,10 @@ public final class TimeLine {
         out.printf(Locale.ROOT, "%s: %s; %d clients %s: %s%n",
                 scenario.name(), nodes, scenario.concurrency(), rate, workloads);
         plan.differences().forEach(out::println);
-        line(out, "0s", "the nodes serve, and the load begins");
+        line(out, scenario.episodes().isEmpty() ? "0s" : "", "the nodes serve, and the load begins");
+        scenario.episodes().forEach(episode -> line(out, "episode", episode.name() + episode.faults()
+                .map(fault -> fault.kind().text()).collect(Collectors.joining(", ", " (", ")")).replace(" ()", "")));
+        if (!scenario.episodes().isEmpty()) line(out, "0s", "the episodes are over");
         faults(out, scenario);
         line(out, YamlText.duration(scenario.duration()), "the load ends; faults are healed, everything is read back and checked");
         experiment(out, scenario);
@@ -67,7 +70,7 @@ public final class TimeLine {
 
     /** How much is broken at a time, when that ends early, and what for. */
     public static void experiment(PrintWriter out, Scenario scenario) {
-        if (!scenario.faults().isEmpty()) {
+        if (!scenario.allFaults().isEmpty()) {
             out.println("  blast radius: " + BlastRadius.of(scenario));
         }
         Experiment experiment = scenario.experiment();

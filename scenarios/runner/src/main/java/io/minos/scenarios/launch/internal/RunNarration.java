@@ -19,8 +19,9 @@ record RunNarration(RunEnvironment environment, Options options, PrintWriter ter
     void begin(String store, List<String> remarks) {
         environment.logInto(options.directory());
         Scenario scenario = options.scenario();
-        terminal.printf(Locale.ROOT, "seed %d, scenario %s, %s, load %s s%n", options.seed(), scenario.name(),
+        terminal.printf(Locale.ROOT, "seed %d, scenario %s, %s, %sload %s s%n", options.seed(), scenario.name(),
                 Quantity.of(scenario.cluster().nodes(), store + " node"),
+                scenario.episodes().isEmpty() ? "" : Quantity.of(scenario.episodes().size(), "episode") + ", then ",
                 YamlText.number(scenario.duration().toMillis() / 1e3));
         remarks.forEach(terminal::println);
     }

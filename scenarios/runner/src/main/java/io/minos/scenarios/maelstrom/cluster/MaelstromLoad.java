@@ -108,7 +108,7 @@ final class MaelstromLoad implements TimedLoad {
      */
     @Override
     public boolean awaitRecovery() throws InterruptedException {
-        if (scenario.faults().isEmpty() || scenario.rate() == 0) {
+        if (scenario.allFaults().isEmpty() || scenario.rate() == 0) {
             return true;
         }
         try {

@@ -62,7 +62,7 @@ public final class RunEvent {
             recordFinalProgram(scenario, facts);
         }
         scenario.checks().forEach(facts.putArray(CheckSelection.NAMED)::add);
-        scenario.faults().forEach(fault -> facts.withArray(CheckSelection.PLANNED_FAULTS).add(fault.kind().text()));
+        scenario.allFaults().forEach(fault -> facts.withArray(CheckSelection.PLANNED_FAULTS).add(fault.kind().text()));
         system.profile().ifPresent(copy -> facts.set(StoreProfile.FIELD, copy));
         return facts.put("started", Instant.now().toString()); // last: the logs' timestamps are matched with the history's clock by it
     }

@@ -422,24 +422,34 @@ accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-k
 
 states:
   just-elected: {from: 'became leader at term'}
-  stopping: {from: 'received signal; shutting down|signal, shutting down', for: 10s}
-  saving-snapshot: {from: 'triggering snapshot|start to snapshot', until: 'saved snapshot', settings: [snapshot-count]}
+  stopping: {from: 'received signal; shutting down|signal, shutting down', for: 10s, by: stop}
+  saving-snapshot: {from: 'triggering snapshot|start to snapshot', until: 'saved snapshot', settings: [snapshot-count], by: load, writes: [snapshot-count]}
   sending-snapshot:
     from: 'sending database snapshot"|start to send database snapshot'
     until: 'sent database snapshot"|failed to send database snapshot|sent out successfully'
     settings: [experimental-snapshot-catchup-entries]
-  receiving-snapshot: {from: 'receiving database snapshot', until: 'received and saved database snapshot'}
-  installing-snapshot: {from: 'applying snapshot', until: '"applied snapshot"|finished applying incoming snapshot'}
+    by: lag
+    writes: [snapshot-count, experimental-snapshot-catchup-entries]
+  receiving-snapshot:
+    from: 'receiving database snapshot'
+    until: 'received and saved database snapshot'
+    by: lag
+    writes: [snapshot-count, experimental-snapshot-catchup-entries]
+  installing-snapshot:
+    from: 'applying snapshot'
+    until: '"applied snapshot"|finished applying incoming snapshot'
+    by: lag
+    writes: [snapshot-count, experimental-snapshot-catchup-entries]
   compacting:
     from: 'compact tree index|store\.index: compact'
     until: 'finished scheduled compaction'
     settings: [experimental-compaction-batch-limit]
   defragmenting: {from: '"starting defragment"|starting to defragment', until: 'finished defragment|failed to defragment'}
   changing-members: {from: '"added member"|"removed member"|"promote member"|membership: (added|removed) member \w+ (?!.*from store)'}
-  beginning-log-file: {from: 'created a new WAL segment|segmented wal file', for: 100ms}
+  beginning-log-file: {from: 'created a new WAL segment|segmented wal file', for: 100ms, by: load, mebibytes: 64, needs: [max-wals]}
   purging-log-file: {from: 'purged.*\.wal\b', for: 100ms, settings: [max-wals]}
   purging-snapshot: {from: 'purged.*\.snap\b', for: 100ms, settings: [max-snapshots]}
-  under-back-pressure: {from: 'buffer is full', for: 100ms}
+  under-back-pressure: {from: 'buffer is full', for: 100ms, by: stall, writes: [600]}
   campaigning: {from: 'is starting a new election', for: 100ms, settings: [election-timeout, pre-vote]}
   comparing-hashes: {from: 'finished peer corruption check.*checked":[1-9]', for: 100ms, settings: [experimental-corrupt-check-time]}
   comparing-compaction-hashes:

@@ -28,6 +28,7 @@ settings:
     - client.purge: ['', '', true]
     - jetstream.key: ['', '', '', '', minos, minos]
       jetstream.cipher: ['', '', '', '', chachapoly, aes]
+    - cluster.write_deadline: ['', 500ms]
     - cluster.pool_size: ['', -1]
 
 circumstances:
@@ -61,9 +62,10 @@ accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-k
 
 states:
   just-elected: {from: 'new stream leader for'}
-  stopping: {from: 'Initiating Shutdown', for: 10s}
+  stopping: {from: 'Initiating Shutdown', for: 10s, by: stop}
   without-quorum: {from: 'has NO quorum'}
   # Without debug logging, a server logs only the end of a catch-up.
-  ending-catch-up: {from: 'Catchup for stream .* complete'}
-  saving-metadata: {from: 'Metalayer blocking snapshot starting', until: 'Metalayer blocking snapshot took'}
-  under-back-pressure: {from: 'Slow Consumer Detected'}
+  ending-catch-up: {from: 'Catchup for stream .* complete', by: lag, mebibytes: 9}
+  saving-metadata: {from: 'Metalayer blocking snapshot starting', until: 'Metalayer blocking snapshot took', by: stop}
+  under-back-pressure: {from: 'Slow Consumer Detected', by: stall, mebibytes: 24, needs: [cluster.write_deadline]}
+  beginning-block: {file: 'streams/KV_[^/]*/msgs/\d+\.blk$', for: 200ms, by: load, mebibytes: 9}

@@ -53,6 +53,6 @@ terms:
 accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, text-keys, unicode-keys, repeated-values, repeated-keys, 1MiB-values, 1KiB-keys]
 
 states:
-  sending-snapshot: {from: 'Starting BGSAVE for SYNC', until: 'Synchronization with replica .* succeeded'}
-  installing-snapshot: {from: 'REPLICA sync: receiving', until: 'REPLICA sync: Finished with success'}
+  sending-snapshot: {from: 'Starting BGSAVE for SYNC', until: 'Synchronization with replica .* succeeded', by: lag, writes: [400], needs: [repl-backlog-size]}
+  installing-snapshot: {from: 'REPLICA sync: receiving', until: 'REPLICA sync: Finished with success', by: lag, writes: [400], needs: [repl-backlog-size]}
   rewriting-log: {from: 'Background append only file rewriting started', until: 'Background AOF rewrite (finished|terminated)'}

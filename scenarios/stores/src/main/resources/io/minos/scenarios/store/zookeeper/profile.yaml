@@ -124,8 +124,8 @@ accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-k
 states:
   just-elected: {from: 'Peer state changed: leading - discovery', until: 'Peer state changed: leading - broadcast'}
   catching-up: {from: 'Getting a diff', until: 'Peer state changed: following - broadcast'}
-  installing-snapshot: {from: 'Getting a snapshot', until: 'Peer state changed: following - broadcast'}
+  installing-snapshot: {from: 'Getting a snapshot', until: 'Peer state changed: following - broadcast', by: lag, writes: [commitLogCount, snapCount]}
   truncating-log: {from: 'Truncating log', until: 'Peer state changed: following - broadcast'}
-  sending-snapshot: {from: 'Sending snapshot', for: 100ms}
-  saving-snapshot: {from: 'Snapshotting: ', until: 'Snapshot taken in'}
-  beginning-log-file: {from: 'Creating new log file', for: 100ms}
+  sending-snapshot: {from: 'Sending snapshot', for: 100ms, by: lag, writes: [commitLogCount, snapCount]}
+  saving-snapshot: {from: 'Snapshotting: ', until: 'Snapshot taken in', by: load, writes: [snapCount]}
+  beginning-log-file: {from: 'Creating new log file', for: 100ms, by: load, writes: [snapCount]}

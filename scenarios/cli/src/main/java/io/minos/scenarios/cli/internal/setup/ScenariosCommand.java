@@ -31,7 +31,7 @@ public final class ScenariosCommand extends Subcommand {
     }
 
     private static void print(PrintWriter out, Scenario scenario) {
-        String faults = scenario.faults().stream().map(FaultSpec::kind).map(kind -> kind.text()).distinct().collect(Collectors.joining(", "));
+        String faults = scenario.allFaults().stream().map(FaultSpec::kind).map(kind -> kind.text()).distinct().collect(Collectors.joining(", "));
         out.printf(Locale.ROOT, "%-14s %3d s  %s%n", scenario.name(), scenario.duration().toSeconds(), scenario.description());
         out.printf(Locale.ROOT, "%-14s        faults: %s%n", "", faults.isEmpty() ? "none" : faults);
     }

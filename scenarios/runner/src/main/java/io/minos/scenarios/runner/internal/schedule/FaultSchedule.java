@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * thread, except those that wait for an event: each of these has its own, since it must come within milliseconds, also
  * while the fault that causes the event is still being injected.
  */
-public final class FaultSchedule {
+public final class FaultSchedule implements RunningFaults {
     private static final Duration POLL = Duration.ofMillis(50);
     /** A thread with a sensor spends its time waiting for that, and rests only while its fault is not due. */
     private static final Duration POLL_WITH_SENSOR = Duration.ofMillis(10);
@@ -136,17 +136,17 @@ public final class FaultSchedule {
         return lanes.stream().anyMatch(lane -> lane.pending);
     }
 
-    /** Returns whether a fault is being injected, is in force or is being healed. */
+    @Override
     public boolean hasFault() {
         return lanes.stream().anyMatch(lane -> lane.inForce || lane.faults.isInjecting());
     }
 
-    /** Returns whether the next fault waits until every node serves. */
+    @Override
     public boolean awaitsRecovery() {
         return timed.awaitsRecovery;
     }
 
-    /** Heals everything now, whatever is under way, and injects nothing more. */
+    @Override
     public void abort() {
         ended = true;
         lanes.forEach(lane -> lane.faults.stop());

@@ -1,0 +1,20 @@
+package io.minos.scenarios.runner.internal.episode;
+
+import java.util.OptionalDouble;
+
+/** The clients' part in episodes. The defaults are for a load that Minos does not generate. Thread-safe. */
+public interface EpisodeClients {
+    /** Returns how many writes have been acknowledged so far. */
+    long writes();
+
+    /** Sets the rate of the workloads that write, which may be zero. Empty restores the scenario's rate. */
+    default void pace(OptionalDouble perSecond) {}
+
+    /** Sends one large value through a node, and returns how many bytes the node took. */
+    default int pad(String node) {
+        return 0;
+    }
+
+    /** Reads some keys that were written during the episode, through a node. */
+    default void readBack(String node) {}
+}

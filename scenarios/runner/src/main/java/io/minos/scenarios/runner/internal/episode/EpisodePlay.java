@@ -1,0 +1,235 @@
+package io.minos.scenarios.runner.internal.episode;
+
+import io.minos.checker.internal.state.GeneralState;
+import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.fault.Trigger;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.scenarios.scenario.YamlText;
+import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.internal.EpisodeStep;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** Carries out the steps of one episode, on one thread. */
+final class EpisodePlay {
+    private static final long POLL_MILLIS = 2;
+    private static final long QUERY_MILLIS = 20;
+    private static final Duration TARGET_WITHIN = Duration.ofSeconds(30);
+    private static final Duration OPTIONAL_TARGET_WITHIN = Duration.ofSeconds(1);
+    /** A longer injection or heal may need the heal of another fault, so the episode goes on beside it. */
+    private static final Duration STEP_WITHIN = Duration.ofSeconds(5);
+    /** A heal may restart every node and free a disk; each of its steps has a deadline of its own. */
+    private static final Duration HEALED_WITHIN = Duration.ofMinutes(10);
+    /** At this many operations a second for each write that is due, one write comes alone, and hundreds in a burst. */
+    private static final double RATE_PER_WRITE = 20;
+
+    /** A step has not come about, so the later steps are pointless. */
+    static final class Missed extends Exception {
+        private static final long serialVersionUID = 1;
+
+        Missed(String why) {
+            super(why);
+        }
+    }
+
+    private final Episode episode;
+    private final EpisodeStage stage;
+    private final DeclaredSigns declared;
+    private final RandomGenerator random;
+    private final BooleanSupplier aborted;
+    private final List<EpisodeFault> faults = new ArrayList<>();
+    private final List<PlayedEpisode.Sighting> signs = new ArrayList<>();
+    private Optional<String> leader = Optional.empty();
+    private String node = "";
+    private String state = "";
+    private OptionalDouble pace = OptionalDouble.empty();
+
+    EpisodePlay(Episode episode, EpisodeStage stage, DeclaredSigns declared, RandomGenerator random,
+            BooleanSupplier aborted) {
+        this.episode = episode;
+        this.stage = stage;
+        this.declared = declared;
+        this.random = random;
+        this.aborted = aborted;
+    }
+
+    List<PlayedEpisode.Sighting> signs() {
+        return signs;
+    }
+
+    String node() {
+        return node;
+    }
+
+    /** Returns when all the episode's faults are healed, however its steps have ended. */
+    void perform() throws Missed {
+        try {
+            chooseNode();
+            Deque<EpisodeStep> steps = new ArrayDeque<>(episode.steps());
+            while (!steps.isEmpty()) {
+                require(true, "");
+                EpisodeStep step = steps.remove();
+                if (step instanceof EpisodeStep.Await await) {
+                    await(await, new EpisodeStep.Wait(Duration.ZERO));
+                } else if (steps.peek() instanceof EpisodeStep.Await await) {
+                    steps.remove();
+                    await(await, step);
+                } else {
+                    perform(step, Optional.empty());
+                }
+            }
+        } finally {
+            stage.clients().pace(OptionalDouble.empty());
+            healAll();
+        }
+    }
+
+    private void chooseNode() throws Missed {
+        require(until(TARGET_WITHIN, QUERY_MILLIS, () -> {
+            leader = stage.leader();
+            return leader.isPresent() || !episode.node().needsLeader();
+        }), "no node was the leader");
+        List<String> tier = stage.tierOf(episode.node().named().findFirst().or(() -> leader).orElse(""));
+        try {
+            node = episode.node().choose(tier, leader, random).get(0);
+        } catch (IllegalStateException e) {
+            throw new Missed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** @param sign is present if the next step waits for a sign, which then also ends this step */
+    private void perform(EpisodeStep step, Optional<BooleanSupplier> sign) throws Missed {
+        BooleanSupplier shown = sign.orElse(() -> false);
+        if (step instanceof EpisodeStep.Inject inject) {
+            EpisodeFault fault = inject(inject.fault());
+            if (sign.isEmpty()) settle(fault::isInjected);
+        } else if (step instanceof EpisodeStep.Heal heal) {
+            List<EpisodeFault> due = heal.kind().map(kind -> faults.stream()
+                    .filter(fault -> fault.kind() == kind && !fault.isReleased()).limit(1).toList()).orElse(faults);
+            due.forEach(EpisodeFault::release);
+            if (sign.isEmpty() && heal.kind().isEmpty()) {
+                healAll();
+                state = "";
+            } else if (sign.isEmpty()) {
+                settle(() -> due.stream().allMatch(EpisodeFault::isHealed));
+            }
+        } else if (step instanceof EpisodeStep.Wait wait) {
+            until(wait.time(), POLL_MILLIS, shown);
+        } else if (step instanceof EpisodeStep.Writes writes) {
+            long goal = stage.clients().writes() + writes.count();
+            stage.clients().pace(OptionalDouble.of(RATE_PER_WRITE * writes.count()));
+            boolean done = until(writes.within(), POLL_MILLIS,
+                    () -> shown.getAsBoolean() || stage.clients().writes() >= goal);
+            stage.clients().pace(pace);
+            require(done || episode.optional(), "fewer than " + writes.count() + " writes were acknowledged in time");
+        } else if (step instanceof EpisodeStep.Padding padding) {
+            require(pad(padding, shown) || episode.optional(), "the store did not take the padding in time");
+        } else if (step instanceof EpisodeStep.Pacing pacing) {
+            pace = pacing.paused() ? OptionalDouble.of(0) : OptionalDouble.empty();
+            stage.clients().pace(pace);
+        }
+    }
+
+    private void settle(BooleanSupplier done) {
+        boolean isAlone = faults.stream().filter(fault -> !fault.isHealed()).count() < 2;
+        until(isAlone ? HEALED_WITHIN : STEP_WITHIN, POLL_MILLIS, done);
+    }
+
+    private EpisodeFault inject(FaultSpec written) throws Missed {
+        Target target = written.target();
+        if (Episode.ROLES.contains(target)) {
+            require(!nodes(target).isEmpty(), node + " has no peer");
+            target = new Target.Named(nodes(target));
+        }
+        var spec = new FaultSpec(written.kind(), target, written.parameters(),
+                new Trigger.When(new Moment.InEpisode(state), written.trigger()), written.duration(), episode.optional());
+        require(until(episode.optional() ? OPTIONAL_TARGET_WITHIN : TARGET_WITHIN, QUERY_MILLIS,
+                () -> stage.faults().hasTarget(spec)), spec.kind().text() + " found no target");
+        state = "";
+        faults.add(new EpisodeFault(spec, stage));
+        return faults.get(faults.size() - 1);
+    }
+
+    private boolean pad(EpisodeStep.Padding padding, BooleanSupplier shown) {
+        String through = Stream.concat(leader.stream(), stage.cluster().nodes().stream())
+                .filter(one -> stage.cluster().nodes().contains(one) && !isAway(one)).findFirst()
+                .orElse(stage.cluster().nodes().get(0));
+        var left = new AtomicLong(padding.bytes());
+        return until(padding.within(), POLL_MILLIS,
+                () -> left.addAndGet(-stage.clients().pad(through)) <= 0 || shown.getAsBoolean());
+    }
+
+    /** The sensor is set before the cause begins, because a short state may be over when the cause returns. */
+    private void await(EpisodeStep.Await step, EpisodeStep cause) throws Missed {
+        List<String> among = nodes(step.among());
+        Optional<GeneralState> general = GeneralState.named(step.state());
+        int before = signs.size();
+        try (StateSensor sensor = declared.sensor(step, among)
+                .or(() -> general.map(new GeneralSigns(stage, faults, leader, among)::sensor))
+                .orElseThrow(() -> new Missed("this store has no sign for " + step.state()))) {
+            BooleanSupplier shown = () -> {
+                if (signs.size() == before) {
+                    sensor.look().ifPresent(sign -> signs.add(new PlayedEpisode.Sighting(step.state(), sign.node(),
+                            sign.detail(), stage.historyNanos().getAsLong())));
+                }
+                return signs.size() > before;
+            };
+            perform(cause, Optional.of(shown));
+            require(until(step.within(), POLL_MILLIS, shown),
+                    "no sign of " + step.state() + " came within " + YamlText.duration(step.within()));
+        }
+        node = signs.get(before).node();
+        state = step.state();
+        if (general.equals(Optional.of(GeneralState.JUST_ELECTED))) leader = Optional.of(node);
+    }
+
+    private List<String> nodes(Target role) {
+        List<String> tier = stage.tierOf(node);
+        if (role.equals(Episode.NODE)) return List.of(node);
+        return role instanceof Target.All ? tier : tier.stream().filter(other -> !other.equals(node))
+                .sorted(Comparator.comparing(this::isAway).thenComparing(other -> !leader.equals(Optional.of(other))))
+                .limit(role.equals(Episode.PEER) ? 1 : tier.size()).toList();
+    }
+
+    private boolean isAway(String one) {
+        return faults.stream().anyMatch(fault -> fault.isOutageOf(one) && !fault.isHealed());
+    }
+
+    private void healAll() {
+        BooleanSupplier healed = () -> faults.stream().allMatch(EpisodeFault::isHealed);
+        faults.forEach(EpisodeFault::release);
+        until(HEALED_WITHIN, POLL_MILLIS, healed);
+        faults.forEach(EpisodeFault::healNow);
+        if (!Deadline.await(HEALED_WITHIN, healed)) {
+            throw new IllegalStateException("the faults were not healed within " + HEALED_WITHIN.toSeconds() + " s");
+        }
+        stage.faults().healAll(); // This repeats a heal that has failed because of another fault.
+    }
+
+    private void require(boolean holds, String otherwise) throws Missed {
+        if (aborted.getAsBoolean()) throw new Missed("the load was ended");
+        if (!holds) throw new Missed(otherwise);
+    }
+
+    /** Returns whether the condition has come to hold, before the time was over or the load was ended. */
+    boolean until(Duration within, long restMillis, BooleanSupplier condition) {
+        long end = System.nanoTime() + within.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (aborted.getAsBoolean() || System.nanoTime() - end >= 0 || !Deadline.pause(restMillis)) return false;
+        }
+        return true;
+    }
+}

@@ -1,0 +1,104 @@
+package io.minos.scenarios.runner.internal.episode;
+
+import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
+import io.minos.checker.internal.shape.Shapes;
+import io.minos.client.operation.Operation;
+import io.minos.client.operation.Store;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.scenarios.cluster.SystemUnderTest;
+import io.minos.scenarios.runner.internal.recovery.ProbeClient;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.Workload;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Lets episodes steer a generated load, which reports its responses here and asks for its rate. Thread-safe. */
+public final class SteeredClients implements EpisodeClients, AutoCloseable {
+    /** No workload reads or watches this key. */
+    private static final String PADDED = "minos/padding";
+    private static final int PADDING_BYTES_MIN = 64;
+    private static final int PADDING_BYTES_MAX = 512 << 10;
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final int KEYS_READ_BACK = 8;
+
+    private final SystemUnderTest system;
+    private final ProbeClient probes;
+    private final List<String> registers;
+    private final AtomicLong writes = new AtomicLong();
+    private final Set<String> written = ConcurrentHashMap.newKeySet();
+    private final Map<String, Store> connections = new ConcurrentHashMap<>();
+    private volatile OptionalDouble pace = OptionalDouble.empty();
+    private volatile String padding = "";
+
+    public SteeredClients(Scenario scenario, SystemUnderTest system, ProbeClient probes) {
+        this.system = system;
+        this.probes = probes;
+        registers = scenario.workloads(Workload.Register.class).map(Workload.Register::prefix).toList();
+    }
+
+    public void acknowledged(Action request) {
+        if (request.readOnly()) return;
+        writes.incrementAndGet();
+        if (written.size() < KEYS_READ_BACK && request instanceof Action.OfKey one
+                && registers.stream().anyMatch(one.key()::startsWith)) {
+            written.add(one.key());
+        }
+    }
+
+    public OptionalDouble rate() {
+        return pace;
+    }
+
+    @Override
+    public long writes() {
+        return writes.get();
+    }
+
+    @Override
+    public void pace(OptionalDouble perSecond) {
+        pace = perSecond;
+    }
+
+    /** A store that keeps old revisions gets a compare-and-set that fails, which fills its log and not its quota. */
+    @Override
+    public int pad(String node) {
+        if (padding.isEmpty()) {
+            int accepted = system.capability(Shapes.class).map(Shapes::valueBytes).orElse(0);
+            padding = new SplittableRandom(0)
+                    .ints(Math.max(PADDING_BYTES_MIN, Math.min(PADDING_BYTES_MAX, accepted)), 'a', 'z' + 1)
+                    .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
+        }
+        Operation request = Operation.request(system.answers(F.READ_AT) ? new Action.Cas(PADDED, "never", padding)
+                : new Action.Write(PADDED, padding));
+        if (system.answers(request) && connections.computeIfAbsent(node, to -> system.connectDirectly(to, TIMEOUT))
+                .perform(request).join().success().isPresent()) {
+            return padding.length();
+        }
+        close();
+        Deadline.pause(ProbeClient.REST_MILLIS);
+        return 0;
+    }
+
+    @Override
+    public void readBack(String node) {
+        close();
+        for (String key : List.copyOf(written)) {
+            if (probes.askDirectly(node, Operation.request(new Action.Read(key))).isEmpty()) break;
+        }
+        written.clear();
+        probes.hangUp();
+    }
+
+    @Override
+    public void close() {
+        connections.values().forEach(Store::disconnect);
+        connections.clear();
+    }
+}
