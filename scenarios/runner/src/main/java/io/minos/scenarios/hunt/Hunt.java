@@ -31,19 +31,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs drawn runs, and shrinks what they find. A run is judged while the next one starts, and shrinking has the
- * machine to itself. One thread calls {@link #perform}; any other may call {@link #status} and {@link #stop}.
+ * Performs drawn runs, and shrinks what they find. A run is judged while the next one starts, and shrinking takes the
+ * place of one cluster. One thread calls {@link #perform}; any other may call {@link #status} and {@link #stop}.
  */
 public final class Hunt implements AutoCloseable {
     /** The seed of a run that prepares the hunt. */
@@ -84,6 +88,8 @@ public final class Hunt implements AutoCloseable {
         }
     }
 
+    private record OpenShrinking(HuntFinding finding, Path out, CompletableFuture<ShrinkOutput> output) {}
+
     private final HuntDirectory directory;
     /** Gets a permit whenever an open run changes, or the hunt is stopped. */
     private final Semaphore news = new Semaphore(0);
@@ -103,7 +109,7 @@ public final class Hunt implements AutoCloseable {
     private final List<OpenRun> open = new ArrayList<>();
     private int failuresInARow;
     private boolean foundNew;
-    private @Nullable HuntFinding findingUnderWay;
+    private @Nullable OpenShrinking shrinking;
     private long markNanos;
 
     Hunt(HuntDirectory directory, HuntRunner runner, HuntLimits limits, Consumer<String> console, Timing timing) {
@@ -246,6 +252,16 @@ public final class Hunt implements AutoCloseable {
         if (jobs < 1) {
             throw new IllegalArgumentException("jobs must be positive: " + jobs);
         }
+        return perform(running -> running < jobs);
+    }
+
+    /** Does the same with as many clusters as the free processors allow. */
+    public Optional<HuntResult> performOnFreeProcessors() throws IOException, InterruptedException {
+        return perform(FreeProcessors.ofThisMachine());
+    }
+
+    /** @param jobs says whether a cluster may start beside so many others */
+    private Optional<HuntResult> perform(IntPredicate jobs) throws IOException, InterruptedException {
         lock.lock();
         try {
             for (long seed : directory.unrecorded()) {
@@ -272,19 +288,20 @@ public final class Hunt implements AutoCloseable {
     }
 
     /** Returns why the hunt ended. */
-    private String hunt(int jobs) throws IOException, InterruptedException {
+    private String hunt(IntPredicate jobs) throws IOException, InterruptedException {
         Set<Long> tried = new HashSet<>();
         while (!stopped) {
             recordEndedRuns();
-            if (open.isEmpty()) {
-                shrinkFindings();
-            }
+            recordShrinking();
             Optional<String> over = whyOver();
             OptionalLong seed = nextSeed(tried);
-            if (over.isEmpty() && seed.isPresent() && hasRoom(jobs) && shrinkBudget().isEmpty()) {
+            Optional<Duration> budget = shrinkBudget();
+            if (budget.isPresent() && jobs.test(open.size())) {
+                shrink(directory.state().unshrunk().get(0), budget.get());
+            } else if (over.isEmpty() && seed.isPresent() && budget.isEmpty() && hasRoom(jobs)) {
                 tried.add(seed.getAsLong());
                 begin(seed.getAsLong());
-            } else if (open.isEmpty()) {
+            } else if (open.isEmpty() && shrinking == null) {
                 return over.orElse("The hunt has done its runs.");
             } else {
                 awaitNews();
@@ -297,16 +314,16 @@ public final class Hunt implements AutoCloseable {
      * Each job has one cluster and at most one more run that is being judged, which bounds the memory. With
      * {@code --fail-fast} a job waits for the verdict, or the hunt would end a whole run later.
      */
-    private boolean hasRoom(int jobs) {
-        return open.stream().filter(run -> run.hasNodes).count() < jobs
-                && open.size() < (limits.failFast() ? jobs : 2 * jobs);
+    private boolean hasRoom(IntPredicate jobs) {
+        int clusters = (int) open.stream().filter(run -> run.hasNodes || limits.failFast()).count();
+        return jobs.test(Math.max(clusters, open.size() / 2) + (shrinking == null ? 0 : 1));
     }
 
-    /** Every open run has a deadline, so news will come. */
+    /** Processors may also become free without any news. */
     private void awaitNews() throws InterruptedException {
         lock.unlock();
         try {
-            news.acquire();
+            if (news.tryAcquire(1, TimeUnit.SECONDS)) news.drainPermits();
         } finally {
             lock.lock();
         }
@@ -440,40 +457,44 @@ public final class Hunt implements AutoCloseable {
         }
     }
 
-    private void shrinkFindings() throws IOException, InterruptedException {
-        for (var budget = shrinkBudget(); !stopped && !stuck && budget.isPresent(); budget = shrinkBudget()) {
-            shrink(directory.state().unshrunk().get(0), budget.get());
-        }
-    }
-
     /** Returns the time for the next finding; empty if none is to be shrunk now. */
     private Optional<Duration> shrinkBudget() {
         HuntState hunt = directory.state();
-        return limits.shrinkBudget(hunt).filter(budget -> !hunt.unshrunk().isEmpty());
+        return limits.shrinkBudget(hunt).filter(budget -> shrinking == null && !stuck && !hunt.unshrunk().isEmpty());
     }
 
-    private void shrink(HuntFinding finding, Duration budget) throws IOException, InterruptedException {
+    private void shrink(HuntFinding finding, Duration budget) throws IOException {
         console.accept(HuntText.shrinking(finding, budget));
         Path out = directory.beginShrinking(finding);
         Path run = directory.place(finding.firstRun().seed());
-        findingUnderWay = finding;
+        DeadlineThread<ShrinkOutput> step = start("hunt-shrink", () -> runner.shrink(run, finding.symptom(), out, budget));
+        var output = new CompletableFuture<ShrinkOutput>();
+        shrinking = new OpenShrinking(finding, out, output);
+        Daemons.start("hunt-deadline", () -> {
+            try {
+                output.complete(await(step, budget));
+            } catch (ExecutionException | InterruptedException e) {
+                output.completeExceptionally(Objects.requireNonNullElse(e.getCause(), e));
+            }
+            news.release();
+        });
+    }
+
+    private void recordShrinking() throws IOException, InterruptedException {
+        if (shrinking == null || !shrinking.output().isDone()) return;
+        HuntFinding finding = shrinking.finding();
+        Path out = shrinking.out();
         ShrinkOutput output;
         try {
-            output = awaitUnlocked(start("hunt-shrink",
-                    () -> runner.shrink(run, finding.symptom(), out, budget)), budget);
-        } catch (ExecutionException e) {
+            output = shrinking.output().get();
+        } catch (ExecutionException | CancellationException e) {
             Throwable failure = Objects.requireNonNullElse(e.getCause(), e);
-            if (!stopped) {
-                writeFailure(failure, out);
-            }
+            writeFailure(failure, out);
             output = new ShrinkOutput(
                     "It could not be shrunk: " + Passwords.masked(String.valueOf(failure.getMessage())),
                     Map.of("failure", out.resolve(CampaignDirectory.FAILURE)));
         }
-        if (stopped) {
-            return;
-        }
-        findingUnderWay = null;
+        shrinking = null;
         addEffort(HuntEffort.ofPhase("shrinking", since(markNanos)));
         Map<String, String> files = new LinkedHashMap<>();
         output.files().forEach((title, file) -> files.put(title, out.relativize(file).toString()));
@@ -500,22 +521,13 @@ public final class Hunt implements AutoCloseable {
         }
     }
 
-    private <T> T awaitUnlocked(DeadlineThread<T> step, Duration expected)
-            throws ExecutionException, InterruptedException {
-        lock.unlock();
-        try {
-            return await(step, expected);
-        } finally {
-            lock.lock();
-        }
-    }
-
     private Duration since(long nanos) {
         return Duration.ofNanos(timing.nanos().getAsLong() - nanos);
     }
 
     /** Returns the time since the last step ended, so that all of the hunt's time is some step's. */
     private Duration sinceMark() {
+        if (shrinking != null) return Duration.ZERO; // The shrinking has a budget, so it gets the time that it shares.
         long before = markNanos;
         markNanos = timing.nanos().getAsLong();
         return Duration.ofNanos(markNanos - before);
@@ -535,8 +547,8 @@ public final class Hunt implements AutoCloseable {
             for (OpenRun run : unjudged) {
                 directory.discard(run.seed);
             }
-            if (findingUnderWay != null) {
-                FileTrees.delete(directory.place(findingUnderWay));
+            if (shrinking != null) {
+                FileTrees.delete(directory.place(shrinking.finding()));
             }
         } finally {
             lock.unlock();

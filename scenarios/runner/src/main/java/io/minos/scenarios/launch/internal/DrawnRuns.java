@@ -3,6 +3,7 @@ package io.minos.scenarios.launch.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Verdict;
@@ -61,6 +62,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -96,7 +98,7 @@ public final class DrawnRuns implements HuntRunner {
     private final long createdNanos = System.nanoTime();
     private volatile ScenarioDraw draw;
     private Optional<Path> previous = Optional.empty();
-    private int jobs = 1;
+    private OptionalInt jobs = OptionalInt.empty();
     private BooleanSupplier isTimeUp = () -> false;
 
     private DrawnRuns(RunEnvironment environment, Scenario subject, List<Integer> nodeCounts,
@@ -303,6 +305,12 @@ public final class DrawnRuns implements HuntRunner {
                 .ifPresent(result -> speed.observe(JudgementFile.read(result).performance()));
     }
 
+    /** A user's store or commands may use fixed ports and files, and a hunt that fails fast wants its first verdict. */
+    private boolean canShareMachine() {
+        return !failFast && !usesOtherHosts() && nodeCounts.isEmpty()
+                && StoreProfile.bundled(subject.cluster().target().split(":", 2)[0]).isPresent();
+    }
+
     /** The ports, files and packet filters of other hosts belong to one run until its very end. */
     private boolean usesOtherHosts() {
         return subject.cluster().hosts().filter(hosts -> !hosts.areNamespaces()).isPresent();
@@ -321,7 +329,7 @@ public final class DrawnRuns implements HuntRunner {
             throw new ScenarioException(option + " needs nodes on this machine, since a fault on a host would hit "
                     + "every cluster there; leave it out, and give each shard its own hosts");
         }
-        jobs = count;
+        jobs = OptionalInt.of(count);
         return this;
     }
 
@@ -375,7 +383,7 @@ public final class DrawnRuns implements HuntRunner {
             hunt.countStartUp(Duration.ofNanos(System.nanoTime() - createdNanos));
             isTimeUp = hunt::isTimeUp;
             learnIoPoints(hunt, store, directory, line -> print(line, terminal));
-            result = hunt.perform(jobs);
+            result = jobs.isEmpty() && canShareMachine() ? hunt.performOnFreeProcessors() : hunt.perform(jobs.orElse(1));
         }
         result.ifPresent(ended -> concluded(ended, terminal));
         return result.orElse(new HuntResult(ExitCodes.HARNESS_FAILED, List.of()));

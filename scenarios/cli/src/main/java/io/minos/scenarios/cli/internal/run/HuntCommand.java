@@ -63,10 +63,10 @@ public final class HuntCommand extends StoreCommand {
     @Option(names = "--runs", paramLabel = "N", description = "Stop after this many runs, summed over all invocations.")
     private @Nullable Integer runs;
 
-    @Option(names = "--jobs", paramLabel = "N", defaultValue = "1",
+    @Option(names = "--jobs", paramLabel = "N",
             description = "Run this many clusters at once, up to 32. Allow about two processors for each "
-                    + "(default: ${DEFAULT-VALUE}).")
-    private int jobs;
+                    + "(default: 1, and for a built-in --target one more while a processor is idle).")
+    private @Nullable Integer jobs;
 
     @Option(names = "--out", paramLabel = "DIR",
             description = "Hunt directory: new, empty, or that of the hunt to resume (default: runs/<time>-hunt). "
@@ -129,7 +129,8 @@ public final class HuntCommand extends StoreCommand {
         var drawn = DrawnRuns.of(new CommandLineEnvironment(baseline.read()), Optional.ofNullable(file), targets,
                 Overrides.none().setting(set.values())
                         .on(Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text))),
-                avoidKnownBugs, failFast).jobs(jobs);
+                avoidKnownBugs, failFast);
+        if (jobs != null) drawn.jobs(jobs);
         if (dryRun) {
             Optional.ofNullable(out).ifPresent(given -> drawn.useIoPoints(CampaignRuns.directory(given, part)));
             long first = Hunt.seeds(seed != null ? seed : RunRequest.freshSeed(), part).findFirst().orElseThrow();

@@ -1,0 +1,48 @@
+package io.minos.scenarios.hunt;
+
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.function.DoubleSupplier;
+import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
+
+/** Lets a hunt start a further cluster when most of a processor has been idle for a while. For one thread. */
+final class FreeProcessors implements IntPredicate {
+    /** A new cluster has begun its load by then. */
+    private static final long WINDOW_NANOS = Duration.ofSeconds(6).toNanos();
+    private static final long HEAP_PER_CLUSTER = 1L << 30;
+    private static final double IDLE_MIN = 0.75;
+    private static final int CLUSTERS_MAX = 32;
+
+    private final int clustersMax;
+    private final DoubleSupplier idle;
+    private final LongSupplier nanos;
+    private long sinceNanos;
+
+    /** @param idle returns how many processors have been idle since its last call */
+    FreeProcessors(int clustersMax, DoubleSupplier idle, LongSupplier nanos) {
+        this.clustersMax = clustersMax;
+        this.idle = idle;
+        this.nanos = nanos;
+        sinceNanos = nanos.getAsLong();
+    }
+
+    static FreeProcessors ofThisMachine() {
+        int processors = Runtime.getRuntime().availableProcessors();
+        long byHeap = Runtime.getRuntime().maxMemory() / HEAP_PER_CLUSTER;
+        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        return new FreeProcessors((int) Math.min(CLUSTERS_MAX, Math.min(2L * processors, byHeap)), () -> {
+            double load = system.getCpuLoad();
+            return load < 0 ? 0 : processors * (1 - load);
+        }, System::nanoTime);
+    }
+
+    @Override
+    public boolean test(int running) {
+        if (running > 0 && nanos.getAsLong() - sinceNanos < WINDOW_NANOS) return false;
+        sinceNanos = nanos.getAsLong();
+        double free = idle.getAsDouble();
+        return running == 0 || (running < clustersMax && free >= IDLE_MIN);
+    }
+}

@@ -1,0 +1,25 @@
+package io.minos.scenarios.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class FreeProcessorsTest {
+    private long seconds;
+    private double idle = 2;
+    private final FreeProcessors jobs = new FreeProcessors(3, () -> idle, () -> seconds * 1_000_000_000);
+
+    @Test
+    void a_further_cluster_starts_only_after_the_last_one_has_left_a_processor_idle() {
+        assertThat(jobs.test(0)).isTrue();
+        assertThat(jobs.test(1)).as("before its load is known").isFalse();
+        seconds += 10;
+        assertThat(jobs.test(1)).isTrue();
+        seconds += 10;
+        assertThat(jobs.test(3)).as("at the limit").isFalse();
+        seconds += 10;
+        idle = 0.3;
+        assertThat(jobs.test(1)).isFalse();
+        assertThat(jobs.test(0)).isTrue();
+    }
+}
