@@ -22,9 +22,10 @@ settings:
     - sync_interval: [always, always, 1s, '']
     - bucket.history: [1, 1, 5, 64]
     - bucket.allow_direct: [true, true, false]
-    # Only a full block is compressed, and the usual one holds 4 MB.
-    - bucket.compression: ['', '', '', true]
-      bucket.small_blocks: ['', true, true, true]
+    # Only a full block is compressed, and the usual one holds 4 MB. Compression is rare, since a crash then often
+    # ends the run with nats-compressed-crash.
+    - bucket.compression: ['', '', '', '', '', '', '', true]
+      bucket.small_blocks: ['', '', '', true, true, true, true, true]
     - client.purge: ['', '', true]
     - jetstream.key: ['', '', '', '', minos, minos]
       jetstream.cipher: ['', '', '', '', chachapoly, aes]
