@@ -201,7 +201,7 @@ public final class Judge {
         }
         Map<String, Object> facts = new LinkedHashMap<>(run(history, excused));
         if (!logs.isEmpty() && history.run().has("started")) facts.put(StateReach.FACT, StateReach.fact(history, logs));
-        if (!PlayedEpisode.of(history).isEmpty()) facts.put(PlayedEpisode.FACT, PlayedEpisode.fact(history));
+        PlayedEpisode.addFacts(history, facts);
         List<String> failures = harnessFailures(history, results);
         if (!failures.isEmpty()) {
             facts.put(Judgement.HARNESS_FAILURES, failures);

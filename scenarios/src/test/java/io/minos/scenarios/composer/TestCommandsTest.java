@@ -140,7 +140,7 @@ class TestCommandsTest {
             Scenario drawn = ScenarioFile.parse("elsewhere.yaml", draw.draw(seed).text());
             assertThat(drawn.workloads()).isEqualTo(example.workloads());
             assertThat(drawn.faultKinds()).doesNotContain(FaultKind.DISK_FULL, FaultKind.WIPE, FaultKind.COMPACT);
-            assertThat(draw.draw(seed).text()).doesNotContain("during: compaction");
+            assertThat(draw.draw(seed).text()).doesNotContain("during: compaction", "await: compacting");
             assertThat(drawn.cluster().connections().tls()).isFalse();
         }
     }

@@ -16,11 +16,13 @@ import java.util.Set;
 
 /**
  * Says which keys and which revisions may belong to writers that the history does not record: other users of a shared
- * cluster, a JUnit test, requests of an unknown kind, and a fault that fills the store.
+ * cluster, a JUnit test, requests of an unknown kind, padding, and a fault that fills the store.
  */
 public final class ForeignWrites {
     /** The field of the run event that is true if others write to the store too, and may compact it. */
     public static final String SHARED = "sharedWithOthers";
+    /** The event after which an episode's unrecorded writes may take effect. */
+    public static final String PADDING = "padding";
 
     /** From the injection of a fault that fills the store until its keys must be gone, as indices of the history. */
     private record Period(long from, long to) {}
@@ -53,6 +55,7 @@ public final class ForeignWrites {
             }
         }
         if (from >= 0) periods.add(new Period(from, Operation.NEVER));
+        history.notes(PADDING).forEach(note -> periods.add(new Period(note.index(), Operation.NEVER)));
         if (always || !periods.isEmpty()) {
             Changes.of(history).forEach(change -> ownAreas.add(ofTest ? change.key() : area(change.key())));
         }
@@ -89,8 +92,8 @@ public final class ForeignWrites {
     public static boolean writesItself(Event note) {
         JsonNode value = note.value();
         if (value == null) return false;
-        return note.f().equals(F.RUN) ? isShared(value)
-                : note.f().equals(F.FAULT_INJECT) && FaultFacts.read(value).has(FaultTrait.FILLS_DISK);
+        return note.f().equals(F.RUN) ? isShared(value) : note.f().equals(PADDING)
+                || (note.f().equals(F.FAULT_INJECT) && FaultFacts.read(value).has(FaultTrait.FILLS_DISK));
     }
 
     /** @param run what the run event says */

@@ -52,10 +52,15 @@ public record PlayedEpisode(int number, String name, boolean optional, long bega
         return read(run.getOrDefault(FACT, List.of()));
     }
 
-    /** Returns the value of {@link #FACT}, as it would be read from a file. */
-    public static Object fact(History history) {
+    /** Adds {@link #FACT} as it would be read from a file, and counts the episodes' time as load. */
+    public static void addFacts(History history, Map<String, Object> facts) {
+        List<PlayedEpisode> all = of(history);
+        if (all.isEmpty()) return;
+        long millis = history.run().path("durationMillis").asLong()
+                + all.stream().mapToLong(episode -> episode.endedNanos - episode.beganNanos).sum() / 1_000_000;
         try {
-            return JSON.readValue(JSON.writeValueAsString(of(history)), List.class);
+            facts.putAll(JSON.readValue(JSON.writeValueAsString(Map.of(FACT, all, "durationMillis", millis)),
+                    new TypeReference<Map<String, Object>>() {}));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

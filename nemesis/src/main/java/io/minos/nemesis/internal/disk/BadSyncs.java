@@ -24,6 +24,7 @@ import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Parameters;
 import io.minos.nemesis.internal.crash.RecordedDisks;
+import io.minos.nemesis.internal.process.Kill;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -41,6 +42,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BadSyncs implements Fault {
     private static final Parameter<Integer> FACTOR = Parameters.whole("factor", "20", 2, 10_000);
+    private static final Parameter<Boolean> RESTART = Parameters.flag("restart", "false");
     public static final FaultDefinition SLOW = FaultDefinition.breaking(Part.DISK, it -> new BadSyncs(it, FACTOR.in(it.spec().parameters())), FACTOR)
             .needing(IoTracer::missing)
             .needs(Capability.DISKS)
@@ -48,15 +50,17 @@ public final class BadSyncs implements Fault {
             .drawn(Role.CONDITION.of(4, FOLLOWERS, FOLLOWERS, LEADER, FOLLOWER, ALL)
                     .scaled("factor", 10, 200, ""))
             .says("Syncs of the targets' disks take many times as long.");
-    public static final FaultDefinition FAILING = FaultDefinition.breaking(Part.DISK, it -> new BadSyncs(it, 0))
+    public static final FaultDefinition FAILING = FaultDefinition.breaking(Part.DISK, it -> new BadSyncs(it, 0), RESTART)
             .needing(IoTracer::missing)
             .needs(Capability.DISKS)
             .traits(FaultTrait.FAILS_DISK).by(Mechanism.TRACER)
-            .drawn(Role.OUTAGE.of(0.7, LEADER, FOLLOWER))
+            .drawn(Role.OUTAGE.of(0.7, LEADER, FOLLOWER).with("restart", "true"))
             .says("Syncs of the targets' disks fail with an input/output error.");
 
     /** Of a good disk. In memory, where the nodes' disks are, a sync takes no time, and many times as long would be none either. */
     private static final Duration USUAL_MIN = Duration.ofMillis(1);
+    /** A node that ignores the error has this long to acknowledge further writes. */
+    private static final Duration RUNS_ON = Duration.ofMillis(500);
     private static final int USUAL_SYNCS = 20;
     private static final Duration USUAL_WITHIN = Duration.ofSeconds(1);
     private static final Duration FIRST_WITHIN = Duration.ofSeconds(3);
@@ -67,6 +71,7 @@ public final class BadSyncs implements Fault {
     private final Capabilities cluster;
     private final List<String> targets;
     private final int factor;
+    private final boolean restarts;
     private final Map<String, Duration> usual = new LinkedHashMap<>();
     private final Map<String, IoTracer> traced = new LinkedHashMap<>();
     private final Set<String> proved = new LinkedHashSet<>();
@@ -77,6 +82,7 @@ public final class BadSyncs implements Fault {
         cluster = it.cluster();
         targets = it.targets();
         this.factor = factor;
+        restarts = RESTART.in(it.spec().parameters());
     }
 
     @Override
@@ -171,7 +177,11 @@ public final class BadSyncs implements Fault {
                     : Evidence.malfunction("syncs", node + ": " + String.join("; ", errors)));
         }
         reportFailedWrites(cluster, node, seen);
-        if (factor == 0 && cluster.pid(node).isEmpty()) {
+        if (restarts && proved.contains(node) && !Deadline.await(RUNS_ON, () -> cluster.pid(node).isEmpty())) {
+            var kill = new Kill(cluster, List.of(node));
+            kill.inject(one -> seen.accept(Evidence.note(one.what(), "it survived the error; " + one.detail())));
+            kill.heal(seen);
+        } else if (factor == 0 && cluster.pid(node).isEmpty()) {
             cluster.processes().start(node);
             seen.accept(Evidence.note("process", node + " had ended and was started again"));
         }

@@ -47,7 +47,8 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
             case SWARM -> pairs(Stream.concat(serving, usual.stream()), usual.size() > 6 ? 1 : 3, 2);
             case IO_POINTS -> ioPoints();
             case OPERATIONS -> exclusive(pairs(states.stream().filter(state -> !usual.contains(state)), 3, 1));
-            case SWEEP, LEAKS, FILE -> List.of();
+            case FILE -> setup.ownEpisodes();
+            case SWEEP, LEAKS -> List.of();
         };
     }
 

@@ -22,15 +22,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Writes the episode for one pair of a state and an action: the approach, the action, and at times a sequel. */
 final class EpisodeDraw {
     private static final Target EVERY_NODE = new Target.All();
     /** For a sign that needs no election and no start. */
-    private static final long SIGN_MILLIS = 2_000;
+    private static final long SIGN_MILLIS = 4_000;
     /** A lease of the shortest kind that is drawn has ended by then, as a sleeping leader sees it. */
     private static final long LEASE_MILLIS = 2_000;
+    private static final long BURST_MILLIS = 2_000;
     private static final long BYTES_PER_MILLI = 3_000;
 
     private final Dice dice;
@@ -86,7 +88,7 @@ final class EpisodeDraw {
 
     /** Slow links lengthen a state that consists of messages, and slow syncs one that consists of writes. */
     private void holdOpen(List<FaultRecipe> actions) {
-        if (state.bytes() > 0 || state.by() == Approach.RESTART) return;
+        if (state.bytes() > 0 || Set.of(Approach.RESTART, Approach.STALL, Approach.ISOLATION).contains(state.by())) return;
         if (state.isAboutLeadership() || state.by() == Approach.MEMBER_CHANGE
                 || (state.by() == Approach.LAG && dice.chance(0.5))) {
             setup.recipesOf(LATENCY).forEach(latency -> inject(
@@ -115,7 +117,7 @@ final class EpisodeDraw {
             case LAG, RESTART -> {
                 if (setup.isReplicated() && (state.by() == Approach.LAG || dice.chance(0.3))) {
                     if (!setup.hasRoles()) rest(election); // The node may be the leader.
-                    volume((int) dice.scaled(1, 300));
+                    volume((int) dice.scaled(3, 150));
                 }
                 pause(actions);
                 heal(means);
@@ -147,7 +149,7 @@ final class EpisodeDraw {
                     heal(means);
                 }
             }
-            case MEMBER_CHANGE -> await(means.has(FaultTrait.ENDS_PROCESS) ? Episode.PEERS : EVERY_NODE, 3 * SIGN_MILLIS);
+            case MEMBER_CHANGE -> await(means.has(FaultTrait.ENDS_PROCESS) ? Episode.PEERS : EVERY_NODE, SIGN_MILLIS);
             default -> await(Episode.NODE, 0);
         }
     }
@@ -176,11 +178,6 @@ final class EpisodeDraw {
             default -> outlastsElection ? setup.elections(dice, 180, 300)
                     : dice.scaled(action.has(FaultTrait.ENDS_PROCESS) ? 10 : 100, 500);
         });
-        if (action.has(FaultTrait.FAILS_DISK)) { // A node may run on after the error, and rightly refuse to write.
-            heal(action);
-            rest(dice.scaled(20, 1_000));
-            any(setup.crashes(), target, 10);
-        }
     }
 
     /** What an action has broken often shows only when the node leads, or reads its disk again. */
@@ -233,7 +230,10 @@ final class EpisodeDraw {
     }
 
     private void volume(int furtherWrites) {
-        if (state.writes() + furtherWrites > 0) writes(state.writes() + furtherWrites);
+        if (state.writes() + furtherWrites > 0) {
+            steps.add(new EpisodeStep.Writes(state.writes() + furtherWrites,
+                    Duration.ofMillis(SIGN_MILLIS + state.writes() / 10 * 100L)));
+        }
         if (state.bytes() > 0) {
             steps.add(new EpisodeStep.Padding(state.bytes(),
                     Duration.ofSeconds((SIGN_MILLIS + state.bytes() / BYTES_PER_MILLI) / 1_000)));
@@ -241,7 +241,7 @@ final class EpisodeDraw {
     }
 
     private void writes(int count) {
-        steps.add(new EpisodeStep.Writes(count, Duration.ofMillis(SIGN_MILLIS + count / 20 * 100L)));
+        steps.add(new EpisodeStep.Writes(count, Duration.ofMillis(BURST_MILLIS)));
     }
 
     private void rest(long millis) {

@@ -60,7 +60,8 @@ record FaultDraw(List<Episode> episodes, List<FaultSpec> faults, Duration load, 
         episodes.addAll(deal.threats(setup.recipesOf(threats.toArray(FaultKind[]::new)).stream()
                 .filter(recipe -> recipe.role() == Role.CONDITION || !(damages || met.contains(recipe.kind()))).toList()));
         List<FaultTimetable> timetables = new ArrayList<>();
-        for (int own = 0; profile == RunProfile.FILE && profile.applies.test(setup) && own < OWN_FAULTS; own++) {
+        boolean hasOwn = profile == RunProfile.FILE && !setup.recipes(FaultRecipe::isOwn).isEmpty();
+        for (int own = 0; hasOwn && own < OWN_FAULTS; own++) {
             timetables.add(Script.draw(TimedFaults::ownFault, run * OWN_FAULTS + own, "own-fault", setup));
         }
         Dice dice = Dice.of(run, profile.text() + " ending");

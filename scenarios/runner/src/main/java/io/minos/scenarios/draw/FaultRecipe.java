@@ -87,7 +87,7 @@ record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Par
     /** Returns the kinds that the cluster must allow and the guarantees must cover. */
     Stream<FaultKind> kinds() {
         return own.map(fault -> Stream.concat(fault.kindsToCover().stream(), fault.includedKinds().stream()))
-                .orElseGet(() -> Stream.of(kind));
+                .orElseGet(() -> kind == FaultKind.DISK_ERROR ? Stream.of(kind, FaultKind.KILL) : Stream.of(kind));
     }
 
     /** Returns the trigger that the file gives it. An exclusive fault has none, since it must not come late. */

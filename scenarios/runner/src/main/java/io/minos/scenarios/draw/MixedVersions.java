@@ -64,6 +64,6 @@ record MixedVersions(List<String> targets, List<StoreProgram> programs) {
         }
         var nodes = new Target.Named(dice.some(setup.names(), dice.between(1, Math.max(1, setup.nodes() - 1))));
         return List.of(new Episode("upgrade", new Target.Any(), List.of(new EpisodeStep.Inject(FaultKind.UPGRADE, nodes,
-                Map.of("to", dice.pick(targets), "back", "false"), Duration.ZERO)), true));
+                Map.of("to", dice.pick(targets), "back", "false"), Duration.ofSeconds(5))), true));
     }
 }

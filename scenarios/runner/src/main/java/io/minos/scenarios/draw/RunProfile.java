@@ -22,7 +22,7 @@ enum RunProfile {
     /** A set's elements are never overwritten, so the final reads still show damage to an old record. */
     OPERATIONS(2, 0, Set.of("set"), setup -> !setup.recipes(recipe -> recipe.isExclusive() && !recipe.isOwn()).isEmpty()),
     LEAKS(2, 0, Set.of("watch"), setup -> setup.subject().generatesLoad()),
-    FILE(4, 0, Set.of(), setup -> !setup.recipes(FaultRecipe::isOwn).isEmpty());
+    FILE(4, 0, Set.of(), setup -> !setup.recipes(FaultRecipe::isOwn).isEmpty() || !setup.ownEpisodes().isEmpty());
 
     /** How many runs it has in each pass through the profiles. */
     final int weight;

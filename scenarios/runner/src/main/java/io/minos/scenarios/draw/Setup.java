@@ -10,6 +10,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.DrawRule;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.store.Backends;
 import java.util.List;
 import java.util.Map;
@@ -58,11 +59,19 @@ record Setup(Subject subject, int nodes, List<Workload> workloads, boolean light
         return recipesOf(POWER_CUT, POWER_CUT, KILL);
     }
 
-    /** Returns the graceful stop that waits for nothing, if the run can have it. */
+    /** Returns the graceful stop that waits for nothing, if the run can have it. A stop that hangs ends in a kill. */
     List<FaultRecipe> stops() {
-        return recipesOf(FaultKind.ROLLING_RESTART).stream().map(restart -> new FaultRecipe(restart.kind(),
-                DrawRule.Role.OUTAGE, 4, restart.aims(), (dice, setup) -> Map.of("waits", "false"), restart.applies()))
-                .toList();
+        return recipesOf(FaultKind.ROLLING_RESTART).stream().filter(any -> has(KILL))
+                .map(restart -> new FaultRecipe(restart.kind(), DrawRule.Role.OUTAGE, 4, restart.aims(),
+                        (dice, setup) -> Map.of("waits", "false"), restart.applies())).toList();
+    }
+
+    /** Returns the episodes of the subject's file whose faults the run can have. Drawn settings may make them miss. */
+    List<Episode> ownEpisodes() {
+        return subject.scenario().episodes().stream().filter(episode -> episode.faults()
+                        .flatMap(fault -> Stream.concat(fault.kindsToCover().stream(), fault.includedKinds().stream()))
+                        .allMatch(kind -> subject.whyNot(kind, nodes).isEmpty()))
+                .map(episode -> new Episode(episode.name(), episode.node(), episode.steps(), true)).toList();
     }
 
     boolean canCrash() {

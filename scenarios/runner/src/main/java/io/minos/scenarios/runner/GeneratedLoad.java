@@ -121,7 +121,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
                 String.valueOf(facts.get("targetVersion"))).withoutCorruption(scenario);
         recovery = new NodeRecovery(scenario.timeout(), system, recorder, ids);
         finals = new FinalState(system, recovery, scenario.writtenPrefixes(), scenario.ballastPrefixes());
-        steering = new SteeredClients(scenario, system, recovery.client());
+        steering = new SteeredClients(scenario, system, recovery.client(), recorder);
         idle = new IdleConnections(recovery.client());
         apiRequests = new EtcdFinalRequests(system, recovery);
         informers = new RunningInformers(scenario.informers(), system, recorder, ids, random.split());

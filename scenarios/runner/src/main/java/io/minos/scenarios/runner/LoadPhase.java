@@ -16,6 +16,7 @@ import io.minos.scenarios.runner.internal.schedule.RunClock;
 import io.minos.scenarios.runner.internal.schedule.ScheduleEvents;
 import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -46,10 +47,11 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
                 .map(monitor -> new LeakRounds(monitor, run.progress::because));
         if (scenario.experiment().isBounded()) heal.faults().keepTo(scenario.experiment().nodesMax());
         load.connect(random);
+        List<FaultSpec> specs = new ArrayList<>(scenario.faults());
         Optional<Result> early = scenario.episodes().isEmpty() ? Optional.empty()
-                : playEpisodes(run, load, heal, new SplittableRandom(random.nextLong()));
+                : playEpisodes(run, load, heal, new SplittableRandom(random.nextLong()), specs);
         if (early.isPresent()) return early.get();
-        Result result = playRound(run, load, heal, scenario.faults());
+        Result result = playRound(run, load, heal, specs);
         if (result.whole() && scenario.majorityFirst() && !run.progress.isTimeUp()) heal.healMajority(load);
         while (leaks.isPresent()) {
             heal.healAll(Phase.IDLE);
@@ -63,9 +65,13 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
         return result;
     }
 
-    /** Returns a result if the load ends with the episodes, because it was stopped or the cluster did not recover. */
-    private Optional<Result> playEpisodes(RunContext run, TimedLoad load, HealPhase heal, RandomGenerator random)
-            throws InterruptedException {
+    /**
+     * Returns a result if the load was ended during the episodes.
+     *
+     * @param timed is emptied if the cluster has not recovered, because a further fault could cure its hang
+     */
+    private Optional<Result> playEpisodes(RunContext run, TimedLoad load, HealPhase heal, RandomGenerator random,
+            List<FaultSpec> timed) throws InterruptedException {
         var stage = new EpisodeStage(run.cluster, load.state(), heal.faults(),
                 load.steering().orElseGet(() -> countingResponses(run)), run.recorder::timeNanos, played -> run.recorder
                         .record(Event.RUNNER, null, Event.Type.INFO, PlayedEpisode.EVENT, played.json(), null, null));
@@ -77,9 +83,12 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
             BooleanSupplier isOver = isOver(run, brake, failFast, stopped);
             load.workUntil(clock.nanos() + EPISODES_MAX.toNanos(),
                     () -> isOver.getAsBoolean() || series.isThrough() || brake.isScheduleBlocked());
-            if (series.end() && !stopped.get()) return Optional.empty();
-            scenario.faults().forEach(new FaultJournal(run.recorder)::missed);
-            return Optional.of(drain(run, load, failFast, stopped.get()));
+            boolean over = isOver.getAsBoolean();
+            if (!series.end() || over) {
+                timed.forEach(new FaultJournal(run.recorder)::missed);
+                timed.clear();
+            }
+            return over ? Optional.of(drain(run, load, failFast, stopped.get())) : Optional.empty();
         }
     }
 

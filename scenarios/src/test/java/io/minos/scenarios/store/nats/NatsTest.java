@@ -94,7 +94,7 @@ class NatsTest {
                 "name: s\nworkloads: [{kind: register}]\ncluster: {target: \"nats:" + server + "\"}"), List.of());
 
         assertThat(LongStream.rangeClosed(1, 200).mapToObj(seed -> draw.draw(seed).scenario())
-                .filter(scenario -> scenario.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.POWER_CUT
+                .filter(scenario -> scenario.allFaults().stream().anyMatch(fault -> fault.kind() == FaultKind.POWER_CUT
                         || fault.parameters().containsValue("power-cut"))))
                 .isNotEmpty().allMatch(scenario -> "always".equals(scenario.cluster().flags().get(NatsSettings.SYNC)));
     }

@@ -93,6 +93,9 @@ logs:
     - message: '"listener failed","error":"server is stopping"'
       under: [changes-members, damages-files]
       why: etcd stops when it learns of its removal while it starts
+    - message: 'cannot fetch cluster info from peer urls'
+      under: [changes-members]
+      why: a new member stops if a fault keeps it from reaching the others
   snapshotInstalled: ['"applied snapshot"|finished applying incoming snapshot']
   # The lines of etcd's Raft library. Stores with several Raft groups reuse small ids, so only 64-bit ids are read.
   elected: ['\bbecame leader at term (?<term>\d+)']

@@ -18,7 +18,7 @@ final class EpisodeFault {
     private final CountDownLatch released = new CountDownLatch(1);
     private final CountDownLatch cutShort = new CountDownLatch(1);
     private final CompletableFuture<Void> done;
-    private volatile List<String> targets = List.of();
+    private volatile List<String> targets;
     private volatile long writesAtInjection = -1;
     private volatile long writesAtHeal = -1;
 
@@ -26,6 +26,7 @@ final class EpisodeFault {
     EpisodeFault(FaultSpec spec, EpisodeStage stage) {
         this.spec = spec;
         this.stage = stage;
+        targets = spec.target().named().toList();
         done = CompletableFuture.runAsync(this::live, task -> Daemons.start("nemesis-" + spec.kind().text(), task));
     }
 
@@ -67,8 +68,11 @@ final class EpisodeFault {
     }
 
     /** Throws what the fault's thread has thrown. */
-    boolean isHealed() {
+    void rethrow() {
         if (done.isCompletedExceptionally()) done.join();
+    }
+
+    boolean isHealed() {
         return done.isDone();
     }
 

@@ -2,11 +2,13 @@ package io.minos.scenarios.runner.internal.episode;
 
 import io.minos.checker.internal.state.GeneralState;
 import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.process.GracefulStop;
 import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
@@ -115,7 +117,12 @@ final class EpisodePlay {
         BooleanSupplier shown = sign.orElse(() -> false);
         if (step instanceof EpisodeStep.Inject inject) {
             EpisodeFault fault = inject(inject.fault());
-            if (sign.isEmpty()) settle(fault::isInjected);
+            // A planned restart starts its nodes whatever other faults do to them, so none may come meanwhile.
+            if (fault.kind().needs().contains(Capability.RESTARTS) && !GracefulStop.isMeantBy(inject.fault())) {
+                until(HEALED_WITHIN, POLL_MILLIS, fault::isInjected);
+            } else if (sign.isEmpty()) {
+                settle(fault::isInjected);
+            }
         } else if (step instanceof EpisodeStep.Heal heal) {
             List<EpisodeFault> due = heal.kind().map(kind -> faults.stream()
                     .filter(fault -> fault.kind() == kind && !fault.isReleased()).limit(1).toList()).orElse(faults);
@@ -217,6 +224,7 @@ final class EpisodePlay {
             throw new IllegalStateException("the faults were not healed within " + HEALED_WITHIN.toSeconds() + " s");
         }
         stage.faults().healAll(); // This repeats a heal that has failed because of another fault.
+        faults.forEach(EpisodeFault::rethrow);
     }
 
     private void require(boolean holds, String otherwise) throws Missed {

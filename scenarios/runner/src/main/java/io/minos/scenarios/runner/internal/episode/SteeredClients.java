@@ -1,7 +1,11 @@
 package io.minos.scenarios.runner.internal.episode;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
@@ -30,6 +34,7 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
 
     private final SystemUnderTest system;
     private final ProbeClient probes;
+    private final Recorder recorder;
     private final List<String> registers;
     private final AtomicLong writes = new AtomicLong();
     private final Set<String> written = ConcurrentHashMap.newKeySet();
@@ -37,7 +42,8 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
     private volatile OptionalDouble pace = OptionalDouble.empty();
     private volatile String padding = "";
 
-    public SteeredClients(Scenario scenario, SystemUnderTest system, ProbeClient probes) {
+    public SteeredClients(Scenario scenario, SystemUnderTest system, ProbeClient probes, Recorder recorder) {
+        this.recorder = recorder;
         this.system = system;
         this.probes = probes;
         registers = scenario.workloads(Workload.Register.class).map(Workload.Register::prefix).toList();
@@ -66,16 +72,20 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
         pace = perSecond;
     }
 
-    /** A store that keeps old revisions gets a compare-and-set that fails, which fills its log and not its quota. */
+    /** A store with etcd's alarms gets a compare-and-set that fails, which fills its log and not its quota. */
     @Override
     public int pad(String node) {
         if (padding.isEmpty()) {
+            if (!system.answers(F.ALARMS)) {
+                recorder.record(Event.RUNNER, null, Event.Type.INFO, ForeignWrites.PADDING,
+                        JsonNodeFactory.instance.objectNode().put("key", PADDED), null, null);
+            }
             int accepted = system.capability(Shapes.class).map(Shapes::valueBytes).orElse(0);
             padding = new SplittableRandom(0)
                     .ints(Math.max(PADDING_BYTES_MIN, Math.min(PADDING_BYTES_MAX, accepted)), 'a', 'z' + 1)
                     .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
         }
-        Operation request = Operation.request(system.answers(F.READ_AT) ? new Action.Cas(PADDED, "never", padding)
+        Operation request = Operation.request(system.answers(F.ALARMS) ? new Action.Cas(PADDED, "never", padding)
                 : new Action.Write(PADDED, padding));
         if (system.answers(request) && connections.computeIfAbsent(node, to -> system.connectDirectly(to, TIMEOUT))
                 .perform(request).join().success().isPresent()) {
