@@ -67,6 +67,9 @@ final class Form {
         parts = Arrays.stream(type.getRecordComponents()).map(Part::of).toArray(Part[]::new);
         try {
             constructor = type.getDeclaredConstructor(Arrays.stream(parts).map(Part::type).toArray(Class<?>[]::new));
+            // Otherwise each call would walk the stack to check its caller's access.
+            constructor.trySetAccessible();
+            Arrays.stream(parts).forEach(part -> part.accessor.trySetAccessible());
         } catch (NoSuchMethodException e) {
             throw new IllegalArgumentException("no record: " + type, e);
         }

@@ -19,7 +19,7 @@ public final class LogPattern {
 
     private final Pattern pattern;
     /** Every line that matches has one of these, which are much quicker to look for. */
-    private final List<String> literals;
+    private final AsciiLiteral[] literals;
 
     /** A search took too many steps, so it is not known whether the line matches. */
     public static final class TooSlow extends RuntimeException {
@@ -32,7 +32,8 @@ public final class LogPattern {
 
     LogPattern(String regex) {
         pattern = Pattern.compile(regex);
-        literals = MODAL.matcher(regex).find() ? List.of("") : literals(regex);
+        literals = (MODAL.matcher(regex).find() ? List.of("") : literals(regex)).stream().map(AsciiLiteral::new)
+                .toArray(AsciiLiteral[]::new);
     }
 
     /** Returns the longest plain text outside all groups, for each alternative of the expression. */
@@ -82,8 +83,8 @@ public final class LogPattern {
      * @throws TooSlow if the search gives up
      */
     public Optional<Matcher> find(String line) {
-        for (String literal : literals) {
-            if (!line.contains(literal)) continue;
+        for (AsciiLiteral literal : literals) {
+            if (!literal.isIn(line)) continue;
             try {
                 return Optional.of(pattern.matcher(new CountedText(line))).filter(Matcher::find);
             } catch (StackOverflowError e) {

@@ -36,6 +36,8 @@ public final class ValueEncoding {
     private static final Pattern SHAPED = Pattern.compile("[a-z]\\d+~(?:(-?\\d+)|\"(.*)\"|(" + FORMS + "))");
     private static final Pattern EMBEDDED = Pattern.compile("([a-z]\\d+~(?:" + FORMS + "))~");
     private static final String DAMAGED = "[damaged ";
+    /** The letter for each value of a byte. */
+    private static final byte[] LETTERS = "abcdefghijklmnopqrstuvwxyz".repeat(10).getBytes(StandardCharsets.US_ASCII);
     private static final int SHOWN_MAX = 24;
     private static final Pattern PLAIN = Pattern.compile("[a-z]\\d{1,9}\\.*");
 
@@ -69,8 +71,8 @@ public final class ValueEncoding {
         // Random letters do not compress well, and show a block that was repeated or taken from another value.
         byte[] filling = new byte[Math.max(0, Integer.parseInt(form.replace("B", "")) - value.length() - 1)];
         new SplittableRandom(value.hashCode()).nextBytes(filling);
-        for (int i = 0; i < filling.length; i++) filling[i] = (byte) ('a' + (filling[i] & 0xff) % 26);
-        return value + "~" + new String(filling, StandardCharsets.US_ASCII);
+        for (int i = 0; i < filling.length; i++) filling[i] = LETTERS[filling[i] & 0xff];
+        return value + "~" + new String(filling, StandardCharsets.ISO_8859_1);
     }
 
     /** A damaged value becomes a description of the damage. The checks then report a value that no client wrote. */
