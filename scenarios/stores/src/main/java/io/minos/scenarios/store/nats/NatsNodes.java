@@ -6,16 +6,18 @@ import io.minos.checker.check.WatchLimits;
 import io.minos.client.CallFailedException;
 import io.minos.client.operation.Store;
 import io.minos.nemesis.fault.OperatorActions;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.store.DateHeader;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -26,6 +28,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -36,11 +40,10 @@ final class NatsNodes implements StoreNodes {
     /** jnats replaces a watch's consumer after 15 s without a heartbeat, and may have to try twice. */
     private static final Duration WATCH_DELAY = Duration.ofSeconds(35);
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Executor FETCHERS = Executors.newCachedThreadPool(Daemons.named("nats-monitoring"));
 
     private final Map<String, NodePlace> places = new LinkedHashMap<>();
     private final Predicate<String> runs;
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
-            .proxy(HttpClient.Builder.NO_PROXY).build();
     private final Map<String, String> reasons = new ConcurrentHashMap<>();
     private volatile NatsStreams streams;
 
@@ -123,9 +126,25 @@ final class NatsNodes implements StoreNodes {
 
     private CompletableFuture<Optional<JsonNode>> page(String node, String path, Duration within) {
         URI uri = URI.create("http://" + NatsSettings.text(place(node).peerPorts().get(1)) + path);
-        return http.sendAsync(HttpRequest.newBuilder(uri).timeout(within).build(), HttpResponse.BodyHandlers.ofString())
-                .thenApply(response -> Optional.of(parse(response.body())))
+        return CompletableFuture.supplyAsync(() -> fetch(uri, within).map(NatsNodes::parse), FETCHERS)
                 .orTimeout(within.toNanos(), TimeUnit.NANOSECONDS).exceptionally(failure -> Optional.empty());
+    }
+
+    /** Every node is asked five times a second, and Java's newer HTTP client passes each request between threads. */
+    private static Optional<String> fetch(URI uri, Duration within) {
+        try {
+            var http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+            int millis = Math.toIntExact(Math.max(1, within.toMillis()));
+            http.setConnectTimeout(millis);
+            http.setReadTimeout(millis);
+            http.setInstanceFollowRedirects(false);
+            boolean failed = http.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST;
+            try (InputStream body = failed ? http.getErrorStream() : http.getInputStream()) {
+                return Optional.of(body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        } catch (IOException noResponse) {
+            return Optional.empty();
+        }
     }
 
     private static JsonNode parse(String text) {
