@@ -39,6 +39,8 @@ public final class IoTracer implements AutoCloseable {
 
     private final Process tracer;
     private final Path output;
+    private IoTrace lastRead = new IoTrace(false, List.of(), Optional.empty(), List.of());
+    private long lastReadBytes;
 
     private IoTracer(Process tracer, Path output) {
         this.tracer = tracer;
@@ -129,9 +131,14 @@ public final class IoTracer implements AutoCloseable {
         return tracer.isAlive();
     }
 
-    public IoTrace trace() {
+    public synchronized IoTrace trace() {
         try {
-            return IoTrace.read(output);
+            long bytes = Files.size(output);
+            if (bytes != lastReadBytes) {
+                lastRead = IoTrace.read(output);
+                lastReadBytes = bytes;
+            }
+            return lastRead;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

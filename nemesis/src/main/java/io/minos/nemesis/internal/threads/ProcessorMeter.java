@@ -22,6 +22,8 @@ public final class ProcessorMeter implements AutoCloseable {
     public enum Role { MINOS, PROXIES, NODES, ADAPTERS, RECORDERS, OTHER }
 
     private static final long SAMPLE_MILLIS = 500;
+    /** The other samples look only for the children of main threads, and so read a file or two for a process. */
+    private static final int SAMPLES_PER_FULL_WALK = 10;
     /** Linux's USER_HZ is 100. */
     private static final long NANOS_PER_TICK = 10_000_000;
     /** The places of utime and cutime in {@code /proc/PID/stat}, after the name. The system's time follows each. */
@@ -39,9 +41,9 @@ public final class ProcessorMeter implements AutoCloseable {
     public ProcessorMeter() {
         take();
         sampler = Daemons.start("processor-meter", () -> Waits.unlessInterrupted(() -> {
-            while (true) {
+            for (long samples = 0; ; samples++) {
                 Thread.sleep(SAMPLE_MILLIS);
-                sample();
+                sample(samples % SAMPLES_PER_FULL_WALK == 0);
             }
         }));
     }
@@ -57,10 +59,10 @@ public final class ProcessorMeter implements AutoCloseable {
 
     /** Returns the seconds since the last call, by the names of the roles. */
     public synchronized Map<String, Double> take() {
-        sample();
+        sample(true);
         long self = ProcessHandle.current().pid();
         long own = statNanos(self, OWN);
-        long children = treeNanos(self) - own;
+        long children = treeNanos(self, true) - own;
         long proxies = nanos.getOrDefault(Role.PROXIES, 0L);
         long assigned = nanos.values().stream().mapToLong(Long::longValue).sum() - proxies;
         nanos.put(Role.MINOS, own - ownNanos - proxies);
@@ -73,11 +75,12 @@ public final class ProcessorMeter implements AutoCloseable {
         return seconds;
     }
 
-    private synchronized void sample() {
+    private synchronized void sample(boolean allThreads) {
         Map<Object, Role> roles = new HashMap<>();
         ROLES.forEach(roles::put);
         roles.forEach((user, role) -> {
-            long now = user instanceof Process process ? (process.isAlive() ? treeNanos(process.pid()) : 0)
+            long now = user instanceof Process process
+                    ? (process.isAlive() ? treeNanos(process.pid(), allThreads) : 0)
                     : ManagementFactory.getThreadMXBean().getThreadCpuTime(((Thread) user).getId());
             nanos.merge(role, Math.max(0, now - sampledNanos.getOrDefault(user, 0L)), Long::sum);
             sampledNanos.merge(user, Math.max(0, now), Math::max);
@@ -85,11 +88,12 @@ public final class ProcessorMeter implements AutoCloseable {
     }
 
     /** Walking down costs less than {@link ProcessHandle#descendants}, which reads every process of the machine. */
-    private static long treeNanos(long pid) {
+    private static long treeNanos(long pid, boolean allThreads) {
         long sum = statNanos(pid, OWN) + statNanos(pid, OF_ENDED_CHILDREN);
-        for (String task : Objects.requireNonNullElse(new File("/proc/" + pid + "/task").list(), new String[0])) {
+        String[] tasks = allThreads ? new File("/proc/" + pid + "/task").list() : new String[] {Long.toString(pid)};
+        for (String task : Objects.requireNonNullElse(tasks, new String[0])) {
             for (String child : read(pid, "task/" + task + "/children").split(" ", -1)) {
-                sum += child.isBlank() ? 0 : treeNanos(Long.parseLong(child));
+                sum += child.isBlank() ? 0 : treeNanos(Long.parseLong(child), allThreads);
             }
         }
         return sum;

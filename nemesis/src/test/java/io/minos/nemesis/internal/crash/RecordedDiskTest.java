@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.crash;
 
+import static io.minos.nemesis.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -48,12 +49,19 @@ final class RecordedDiskTest {
     }
 
     private void live(String script) throws Exception {
+        live(script, () -> {});
+    }
+
+    /** The script's input ends when {@code meanwhile} has returned. */
+    private void live(String script, Runnable meanwhile) throws Exception {
         disk.beforeStart();
         Process node = new ProcessBuilder(disks.wrap(disk.command(
                 List.of("python3", "-c", PRELUDE + script, disks.dataDir("n1").toString()))))
                 .redirectErrorStream(true).redirectOutput(directory.resolve("log").toFile()).start();
         try {
             disk.started(node.pid());
+            meanwhile.run();
+            node.getOutputStream().close();
             assertThat(node.waitFor()).as(Files.readString(directory.resolve("log"))).isZero();
         } finally {
             node.destroyForcibly();
@@ -239,6 +247,20 @@ final class RecordedDiskTest {
         live("os.remove(bytes([255]))");
 
         assertThatThrownBy(() -> cut(CrashState.NOTHING)).hasMessageContaining("is not in the locale's encoding");
+    }
+
+    @Test
+    void a_write_that_is_reported_late_is_still_covered_by_an_outside_sync() throws Exception {
+        live("""
+                log = file("log"); os.write(log, b"early"); os.fchmod(log, 0o750)
+                sys.stdin.read(); os.write(log, b" late")
+                """, () -> {
+            await().until(() -> Files.isExecutable(disk.directory().resolve("log")));
+            disk.assumeSynced();
+        });
+        cut(CrashState.NOTHING);
+
+        assertThat(read("log")).isEqualTo("early");
     }
 
     @Test
