@@ -18,8 +18,8 @@ public record StateCause(Approach by, List<String> writes, int mebibytes, List<S
 
     /** The general ways into a state. Each becomes the first steps of an episode. */
     public enum Approach {
-        LOAD, LAG, STALL, ISOLATION, ELECTION, DEPOSITION, RESTART, STOP, COMPACT, DEFRAGMENT, SNAPSHOT,
-        TRANSFER_LEADER, MEMBER_CHANGE;
+        LOAD, LAG, LAG_AND_RESTART, STALL, ISOLATION, ELECTION, DEPOSITION, RESTART, STOP, COMPACT, DEFRAGMENT,
+        SNAPSHOT, TRANSFER_LEADER, MEMBER_CHANGE;
 
         String text() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');

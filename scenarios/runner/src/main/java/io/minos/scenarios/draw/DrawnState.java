@@ -56,7 +56,8 @@ record DrawnState(String name, Approach by, int writes, long bytes) {
         return (cause.mebibytes() == 0 || setup.subject().generatesLoad()) && switch (cause.by()) {
             case LOAD -> true;
             case ELECTION, DEPOSITION -> setup.canDepose();
-            case LAG, STALL, ISOLATION -> setup.isReplicated() && !means(cause.by(), setup).isEmpty();
+            case LAG, LAG_AND_RESTART, STALL, ISOLATION ->
+                    setup.isReplicated() && !means(cause.by(), setup).isEmpty();
             default -> !means(cause.by(), setup).isEmpty();
         };
     }
@@ -65,7 +66,7 @@ record DrawnState(String name, Approach by, int writes, long bytes) {
     static List<FaultRecipe> means(Approach by, Setup setup) {
         return switch (by) {
             case LOAD -> List.of();
-            case LAG -> setup.recipesOf(PARTITION, PARTITION, KILL);
+            case LAG, LAG_AND_RESTART -> setup.recipesOf(PARTITION, PARTITION, KILL);
             case STALL -> setup.recipesOf(PAUSE);
             case ISOLATION -> setup.recipesOf(PARTITION);
             case ELECTION -> setup.recipesOf(PARTITION, PAUSE, KILL, TRANSFER_LEADER, TRANSFER_LEADER);
@@ -73,12 +74,17 @@ record DrawnState(String name, Approach by, int writes, long bytes) {
             case RESTART -> setup.crashes();
             case STOP -> setup.stops();
             case COMPACT, DEFRAGMENT, SNAPSHOT, TRANSFER_LEADER -> setup.recipesOf(FaultKind.valueOf(by.name()));
-            case MEMBER_CHANGE -> setup.recipesOf(MEMBER_REPLACE, MEMBER_REMOVE, MEMBER_ADD_LEARNER);
+            case MEMBER_CHANGE -> setup.recipesOf(MEMBER_REPLACE, MEMBER_REMOVE, MEMBER_ADD_LEARNER,
+                    FaultKind.DROP_REPLICA);
         };
     }
 
     boolean is(GeneralState general) {
         return name.equals(general.text());
+    }
+
+    boolean lags() {
+        return by == Approach.LAG || by == Approach.LAG_AND_RESTART;
     }
 
     boolean isAboutLeadership() {

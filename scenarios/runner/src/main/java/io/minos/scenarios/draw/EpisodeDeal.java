@@ -33,6 +33,7 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
     private static final int EXCLUSIVE_FAULTS = 4;
     private static final int LASTING_MAX = 2;
     private static final int MANY_WRITES = 500;
+    private static final int FEW_STATES = 4;
     private static final int CRASH_COPIES = 3;
 
     List<Episode> episodes() {
@@ -40,11 +41,12 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
         // A change of members restricts a run's workloads and versions, so only one theme has it.
         List<DrawnState> usual = states.stream().filter(state -> state.by() != Approach.MEMBER_CHANGE).toList();
         Stream<DrawnState> serving = Stream.of(DrawnState.SERVING);
+        int turns = usual.size() > FEW_STATES ? 2 : 4;
         return switch (profile) {
-            case RECOVERY -> pairs(usual.stream().filter(state -> !state.isAboutLeadership()), 3, 1);
+            case RECOVERY -> pairs(usual.stream().filter(state -> !state.isAboutLeadership()), turns, 1);
             case ELECTIONS -> pairs(Stream.concat(serving, usual.stream()
-                    .filter(state -> state.isAboutLeadership() || state.is(GeneralState.CATCHING_UP))), 3, 1);
-            case SWARM -> pairs(Stream.concat(serving, usual.stream()), usual.size() > 6 ? 1 : 3, 2);
+                    .filter(state -> state.isAboutLeadership() || state.is(GeneralState.CATCHING_UP))), turns, 1);
+            case SWARM -> pairs(Stream.concat(serving, usual.stream()), turns / 2, 2);
             case IO_POINTS -> ioPoints();
             case OPERATIONS -> exclusive(pairs(states.stream().filter(state -> !usual.contains(state)), 3, 1));
             case FILE -> setup.ownEpisodes();

@@ -56,7 +56,7 @@ final class EpisodeDraw {
         var draw = new EpisodeDraw(state, dice, setup);
         Target node = draw.node(switch (state.by()) {
             case ELECTION, DEPOSITION -> Aim.LEADER;
-            case LAG, STALL, TRANSFER_LEADER -> Aim.FOLLOWER;
+            case LAG, LAG_AND_RESTART, STALL, TRANSFER_LEADER -> Aim.FOLLOWER;
             case ISOLATION -> state.is(GeneralState.CARRYING_QUORUM) ? Aim.FOLLOWER : Aim.LEADER;
             default -> dice.oneOf(Aim.LEADER, Aim.FOLLOWER, Aim.FOLLOWER);
         });
@@ -90,7 +90,7 @@ final class EpisodeDraw {
     private void holdOpen(List<FaultRecipe> actions) {
         if (state.bytes() > 0 || Set.of(Approach.RESTART, Approach.STALL, Approach.ISOLATION).contains(state.by())) return;
         if (state.isAboutLeadership() || state.by() == Approach.MEMBER_CHANGE
-                || (state.by() == Approach.LAG && dice.chance(0.5))) {
+                || (state.lags() && dice.chance(0.5))) {
             setup.recipesOf(LATENCY).forEach(latency -> inject(
                     latency.with("latency", Math.max(1, Math.min(100, setup.electionMillis() / 10)) + "ms"),
                     state.isAboutLeadership() ? EVERY_NODE : Episode.NODE, 0));
@@ -114,14 +114,17 @@ final class EpisodeDraw {
         if (means.role() == Role.OPERATION) pause(actions);
         inject(means, Episode.NODE, 0);
         switch (state.by()) {
-            case LAG, RESTART -> {
-                if (setup.isReplicated() && (state.by() == Approach.LAG || dice.chance(0.3))) {
+            case LAG, LAG_AND_RESTART, RESTART -> {
+                if (setup.isReplicated() && (state.lags() || dice.chance(0.3))) {
                     if (!setup.hasRoles()) rest(election); // The node may be the leader.
                     volume((int) dice.scaled(3, 150));
                 }
+                if (state.by() == Approach.LAG_AND_RESTART && dice.chance(0.8)) {
+                    any(setup.recipesOf(KILL), Episode.PEERS, 10);
+                }
                 pause(actions);
                 heal(means);
-                await(state.by() == Approach.LAG ? EVERY_NODE : Episode.NODE, election + setup.subject().startMillis());
+                await(state.lags() ? EVERY_NODE : Episode.NODE, election + setup.subject().startMillis());
             }
             case STALL -> {
                 volume(0);

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 /** The themes of a hunt's runs. They are the same for all stores, and one is dropped if it does not apply. */
 @SuppressWarnings("ImmutableEnumChecker")
 enum RunProfile {
-    RECOVERY(3, 0.3, Set.of("set"), Setup::canCrash),
+    RECOVERY(4, 0.3, Set.of("set"), Setup::canCrash),
     /** {@link SweepScenario} has the faults of the run whose crash states are tried. */
     SWEEP(2, 0, Set.of("set"), setup -> setup.has(FaultKind.KILL) && setup.points().hasPoints()
             && !setup.subject().hasTestCommands() && setup.workloads().stream().anyMatch(Plan::canSweep)
@@ -21,7 +21,7 @@ enum RunProfile {
     SWARM(2, 0, Set.of(), setup -> true),
     /** A set's elements are never overwritten, so the final reads still show damage to an old record. */
     OPERATIONS(2, 0, Set.of("set"), setup -> !setup.recipes(recipe -> recipe.isExclusive() && !recipe.isOwn()).isEmpty()),
-    LEAKS(2, 0, Set.of("watch"), setup -> setup.subject().generatesLoad()),
+    LEAKS(1, 0, Set.of("watch"), setup -> setup.subject().generatesLoad()),
     FILE(4, 0, Set.of(), setup -> !setup.recipes(FaultRecipe::isOwn).isEmpty() || !setup.ownEpisodes().isEmpty());
 
     /** How many runs it has in each pass through the profiles. */

@@ -225,7 +225,7 @@ class ScenarioDrawTest {
 
         assertThat(profiles.get(0)).isEqualTo(profiles.get(1)).containsExactlyInAnyOrder("recovery", "recovery",
                 "recovery", "io-points", "io-points", "elections", "elections", "swarm", "swarm", "operations",
-                "operations", "leaks", "leaks", "sweep", "sweep");
+                "operations", "recovery", "leaks", "sweep", "sweep");
     }
 
     @Test

@@ -427,28 +427,29 @@ states:
   just-elected: {from: 'became leader at term'}
   stopping: {from: 'received signal; shutting down|signal, shutting down', for: 10s, by: stop}
   saving-snapshot: {from: 'triggering snapshot|start to snapshot', until: 'saved snapshot', settings: [snapshot-count], by: load, writes: [snapshot-count]}
+  # A leader does not cut its log for 30 s after it has sent a snapshot, unless it restarts.
   sending-snapshot:
     from: 'sending database snapshot"|start to send database snapshot'
     until: 'sent database snapshot"|failed to send database snapshot|sent out successfully'
     settings: [experimental-snapshot-catchup-entries]
-    by: lag
+    by: lag-and-restart
     writes: [snapshot-count, experimental-snapshot-catchup-entries]
   receiving-snapshot:
     from: 'receiving database snapshot'
     until: 'received and saved database snapshot'
-    by: lag
+    by: lag-and-restart
     writes: [snapshot-count, experimental-snapshot-catchup-entries]
   installing-snapshot:
     from: 'applying snapshot'
     until: '"applied snapshot"|finished applying incoming snapshot'
-    by: lag
+    by: lag-and-restart
     writes: [snapshot-count, experimental-snapshot-catchup-entries]
   compacting:
     from: 'compact tree index|store\.index: compact'
     until: 'finished scheduled compaction'
     settings: [experimental-compaction-batch-limit]
   defragmenting: {from: '"starting defragment"|starting to defragment', until: 'finished defragment|failed to defragment'}
-  changing-members: {from: '"added member"|"removed member"|"promote member"|membership: (added|removed) member \w+ (?!.*from store)'}
+  changing-members: {from: '"added member"|"removed member"|"promote member"|membership: (added|removed) member \w+ (?!.*from store)', settings: [strict-reconfig-check]}
   beginning-log-file: {from: 'created a new WAL segment|segmented wal file', for: 100ms, by: load, mebibytes: 64, needs: [max-wals]}
   purging-log-file: {from: 'purged.*\.wal\b', for: 100ms, settings: [max-wals]}
   purging-snapshot: {from: 'purged.*\.snap\b', for: 100ms, settings: [max-snapshots]}

@@ -62,11 +62,11 @@ knownBugs:
 accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, repeated-values, prefixes, 1000KiB-values, 256B-keys]
 
 states:
-  just-elected: {from: 'new stream leader for'}
+  just-elected: {from: 'new stream leader for .*KV_minos'}
   stopping: {from: 'Initiating Shutdown', for: 10s, by: stop}
   without-quorum: {from: 'has NO quorum'}
   # Without debug logging, a server logs only the end of a catch-up.
   ending-catch-up: {from: 'Catchup for stream .* complete', by: lag, mebibytes: 9}
   saving-metadata: {from: 'Metalayer blocking snapshot starting', until: 'Metalayer blocking snapshot took', by: stop}
   under-back-pressure: {from: 'Slow Consumer Detected', by: stall, mebibytes: 24, needs: [cluster.write_deadline]}
-  beginning-block: {file: 'streams/KV_[^/]*/msgs/\d+\.blk$', for: 200ms, by: load, mebibytes: 9}
+  beginning-block: {file: 'streams/KV_[^/]*/msgs/\d+\.blk$', for: 200ms, by: load, mebibytes: 9, settings: [bucket.compression, bucket.small_blocks]}
