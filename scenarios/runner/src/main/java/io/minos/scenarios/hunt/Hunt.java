@@ -6,9 +6,6 @@ import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.draw.DrawnScenario;
-import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.suite.CampaignDirectory;
@@ -23,7 +20,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,8 +27,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -88,8 +82,6 @@ public final class Hunt implements AutoCloseable {
         }
     }
 
-    private record OpenShrinking(HuntFinding finding, Path out, CompletableFuture<ShrinkOutput> output) {}
-
     private final HuntDirectory directory;
     /** Gets a permit whenever an open run changes, or the hunt is stopped. */
     private final Semaphore news = new Semaphore(0);
@@ -104,8 +96,7 @@ public final class Hunt implements AutoCloseable {
     private volatile HuntClock clock;
     private volatile boolean stopped;
     private volatile String status;
-    private volatile boolean stuck;
-    private final List<DeadlineThread<?>> steps = new ArrayList<>();
+    private final HuntSteps steps;
     private final List<OpenRun> open = new ArrayList<>();
     private int failuresInARow;
     private boolean foundNew;
@@ -118,6 +109,7 @@ public final class Hunt implements AutoCloseable {
         this.limits = limits;
         this.console = console;
         this.timing = timing;
+        steps = new HuntSteps(timing);
         HuntState hunt = directory.state();
         baseline = hunt.triage().baseline();
         markNanos = timing.nanos().getAsLong();
@@ -187,7 +179,7 @@ public final class Hunt implements AutoCloseable {
             if (cutsOff(preparation, step, run, scenario)) {
                 throw new ExecutionException(new TimeoutException("the hunt's time ran out"));
             }
-            return await(step, scenario.expectedRunTime());
+            return steps.await(step, scenario.expectedRunTime());
         } catch (InterruptedException e) {
             DeadlineThread.stopAll(List.of(step), timing.grace());
             throw e;
@@ -332,7 +324,7 @@ public final class Hunt implements AutoCloseable {
     private Optional<String> whyOver() {
         if (stopped) {
             return Optional.of("The hunt was interrupted.");
-        } else if (stuck) {
+        } else if (steps.areStuck()) {
             return Optional.of("The hunt ended early, since a run that hung could not be stopped.");
         } else if (failuresInARow >= FAILURES_IN_A_ROW_MAX) {
             return Optional.of("The hunt ended early, since Minos failed in " + failuresInARow + " runs in a row.");
@@ -363,7 +355,7 @@ public final class Hunt implements AutoCloseable {
             DrawnScenario drawn = runner.draw(seed);
             run.scenario = Optional.of(drawn);
             directory.writeScenario(seed, drawn);
-            DeadlineThread<Path> step = start("hunt-run", () -> {
+            DeadlineThread<Path> step = steps.start("hunt-run", () -> {
                 runner.run(file, seed, () -> nodesStopped(run));
                 return file;
             });
@@ -395,7 +387,7 @@ public final class Hunt implements AutoCloseable {
             try {
                 cut.get().end(step, timing.grace(), scenario, baseline);
             } finally {
-                if (!step.isDone()) stuck = true;
+                steps.expectDone(step);
             }
             return true;
         }
@@ -405,7 +397,7 @@ public final class Hunt implements AutoCloseable {
     private void supervise(OpenRun run, DeadlineThread<?> step, Scenario scenario) {
         try {
             if (!cutsOff(run, step, directory.place(run.seed), scenario)) {
-                await(step, scenario.expectedRunTime());
+                steps.await(step, scenario.expectedRunTime());
             }
         } catch (ExecutionException | InterruptedException e) {
             run.failure = Objects.requireNonNullElse(e.getCause(), e);
@@ -424,7 +416,7 @@ public final class Hunt implements AutoCloseable {
             measure(run);
             Throwable failure = run.failure;
             if (failure != null) {
-                writeFailure(failure, directory.place(run.seed));
+                HuntSteps.writeFailure(failure, directory.place(run.seed));
             } else if (run.late && directory.judgement(run.seed)
                     .map(judged -> !judged.failed() && baseline.verdict(judged) == Verdict.UNKNOWN).orElse(run.cut)) {
                 directory.drop(run.seed, sinceMark());
@@ -449,76 +441,25 @@ public final class Hunt implements AutoCloseable {
                 sweeps ? "sweep" : "other")));
     }
 
-    /** What a run wrote about its own failure stays, unless it only reacted to the deadline. */
-    private static void writeFailure(Throwable failure, Path place) throws IOException {
-        Path file = place.resolve(CampaignDirectory.FAILURE);
-        if (failure instanceof DeadlineThread.HungException || !Files.exists(file)) {
-            Reports.replace(file, Passwords.maskedTrace(failure));
-        }
-    }
-
     /** Returns the time for the next finding; empty if none is to be shrunk now. */
     private Optional<Duration> shrinkBudget() {
         HuntState hunt = directory.state();
-        return limits.shrinkBudget(hunt).filter(budget -> shrinking == null && !stuck && !hunt.unshrunk().isEmpty());
+        return limits.shrinkBudget(hunt).filter(budget -> shrinking == null && !steps.areStuck() && !hunt.unshrunk().isEmpty());
     }
 
     private void shrink(HuntFinding finding, Duration budget) throws IOException {
         console.accept(HuntText.shrinking(finding, budget));
-        Path out = directory.beginShrinking(finding);
-        Path run = directory.place(finding.firstRun().seed());
-        DeadlineThread<ShrinkOutput> step = start("hunt-shrink", () -> runner.shrink(run, finding.symptom(), out, budget));
-        var output = new CompletableFuture<ShrinkOutput>();
-        shrinking = new OpenShrinking(finding, out, output);
-        Daemons.start("hunt-deadline", () -> {
-            try {
-                output.complete(await(step, budget));
-            } catch (ExecutionException | InterruptedException e) {
-                output.completeExceptionally(Objects.requireNonNullElse(e.getCause(), e));
-            }
-            news.release();
-        });
+        shrinking = new OpenShrinking(finding, directory);
+        shrinking.start(runner, steps, budget, news::release);
     }
 
     private void recordShrinking() throws IOException, InterruptedException {
-        if (shrinking == null || !shrinking.output().isDone()) return;
-        HuntFinding finding = shrinking.finding();
-        Path out = shrinking.out();
-        ShrinkOutput output;
-        try {
-            output = shrinking.output().get();
-        } catch (ExecutionException | CancellationException e) {
-            Throwable failure = Objects.requireNonNullElse(e.getCause(), e);
-            writeFailure(failure, out);
-            output = new ShrinkOutput(
-                    "It could not be shrunk: " + Passwords.masked(String.valueOf(failure.getMessage())),
-                    Map.of("failure", out.resolve(CampaignDirectory.FAILURE)));
-        }
+        OpenShrinking ended = shrinking;
+        if (ended == null || !ended.isDone()) return;
         shrinking = null;
         addEffort(HuntEffort.ofPhase("shrinking", since(markNanos)));
-        Map<String, String> files = new LinkedHashMap<>();
-        output.files().forEach((title, file) -> files.put(title, out.relativize(file).toString()));
-        directory.endShrinking(finding,
-                new ShrunkFinding(finding.firstRun().seed(), sinceMark().toMillis(), output.outcome(), files));
-        HuntText.ofShrinking(output).forEach(console);
+        ended.record(sinceMark()).forEach(console);
         status = HuntText.status(directory.state(), limits);
-    }
-
-    private <T> DeadlineThread<T> start(String name, Callable<T> work) {
-        var step = new DeadlineThread<>(name, work);
-        steps.removeIf(DeadlineThread::isDone);
-        steps.add(step);
-        return step;
-    }
-
-    private <T> T await(DeadlineThread<T> step, Duration expected) throws ExecutionException, InterruptedException {
-        try {
-            return step.await(timing.deadline().apply(expected), timing.grace());
-        } finally {
-            if (!step.isDone()) {
-                stuck = true;
-            }
-        }
     }
 
     private Duration since(long nanos) {
@@ -543,12 +484,12 @@ public final class Hunt implements AutoCloseable {
         lock.lock();
         try {
             List<OpenRun> unjudged = open.stream().filter(run -> run.cut || !directory.isJudged(run.seed)).toList();
-            DeadlineThread.stopAll(steps, timing.grace());
+            steps.stopAll();
             for (OpenRun run : unjudged) {
                 directory.discard(run.seed);
             }
             if (shrinking != null) {
-                FileTrees.delete(directory.place(shrinking.finding()));
+                shrinking.discard();
             }
         } finally {
             lock.unlock();
