@@ -32,7 +32,7 @@ final class FreeProcessors implements IntPredicate {
         int processors = Runtime.getRuntime().availableProcessors();
         long byHeap = Runtime.getRuntime().maxMemory() / HEAP_PER_CLUSTER;
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        return new FreeProcessors((int) Math.min(CLUSTERS_MAX, Math.min(2L * processors, byHeap)), () -> {
+        return new FreeProcessors((int) Math.min(CLUSTERS_MAX, Math.min(processors, byHeap)), () -> {
             double load = system.getCpuLoad();
             return load < 0 ? 0 : processors * (1 - load);
         }, System::nanoTime);
