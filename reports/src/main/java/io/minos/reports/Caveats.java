@@ -70,7 +70,8 @@ public final class Caveats {
         Optional.ofNullable(judgement.run().get(IMPOSED_SETTINGS)).ifPresent(settings -> caveats.add(new Caveat(SETTINGS,
                 "Minos ran the store with these settings in place of its defaults: " + RunFacts.text(settings) + ".")));
         Optional.ofNullable(judgement.run().get(HistoryReader.CUT_OFF_LINE)).ifPresent(line -> caveats.add(new Caveat("history",
-                "The history's last line, line " + line + ", is cut off and was not checked.")));
+                "The history's last line" + (line instanceof Number ? ", line " + line + "," : "")
+                        + " is cut off and was not checked.")));
         return caveats;
     }
 

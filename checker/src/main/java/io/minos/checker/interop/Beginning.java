@@ -40,7 +40,7 @@ final class Beginning {
         return operations.stream().anyMatch(operation -> operation.answer().toString().contains("{"));
     }
 
-    private static Datum value(String text) {
+    static Datum value(String text) {
         try {
             List<Datum> values = Edn.all(text);
             if (values.size() == 1) return values.get(0);

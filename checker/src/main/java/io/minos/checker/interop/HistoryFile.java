@@ -141,7 +141,7 @@ public final class HistoryFile {
     private static Recording own(Path file) {
         History history = HistoryReader.read(file);
         boolean torn = history.run().has(HistoryReader.CUT_OFF_LINE);
-        return new Recording(file.toString(), Format.MINOS, MinosHistory.read(history), torn ? List.of("its last line is truncated and was skipped") : List.of());
+        return new Recording(file.toString(), Format.MINOS, MinosHistory.read(history), torn ? List.of(Recording.TRUNCATED) : List.of());
     }
 
     /** What a person may have written above the history. @return how many lines it took */

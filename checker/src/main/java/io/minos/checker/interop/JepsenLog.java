@@ -77,7 +77,7 @@ public final class JepsenLog {
             if (!cutOff && line.indexOf(':') < 0 && line.indexOf('\t') < 0) continue;
             Optional<Matcher> event = event(line);
             if (event.isPresent()) accept(number, event.get(), cutOff, pairs);
-            else if (cutOff && !line.isBlank()) pairs.remark("its last line has no line end and is not an event; the events before it are checked");
+            else if (cutOff && !line.isBlank()) pairs.remark(Recording.UNENDED);
             else if (line.contains(":nemesis")) nemesis(line, pairs);
             else if (mentionsAnOperation(number, line, pairs)) mentions.add(number);
         }

@@ -80,7 +80,7 @@ final class Pairs {
     /** The file ends before its last event does, which is left out: whoever wrote it was stopped. */
     void cutOff(String how) {
         if (index < 0) throw new HarnessFailure(file + " ends before its first event does: " + how + ".");
-        remarks.add("the file is cut off (" + how + "); the events before it are checked");
+        remarks.add(Recording.CUT_OFF + " (" + how + "); the events before it are checked");
     }
 
     /** @throws HarnessFailure if it does not fit to what came before */

@@ -8,6 +8,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
+import io.minos.checker.history.HistoryReader;
 import io.minos.checker.linear.Span;
 import io.minos.checker.model.named.Datum;
 import io.minos.checker.model.named.NamedModel;
@@ -44,6 +45,10 @@ public record Recording(String file, Format format, List<Recorded> operations, L
 
     /** The fact of a run that only a history of others has: what it was written in. */
     public static final String RECORDED_AS = "recordedAs";
+    /** The remarks on a file that ends within an event; the first goes on to say how. */
+    static final String CUT_OFF = "the file is cut off";
+    static final String UNENDED = "its last line has no line end and is not an event; the events before it are checked";
+    static final String TRUNCATED = "its last line is truncated and was skipped";
     private static final int MESSAGE_MAX = 300;
 
     public Recording {
@@ -69,6 +74,12 @@ public record Recording(String file, Format format, List<Recorded> operations, L
 
     public Recording(String file, Format format, List<Recorded> operations) {
         this(file, format, operations, List.of());
+    }
+
+    /** Returns whether the end of the file is missing. */
+    public boolean isCutOff() {
+        return remarks.contains(TRUNCATED) || remarks.contains(UNENDED)
+                || remarks.stream().anyMatch(remark -> remark.startsWith(CUT_OFF));
     }
 
     /** The same with other operations. */
@@ -146,6 +157,11 @@ public record Recording(String file, Format format, List<Recorded> operations, L
         return with(all);
     }
 
+    /** @throws HarnessFailure one line, if the text is not one value in EDN */
+    public static Datum initialValue(String text) {
+        return Beginning.value(text);
+    }
+
     /** What was done to each object, by itself; see {@link #by}. */
     public List<Recording> objects() {
         Map<String, List<Recorded>> byKey = new TreeMap<>();
@@ -165,16 +181,16 @@ public record Recording(String file, Format format, List<Recorded> operations, L
                 T read = reader.apply(operation);
                 if (read != null) all.add(read);
             } catch (IllegalArgumentException e) {
-                throw wrong(operation, e.getMessage());
+                throw wrong(operation, e.getMessage(), e);
             }
         }
         return all;
     }
 
     /** In one line, with the operation's place; its cause has the words without the place. */
-    HarnessFailure wrong(Recorded operation, String what) {
+    HarnessFailure wrong(Recorded operation, String what, IllegalArgumentException cause) {
         return new HarnessFailure(file + (operation.line() > 0 ? " line " + operation.line() : " operation #" + operation.index()) + ": " + shortened(what) + ".",
-                new IllegalArgumentException(shortened(what)));
+                new IllegalArgumentException(shortened(what), cause));
     }
 
     /** A message may quote a value of megabytes. */
@@ -210,7 +226,7 @@ public record Recording(String file, Format format, List<Recorded> operations, L
         try {
             return model.vocabulary().action(new Told(operation.process(), operation.f(), operation.argument(), operation.answered(), ending, Refusals.keyWasMissing(operation)));
         } catch (IllegalArgumentException e) {
-            throw wrong(operation, e.getMessage() + " (" + model.name() + ")");
+            throw wrong(operation, e.getMessage() + " (" + model.name() + ")", e);
         }
     }
 
@@ -224,6 +240,7 @@ public record Recording(String file, Format format, List<Recorded> operations, L
         List<Event> events = events();
         ObjectNode run = JsonNodeFactory.instance.objectNode().put(RECORDED_AS, format.toString());
         facts.forEach(run::put);
+        if (isCutOff()) run.put(HistoryReader.CUT_OFF_LINE, true);
         long before = events.isEmpty() ? 0 : events.get(0).index() - 1;
         events.add(0, new Event(before, 0, Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null));
         return History.of(events);

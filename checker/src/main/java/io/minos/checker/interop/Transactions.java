@@ -35,7 +35,7 @@ public final class Transactions {
             try {
                 transactions.add(operation);
             } catch (IllegalArgumentException e) {
-                throw recording.wrong(operation, e.getMessage());
+                throw recording.wrong(operation, e.getMessage(), e);
             }
         }
         return transactions.builder.build(transactions.numbering);

@@ -7,6 +7,7 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.custom.CustomChecks;
@@ -14,6 +15,7 @@ import io.minos.checker.internal.etcd.api.HeldBackRequests;
 import io.minos.checker.internal.events.EmptiedNodes;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.RecordedFault;
+import io.minos.checker.internal.evidence.MissingEvidence;
 import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.profile.StoreProfile;
@@ -173,6 +175,7 @@ public final class Judge {
             List<Object> excuses = result.facts().get(Excuse.FACT) instanceof List<?> granted ? List.copyOf(granted) : List.of();
             skipReason.ifPresentOrElse(why -> skipped.add(new SkippedCheck(result.check(), why, excuses)), () -> counted.add(result));
         }
+        if (history.run().has(HistoryReader.CUT_OFF_LINE)) counted.replaceAll(MissingEvidence::unproved);
         proofs.stream().distinct().forEach(check -> requireProof(check, counted));
         counted.replaceAll(CheckResult::withPassed);
         // Reports begin with the first violation, which is to be the cause and not what a probe saw of it afterwards.

@@ -5,6 +5,8 @@ import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.internal.etcd.watch.ReportedWatchCheck;
 import io.minos.checker.internal.evidence.RecordedCheck;
+import io.minos.checker.internal.weak.SequentialRegisters;
+import io.minos.checker.internal.workload.ledger.RecordedLedgerCheck;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.Refusals;
 import io.minos.checker.linear.Crew;
@@ -17,6 +19,7 @@ import io.minos.checker.model.named.NamedModel;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.registry.ModelDefinition;
 import io.minos.checker.txn.ConsistencyModel;
+import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.verdict.Linearization;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +69,38 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
         return !hasConsistencyModels() && !decidesBy(ModelDefinition.Method.INVARIANT);
     }
 
+    /** Returns whether the model is a counter or a bank, whose reads are sums. */
+    public boolean hasSums() {
+        return model.equals("counter") || model.equals("bank");
+    }
+
+    /** Returns why the model cannot be checked at {@link #consistency}; empty if it can. */
+    public Optional<String> whyNotAtLevel() {
+        if (hasConsistencyModels() || isSequentialRegister()
+                || (isSearched() && consistency.equals(List.of(ConsistencyModel.STRICT_SERIALIZABLE)))) {
+            return Optional.empty();
+        }
+        if (hasSums()) {
+            return strongest().filter(level -> level.forbids(Phenomenon.LOST_UPDATE)).isPresent() ? Optional.empty()
+                    : Optional.of("of a " + model + " must be one level that loses no updates, such as linearizable, "
+                            + "sequential, serializable or snapshot-isolation");
+        }
+        return Optional.of(isRegister() ? "of a " + model + " must be linearizable or sequential"
+                : "is for list-append, rw-register, bank, counter, register and cas-register, not for " + model);
+    }
+
+    private Optional<ConsistencyModel> strongest() {
+        return consistency.stream().filter(level -> consistency.stream().allMatch(level::contains)).findFirst();
+    }
+
+    private boolean isRegister() {
+        return model.equals("register") || model.equals("cas-register");
+    }
+
+    private boolean isSequentialRegister() {
+        return isRegister() && consistency.equals(List.of(ConsistencyModel.STRONG_SESSION_SERIALIZABLE));
+    }
+
     private boolean decidesBy(ModelDefinition.Method method) {
         return CheckRegistry.model(model).filter(definition -> definition.method() == method).isPresent();
     }
@@ -79,9 +114,10 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
     /** Returns the operations that the model judges: with their keys, and after those that write the initial value. */
     public Recording prepare(Recording whole) {
         boolean transactions = hasConsistencyModels() || model.equals("multi-register");
-        Recording part = whole.part(transactions).withFinalReads().by(keys, model);
+        Recording part = whole.part(transactions).withFinalReads();
+        if (!model.equals("sequential")) part = part.by(keys, model);
         if (transactions) part = part.asTransactions();
-        if (initial != null) part = part.beginningWith(initial, initializer().orElseThrow());
+        if (initial != null && !hasSums()) part = part.beginningWith(initial, initializer().orElseThrow());
         return part.withValuesAsTexts(model);
     }
 
@@ -94,10 +130,27 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
     public Check check(Recording prepared, Engine engine, Optional<Engine> second, Crew crew) {
         ModelDefinition definition = CheckRegistry.model(model).orElseThrow(() -> new IllegalArgumentException(
                 "there is no model " + model + "; there are " + String.join(", ", names())));
-        Check check = new RecordedCheck(prepared, model.equals("set"), recording -> definition.factory().apply(recording,
-                new ModelDefinition.Settings(consistency, terms, refusals(recording), engine, second, crew)));
+        var settings = new ModelDefinition.Settings(consistency, terms, refusals(prepared), engine, second, crew);
+        Check check;
+        try {
+            check = new RecordedCheck(prepared, model.equals("set"),
+                    recording -> atLevel(definition.factory().apply(recording, settings), recording));
+        } catch (HarnessFailure e) {
+            if (e.getCause() == null) throw e;
+            throw new HarnessFailure(e.getMessage() + " The model " + model + " reads: "
+                    + String.join("; ", definition.operations()) + ".", e);
+        }
         return prepared.watches().isEmpty() ? check
                 : new ReportedWatchCheck(check, prepared.operations(), prepared.watches());
+    }
+
+    private Check atLevel(Check check, Recording recording) {
+        if (isSequentialRegister()) {
+            return new SequentialRegisters(check, recording, recording.spans(Models.named(model), refusals(recording)));
+        }
+        return !hasSums() ? check : new RecordedLedgerCheck(check, recording, strongest().orElse(consistency.get(0)),
+                initial == null ? null : Recording.initialValue(initial), terms.overdrafts(),
+                refused != null && refused.contains("transfer"));
     }
 
     private Refusals refusals(Recording recording) {
@@ -107,7 +160,7 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
     /** Returns orders of the objects to draw in a timeline, as far as a short search finds them. */
     public List<Linearization> orders(Recording prepared) {
         try {
-            return isSearched() ? orders(Models.named(model), prepared) : List.of();
+            return isSearched() && !isSequentialRegister() ? orders(Models.named(model), prepared) : List.of();
         } catch (HarnessFailure malformedResponse) {
             return List.of(); // the check reports it
         }

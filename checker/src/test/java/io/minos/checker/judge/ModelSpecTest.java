@@ -3,9 +3,11 @@ package io.minos.checker.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.checker.check.Ruling;
 import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.interop.EdnNotation;
+import io.minos.checker.interop.Format;
 import io.minos.checker.interop.HistoryFile;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.linear.Budget;
@@ -16,8 +18,10 @@ import io.minos.checker.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +79,8 @@ class ModelSpecTest {
             Map.entry("unique-ids", "generate"),
             Map.entry("echo", "echo a"),
             Map.entry("long-fork", "write [[:w 1 1]] | read [[:r 1 nil]]"),
+            Map.entry("comments", "write 1 | read -> []"),
+            Map.entry("sequential", "add [1 a] | read [1 nil] -> [1 [nil nil]]"),
             Map.entry("kafka", "send [[:send k 1]] | poll [[:poll]] -> [[:poll {}]]"));
 
     static List<String> models() {
@@ -108,6 +114,8 @@ class ModelSpecTest {
         "g-set; 0@n0: add 1 | 1@n1: ?add 2 | 0@n0: read -> [1] | 2@n1: read -> [1 2]; the final reads disagree",
         "total-queue; enqueue 1 | enqueue 2 | dequeue -> 1; the queue was not drained",
         "total-queue; enqueue 1 | drain -> [1] | enqueue 2; the queue was not drained",
+        "kafka; send [[:send k 1]] -> [[:send k [0 1]]] | poll [[:poll]] | poll [[:poll]] -> [[:poll nil]]; no final poll reached the end of log k",
+        "bank; read -> [5 5] | transfer {from 1, to 2, amount 3} | read -> [2 8]; the account 2, which no read shows",
         "counter; add 1 | read -> 1 | add 1; there is no final read",
         "pn-counter; 0@n0: add 1 | 1@n1: read -> 1; there is no final read of n0",
         "kafka; send [[:send k 1]] -> [[:send k [0 1]]] | poll [[:poll]] -> [[:poll {k [[0 1]]}]] | send [[:send k 2]] -> [[:send k [1 2]]]; no final poll reached the end of log k",
@@ -125,6 +133,18 @@ class ModelSpecTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = ';', value = {
         "register; ?write 4 | read -> 4",
+        "counter; read -> nil | add 4 | read -> 4",
+        "counter =7; add 4 | read -> 11",
+        "counter sequential; 0: add 1 | 1: read -> 0 | 1: read -> 1",
+        "bank; read -> [5 5] | transfer {from 0, to 1, amount 3} | read -> [[1 8] [0 2]]",
+        "bank; ~transfer {from 0, to 1, amount 3} | read -> [1 9] | read -> [1 9]",
+        "bank serializable; read -> [5 5] | transfer {from 0, to 1, amount 3} | read -> [5 5] | read -> [2 8]",
+        "bank sequential; read -> [5 0] | transfer {from 0, to 1, amount 3} | !transfer {from 1, to 0, amount 2} -> [:negative 1 -2]",
+        "bank; read -> [5 0] | transfer {from 0, to 1, amount 3} | !transfer {from 1, to 0, amount 2} because :conflict",
+        "cas-register sequential; 0: write 1 | 0: cas [1 2] | 1: read -> 1 | 1: read -> 2",
+        "comments; write 1 | write 2 | read -> [1] | read -> [2 1]",
+        "sequential; write 6 | read 6 -> [6 [nil b a]]",
+        "kafka; txn [[:send a 1]] -> [[:send a [0 1]]] | txn [[:send a 2] [:poll]] -> [[:send a [1 2]] [:poll {a [[0 1]]}]] | poll [[:poll]] -> [[:poll {a [[1 2]]}]]",
         "register =3; read -> 3",
         "multi-register; write [[:w a 4] [:w b 2]] | ?read | read [[:r a nil] [:r b nil]] -> [[:r a 4] [:r b 2]]",
         "multi-register =0; write [k [[:w a 4]]] | read [k [[:r a nil] [:r b nil]]] -> [k [[:r a 4] [:r b 0]]]",
@@ -162,7 +182,6 @@ class ModelSpecTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = ';', value = {
-        "register; write 1 | read -> [1 2 3]; malformed-response; 2",
         "multi-register; write [[:w a 4]] | read [[:r a nil]]; nonlinearizable; 0 2",
         "register; write {:a 1} | write {:a 2} | read -> {:a 1}; nonlinearizable; 0 2 4",
         "register; write [1 2] | write [3 4] | read -> [1 2]; nonlinearizable; 0 2 4",
@@ -176,22 +195,24 @@ class ModelSpecTest {
         "register; write 1 -> 2 | read -> 1; malformed-response; 0",
         "cas-register; write [a 1] | write [b 1] | read [a nil] -> [b 1]; malformed-response; 4",
         "cas-register; write 1 | cas [1 2] -> [1 3]; malformed-response; 2",
-        "versioned-register; write [nil 1] -> [1 1] | read -> [one 1]; malformed-response; 2",
         "set; add 1 | read -> [1 1]; malformed-response; 2",
-        "set; add 1 | contains 1 -> perhaps; malformed-response; 2",
         "fenced-mutex; acquire -> -4; malformed-response; 0",
-        "counter; add 1 | read -> 1.5; malformed-response; 2",
-        "pn-counter; add 1 | read -> nil; malformed-response; 2",
-        "g-set; add 1 | read -> 1; malformed-response; 2",
+        "pn-counter; add 1 | read -> nil; wrong-sum; 2",
         "bank; transfer {from a, to b, amount 1} | read -> {a 9, b nil}; malformed-response; 2",
-        "unique-ids; generate -> 1 | generate -> nil; malformed-response; 2",
-        "etcd; put {key a, value b} -> {header {revision two}}; malformed-response; 0",
-        "list-append; txn [[:append x 1]] | txn [[:r x nil]] -> [[:r x 1]]; malformed-response; 2",
         "rw-register; txn [[:w x 1] [:r y nil]] -> [[:r y nil]]; malformed-response; 0",
         "rw-register; txn [[:w x 1]] -> [[:w x 2]]; malformed-response; 0",
         "multi-register; txn [[:w x 1]] | txn [[:r x nil]] -> [[:r y nil]]; malformed-response; 2",
         "kafka; send [[:send k 1]] -> [[:send k [0 2]]]; malformed-response; 0",
-        "kafka; send [[:send k 1]] -> [[:send k [0 1]]] | poll [[:poll]] -> [[:poll {k [[nil 1]]}]]; malformed-response; 2",
+        "counter; add 1 | ?add 5 | read -> 1 | read -> 6 | read -> 1; nonlinearizable; 0 2 6 8",
+        "counter sequential; 0: add 1 | 1: read -> 1 | 1: read -> 0; non-monotonic-read; 0 2 4",
+        "bank; read -> [5 5] | transfer {from 0, to 1, amount 3} | read -> [2 5] | read -> [2 5]; wrong-total; 0 4",
+        "bank; read -> [5 5] | !transfer {from 0, to 1, amount 3} | read -> [2 8]; out-of-bounds; 2 4",
+        "bank =5; transfer {from 0, to 1, amount 3} | read -> [5 5]; out-of-bounds; 2",
+        "bank sequential; read -> [5 0] | 0: transfer {from 0, to 1, amount 3} | 0: !transfer {from 1, to 0, amount 2} -> [:negative 1 -2]; wrong-refusal; 4",
+        "comments; ~read -> [2] | write 1 | write 2; causal-reverse; 0 1 3",
+        "sequential; add [6 a] | add [6 b] | read [6 nil] -> [6 [b nil]]; trailing-nil; 4",
+        "kafka; txn [[:send a 1] [:poll]] -> [[:send a [0 1]] [:poll {a [[0 1]]}]]; precommitted-read; 0",
+        "kafka; ~txn [[:send a 1] [:poll]] -> [[:send a [0 1]] [:poll {b [[0 2]]}]] | txn [[:send b 2] [:poll]] -> [[:send b [0 2]] [:poll {a [[0 1]]}]]; G1c; 0 1",
         "echo; echo hi -> nil; other; 0",
         "echo; echo hi -> {:type echo_ok, :echo ho}; other; 0",
         "bank; read -> {a 9, b 1} | read -> {a 9, b 1} | read -> {a 9, b 1, z 0}; unexpected-account; 4",
@@ -314,6 +335,41 @@ class ModelSpecTest {
     })
     void a_request_that_the_model_cannot_read_is_an_error_in_the_file(String model, String operations, String message) {
         assertThatThrownBy(() -> judged(model, operations)).isInstanceOf(HarnessFailure.class)
-                .hasMessageEndingWith(message);
+                .hasMessageMatching(".*" + Pattern.quote(message) + "( The model " + model + " reads: .*)?");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "register; write 1 | read -> [1 2 3]; 3",
+        "versioned-register; write [nil 1] -> [1 1] | read -> [one 1]; 3",
+        "set; add 1 | contains 1 -> perhaps; 3",
+        "counter; add 1 | read -> 1.5; 3",
+        "g-set; add 1 | read -> 1; 3",
+        "unique-ids; generate -> 1 | generate -> nil; 3",
+        "etcd; put {key a, value b} -> {header {revision two}}; 1",
+        "list-append; txn [[:append x 1]] | txn [[:r x nil]] -> [[:r x 1]]; 3",
+        "kafka; send [[:send k 1]] -> [[:send k [0 1]]] | poll [[:poll]] -> [[:poll {k [[nil 1]]}]]; 3",
+        "counter; add 1 | add 1 -> 2; 3",
+        "bank; read -> [5 5] | read -> nil; 3",
+        "rw-register; txn [[:w x 1]] | txn [[:r x nil]] -> nil; 3",
+    })
+    void a_response_of_an_unknown_shape_is_the_stores_fault_only_if_minos_recorded_it(String model, String operations,
+            int line) throws IOException {
+        Recording imported = EdnNotation.read(directory, operations);
+        assertThatThrownBy(() -> judged(model, imported)).isInstanceOf(HarnessFailure.class)
+                .hasMessageContainingAll("line " + line + ": ", "The model " + model + " reads: ");
+        Recording own = new Recording("run", Format.MINOS, imported.operations());
+        var spec = new ModelSpec(model, null, List.of(), NamedCheck.Terms.NONE, Recording.Keys.NONE, null);
+        assertThat(spec.check(own).check(own.history(), Budget.unlimited()).verdict()).isEqualTo(Verdict.INVALID);
+    }
+
+    @Test
+    void a_file_that_is_cut_off_is_never_proved() throws IOException {
+        EdnNotation.read(directory, "write 1 | read -> 1 | read -> 2");
+        Path file = directory.resolve("history.edn");
+        Recording cut = HistoryFile.read(Files.writeString(file, Files.readString(file).replaceAll("}\n$", "")), null);
+        var spec = new ModelSpec("register", null, List.of(), NamedCheck.Terms.NONE, Recording.Keys.NONE, null);
+        assertThat(new Judge(Runnable::run, Duration.ofMinutes(1)).judge(cut.history(Map.of()), List.of(spec.check(cut)))
+                .checks().get(0).passed()).isEqualTo(Ruling.NO_ANOMALY_FOUND);
     }
 }

@@ -52,7 +52,7 @@ final class FinalPolls {
             if (recorded.finalPhase()) finalProcesses.add(recorded.process());
             if (operation.assigns() && recorded.ok()) assigned.put(recorded.process(), operation.assigned());
             boolean isFinal = recorded.invoked() > quiet && (!marked || finalProcesses.contains(recorded.process()));
-            if (!operation.polls() || !recorded.ok() || !isFinal) continue;
+            if (!operation.polls() || !isFinal || !operation.hasPollResults()) continue;
             polls.add(new Poll(operation, operation.from().isEmpty() ? assigned.get(recorded.process())
                     : operation.from().keySet()));
         }

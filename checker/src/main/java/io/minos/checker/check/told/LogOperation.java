@@ -113,6 +113,12 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<Entry> polled, Lis
                 : (Long) pair.get(0).number(0));
     }
 
+    /** Returns whether each poll has a result. Maelstrom records none for a consumer that has no log to poll. */
+    boolean hasPollResults() {
+        return recorded.ok() && !recorded.answered().equals(Datum.NIL) && Accesses.micros(recorded.answered()).stream()
+                .filter(Accesses::isMicroRead).allMatch(poll -> poll.size() > 1 && !poll.get(1).equals(Datum.NIL));
+    }
+
     long index() {
         return recorded.index();
     }

@@ -27,6 +27,7 @@ final class MessageLogs implements Promise {
         Map<String, MessageLog> logs = logs(ruling);
         logs.values().forEach(log -> log.judge(ruling));
         new OffsetOrder(logs, ruling).judge(operations);
+        LogTransactions.judge(operations, ruling);
         new CommittedOffsets(logs, ruling).judge(operations);
         new FinalPolls(operations, logs, ruling).judge(nodes);
         ruling.noAnomalyFound();

@@ -28,7 +28,7 @@ public record NamedCheck(String name, String description, String promise, List<S
     /**
      * What a history does not say of itself.
      *
-     * @param total of all accounts; null: what most reads saw
+     * @param total of all accounts; null: what the first read saw
      * @param overdrafts whether an account may hold less than nothing
      */
     public record Terms(@Nullable Long total, boolean overdrafts) {

@@ -30,8 +30,9 @@ final class OffsetOrder {
         for (LogOperation operation : operations) {
             String process = operation.recorded().process();
             boolean ok = operation.recorded().ok();
-            // A poll that failed may have moved the consumer all the same.
-            if (subscribed || operation.assigns() || operation.polls() && !ok || !operation.from().isEmpty()) {
+            // A poll without a result may have moved the consumer all the same.
+            boolean unrecorded = operation.polls() && !operation.hasPollResults();
+            if (subscribed || operation.assigns() || unrecorded || !operation.from().isEmpty()) {
                 polls.remove(process);
             }
             if (!ok) continue;

@@ -1,13 +1,16 @@
 package io.minos.checker.internal.evidence;
 
+import io.minos.checker.check.Ruling;
 import io.minos.checker.interop.Accesses;
 import io.minos.checker.interop.FinalReadSelection;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.Refusals;
 import io.minos.checker.model.named.Datum;
+import io.minos.checker.verdict.CheckResult;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,6 +56,15 @@ public final class MissingEvidence {
             recording.objects().forEach(object -> missing.addAll(FinalReadSelection.of(object, false).missing()));
         }
         return missing;
+    }
+
+    /** Returns the result for a file that is cut off: a proof of a part is no proof of the history. */
+    public static CheckResult unproved(CheckResult result) {
+        if (!result.proved()) return result;
+        Map<String, Object> facts = new LinkedHashMap<>(result.facts());
+        facts.put(Ruling.PASSED, Ruling.NO_ANOMALY_FOUND);
+        return new CheckResult(result.check(), result.promise(), result.verdict(), result.reason(), List.of(), 0, facts,
+                result.millis());
     }
 
     private static List<String> unserved(List<Recorded> writes, Recording recording) {

@@ -95,6 +95,7 @@ final class ContradictionText {
         SortedSet<Integer> txns = new TreeSet<>();
         for (int constraint : core) {
             txns.addAll(constraints.path(constraint));
+            witnesses(constraint, events).forEach(read -> txns.add(events.sources.owner(read)));
             IntStream.of(constraints.micro(constraint), constraints.write(constraint)).filter(micro -> micro >= 0)
                     .forEach(micro -> txns.add(events.sources.owner(micro)));
             int observed = constraints.micro(constraint) >= 0 && events.sources.isExternal(constraints.micro(constraint))
@@ -107,6 +108,13 @@ final class ContradictionText {
         }
         txns.remove(-1);
         return txns;
+    }
+
+    /** The comparison of an indeterminate transaction binds only because these reads show that it has committed. */
+    private static IntStream witnesses(int constraint, OrderEvents events) {
+        int micro = events.constraints.micro(constraint);
+        return micro < 0 || events.table.kind(micro).writes() ? IntStream.empty() : IntStream
+                .iterate(micro, read -> read >= 0, read -> events.sources.witness(events.sources.owner(read))).skip(1);
     }
 
     Anomaly anomaly(String kind, ConsistencyModel level) {
@@ -165,6 +173,7 @@ final class ContradictionText {
     private void tell(int constraint) {
         int micro = constraints.micro(constraint);
         int write = constraints.write(constraint);
+        witnesses(constraint, events).forEach(read -> fact(observed(read, events.sources.source(read))));
         switch (constraints.rule(constraint)) {
             case STRUCTURE, WINDOW -> { /* The closing sentence about losses covers what a reader needs. */ }
             case SESSION -> tellSession(constraints.before(constraint, 0), events.txnOf(constraints.after(constraint, 0)));

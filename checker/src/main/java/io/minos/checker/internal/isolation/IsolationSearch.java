@@ -6,7 +6,9 @@ import io.minos.checker.internal.isolation.ReadSources.Undecidable;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.ConsistencyModel;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,11 @@ public final class IsolationSearch {
     /** The search allows losses only if no order without them exists. */
     public static Decision decide(TxnTable table, ConsistencyModel level, LossWindows windows, Budget budget) {
         IsolationRules rules = IsolationRules.of(level);
+        Optional<OrderCertificate> likely = LikelyOrder.of(table, rules, budget);
+        if (likely.isPresent()) {
+            OrderVerifier.verify(table, rules, LossWindows.NONE, likely.get(), new StepMeter(Budget.unlimited()));
+            return new Decision.Proved(List.of());
+        }
         if (!windows.isEmpty()) {
             try {
                 var meter = new StepMeter(budget.share(2));

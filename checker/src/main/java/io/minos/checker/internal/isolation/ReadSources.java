@@ -63,6 +63,7 @@ final class ReadSources {
     private final BitSet replacing = new BitSet();
     private final BitSet possible = new BitSet();
     private final BitSet committed = new BitSet();
+    private final PairMap witnesses = new PairMap(0);
     private final IntList sequenceParents = new IntList();
     private final IntList sequenceInstalls = new IntList();
     private final IntList sequenceLengths = new IntList();
@@ -276,7 +277,9 @@ final class ReadSources {
             int txn = open.removeLast();
             for (int read = table.firstMicro(txn); read < table.endMicro(txn); read++) {
                 if (!external.get(read) || table.kind(read) == Micro.READ_LIST || sources[read] < 0) continue;
-                if (!committed.get(owners[sources[read]])) open.add(owners[sources[read]]);
+                if (committed.get(owners[sources[read]])) continue;
+                open.add(owners[sources[read]]);
+                witnesses.put(owners[sources[read]], 0, read);
                 committed.set(owners[sources[read]]);
             }
         }
@@ -370,6 +373,11 @@ final class ReadSources {
 
     boolean hasCommitted(int txn) {
         return committed.get(txn);
+    }
+
+    /** Returns the read of a register that shows that an indeterminate transaction has committed, or -1. */
+    int witness(int txn) {
+        return witnesses.get(txn, 0);
     }
 
     int sequences() {

@@ -221,6 +221,10 @@ public final class TxnTable {
         return keyCount;
     }
 
+    int processCount() {
+        return processCount;
+    }
+
     boolean isTimed() {
         return timed;
     }

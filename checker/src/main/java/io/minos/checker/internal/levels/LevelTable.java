@@ -2,6 +2,8 @@ package io.minos.checker.internal.levels;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
+import io.minos.checker.history.HistoryReader;
+import io.minos.checker.internal.evidence.MissingEvidence;
 import io.minos.checker.internal.workload.listappend.ListAppendCheck;
 import io.minos.checker.internal.workload.predicate.PredicateCheck;
 import io.minos.checker.interop.Recording;
@@ -61,6 +63,9 @@ public record LevelTable(Map<ConsistencyModel, CheckResult> results, long transa
             part.forEach((level, result) -> results.merge(level, result, WORSE));
             committed += committed(part);
         }
+        if (run.run().has(HistoryReader.CUT_OFF_LINE)) {
+            results.replaceAll((level, result) -> MissingEvidence.unproved(result));
+        }
         return new LevelTable(results, committed);
     }
 
@@ -78,6 +83,7 @@ public record LevelTable(Map<ConsistencyModel, CheckResult> results, long transa
         if (weakest.verdict() != Verdict.VALID) {
             Stream.of(ConsistencyModel.values()).forEach(level -> results.merge(level, weakest, WORSE));
         }
+        if (recording.isCutOff()) results.replaceAll((level, result) -> MissingEvidence.unproved(result));
         return new LevelTable(results, committed(results));
     }
 

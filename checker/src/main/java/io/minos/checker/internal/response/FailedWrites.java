@@ -118,12 +118,14 @@ public final class FailedWrites {
 
     /** A sum does not say which additions are in it, so the last failed ones are shown beside the read. */
     private Anomaly withFailedAdditions(Anomaly anomaly) {
+        if (anomaly.operations().size() > 1) return anomaly;
         Recorded read = byIndex.get(anomaly.operations().get(0));
         List<Long> failed = earlierWrites(read).stream().filter(Recorded::failed).map(Recorded::index).toList();
         if (failed.isEmpty()) return anomaly;
         List<Long> shown = failed.subList(Math.max(0, failed.size() - 3), failed.size());
         List<Long> operations = Stream.concat(shown.stream(), Stream.of(read.index())).sorted().toList();
-        String summary = anomaly.summary() + " " + Quantity.of(failed.size(), "addition")
+        String write = byIndex.get(failed.get(0)).f().equals("transfer") ? "transfer" : "addition";
+        String summary = anomaly.summary() + " " + Quantity.of(failed.size(), write)
                 + " had failed before, the last #" + shown.get(shown.size() - 1) + ".";
         return new Anomaly(anomaly.kind(), summary, anomaly.key(), operations, List.of()).with(anomaly.impossible());
     }

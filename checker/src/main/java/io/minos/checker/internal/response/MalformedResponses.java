@@ -4,8 +4,10 @@ import io.minos.checker.check.Check;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.interop.Accesses;
+import io.minos.checker.interop.Format;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
+import io.minos.checker.model.internal.ImpossibleResponse;
 import io.minos.checker.model.named.Datum;
 import io.minos.checker.verdict.Anomaly;
 import java.util.ArrayList;
@@ -18,24 +20,47 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Finds the responses that are wrong in any state of the store: those that do not repeat their request, and those of a
- * shape that the model cannot read. They are the store's violations. A request that the model cannot read is an error
- * in the file.
+ * Finds the responses that are wrong in any state of the store, such as those that do not repeat their request. A shape
+ * that the model cannot read is the store's violation only if Minos recorded it. In another tool's history it may be
+ * that client's way of recording, so the file is refused, as it is for a request that the model cannot read.
  *
  * @param checkOfTheRest judges the history in which those operations are indeterminate
  */
 public record MalformedResponses(List<Anomaly> anomalies, Check checkOfTheRest) {
     private static final Set<String> REPEAT_THEIR_VALUE = Set.of("write", "cas", "add", "broadcast", "enqueue");
+    private static final Set<String> INSERTS = Set.of("add", "enqueue");
     private static final Pattern NUMBER = Pattern.compile("-?\\d+");
 
     /** @throws HarnessFailure what {@code model} throws about the first request that it cannot read */
     public static MalformedResponses in(Recording recording, Function<Recording, Check> model) {
+        if (isImported(recording)) recording.each(MalformedResponses::requireKnownCompletion);
         try {
             return without(recording, model, MalformedResponses::mismatch);
         } catch (HarnessFailure someOperationIsUnreadable) {
             return without(recording, model,
                     operation -> mismatch(operation).or(() -> unreadable(operation, recording, model)));
         }
+    }
+
+    /** The operations of Minos's own Maelstrom runs have no lines. */
+    private static boolean isImported(Recording recording) {
+        return recording.format() != Format.MINOS && recording.operations().stream().limit(1)
+                .anyMatch(first -> first.line() > 0 || first.index() < 0);
+    }
+
+    /** A client may record a status, a new sum or a position in place of its request, or nothing at all. */
+    private static Recorded requireKnownCompletion(Recorded operation) {
+        if (!operation.ok()) return operation;
+        Datum response = operation.answered();
+        List<List<Datum>> micros = response instanceof Datum.Items ? List.of() : Accesses.micros(operation.asked());
+        boolean unknown = response.equals(Datum.NIL)
+                ? micros.stream().anyMatch(micro -> Accesses.isMicroRead(micro) && micro.size() == 3)
+                : !micros.isEmpty() || (INSERTS.contains(operation.f()) && differ(operation.asked(), response));
+        if (unknown) {
+            throw new IllegalArgumentException(operation.f() + " " + operation.asked() + " completes with " + response
+                    + ", and not with its request");
+        }
+        return operation;
     }
 
     private static MalformedResponses without(
@@ -62,6 +87,8 @@ public record MalformedResponses(List<Anomaly> anomalies, Check checkOfTheRest) 
         if (!operation.ok() || notRecorded || cause == null) throw failure.get();
         Optional<HarnessFailure> ofRequest = failure(operation.indeterminate(), recording, model);
         if (ofRequest.isPresent()) throw ofRequest.get();
+        boolean knownShape = !isImported(recording) || cause.getCause() instanceof ImpossibleResponse;
+        if (!knownShape) throw failure.get();
         return Optional.of(cause.getMessage());
     }
 

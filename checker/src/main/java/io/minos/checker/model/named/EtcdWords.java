@@ -8,6 +8,7 @@ import io.minos.checker.model.etcd.EtcdModel;
 import io.minos.checker.model.etcd.KeyRange;
 import io.minos.checker.model.etcd.KeyValue;
 import io.minos.checker.model.etcd.Request;
+import io.minos.checker.model.internal.ImpossibleResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -119,7 +120,7 @@ final class EtcdWords {
         boolean succeeded = flag(answered, "succeeded");
         List<Request> taken = succeeded ? txn.success() : txn.failure();
         List<Datum> responses = answered.field("responses").itemsOrNone();
-        if (responses.size() != taken.size()) throw new IllegalArgumentException(taken.size() + " operations have " + responses.size() + " responses");
+        if (responses.size() != taken.size()) throw new ImpossibleResponse(taken.size() + " operations have " + responses.size() + " responses");
         List<Answer> answers = new ArrayList<>();
         for (int i = 0; i < taken.size(); i++) answers.add(answer(taken.get(i), response(taken.get(i), responses.get(i))));
         return new Answer.Txn(revision, succeeded, answers);

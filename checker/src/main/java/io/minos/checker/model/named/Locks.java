@@ -2,6 +2,7 @@ package io.minos.checker.model.named;
 
 import io.minos.checker.model.Mutex;
 import io.minos.checker.model.OwnerlessMutex;
+import io.minos.checker.model.internal.ImpossibleResponse;
 import java.util.List;
 
 /** The vocabularies of locks. */
@@ -47,7 +48,7 @@ final class Locks {
     /** Some answer with a map that has it. */
     private static long fence(Datum answered) {
         long fence = (answered instanceof Datum.Fields ? answered.field("fence") : answered).number(0);
-        if (fence < 0) throw new IllegalArgumentException("a fence is above 0, not " + fence);
+        if (fence < 0) throw new ImpossibleResponse("a fence is above 0, not " + fence);
         return fence;
     }
 }

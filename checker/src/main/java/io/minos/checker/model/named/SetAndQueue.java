@@ -5,6 +5,7 @@ import io.minos.checker.model.Cell;
 import io.minos.checker.model.FifoQueue;
 import io.minos.checker.model.FiniteSet;
 import io.minos.checker.model.UnorderedQueue;
+import io.minos.checker.model.internal.ImpossibleResponse;
 import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,7 @@ final class SetAndQueue {
     private static FiniteSet.Action whole(Datum answered) {
         TreeSet<String> elements = new TreeSet<>();
         for (Datum element : answered.itemsOrNone()) {
-            if (!elements.add(element.someText())) throw new IllegalArgumentException(element + " is in the set twice");
+            if (!elements.add(element.someText())) throw new ImpossibleResponse(element + " is in the set twice");
         }
         return new FiniteSet.Action.Read(elements);
     }

@@ -1,6 +1,8 @@
 package io.minos.scenarios.runner;
 
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
@@ -10,6 +12,7 @@ import io.minos.checker.registry.CheckContext;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Reports;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
@@ -18,8 +21,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -62,7 +67,21 @@ final class JudgePhase {
         HistoryReader.run(file).filter(run -> run.has(Recording.RECORDED_AS) && !MaelstromHistory.isDescribedBy(run)).ifPresent(run -> {
             throw new HarnessFailure(directory + " has a history that another tool recorded: check it again with " + run.path("command").asText());
         });
-        return HistoryReader.read(file);
+        History history = HistoryReader.read(file);
+        // A client of the user's may have faults of its own kinds.
+        Guarantees.Coverage coverage = Guarantees.of(history.run()).faults();
+        List<String> unknown = new ArrayList<>(coverage.kinds());
+        if (!unknown.isEmpty()) {
+            unknown.removeAll(Stream.of(FaultKind.values()).map(FaultKind::text).toList());
+            history.notes(F.FAULT_INJECT).stream().map(Event::value).filter(Objects::nonNull)
+                    .forEach(fault -> unknown.removeIf(fault.path("kind").asText()::equals));
+        }
+        if (!unknown.isEmpty()) {
+            throw new HarnessFailure(file + " line 1: promises." + (coverage.except() ? "except" : "faults") + " has \""
+                    + unknown.get(0) + "\", which is no kind of fault and is never injected; the command faults lists "
+                    + "the kinds.");
+        }
+        return history;
     }
 
     static Judgement judge(Path directory, History history, Map<String, Supplier<Stream<String>>> logs, Judge judge) {

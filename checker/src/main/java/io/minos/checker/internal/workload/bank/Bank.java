@@ -4,6 +4,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.workload.Promise;
 import io.minos.checker.internal.workload.Words;
+import io.minos.checker.internal.workload.ledger.RecordedLedger;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.model.named.Datum;
@@ -11,12 +12,10 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +38,7 @@ public final class Bank implements Promise {
     private final @Nullable Long expected;
     private final boolean overdrafts;
 
-    /** @param expected the total of all accounts; null if it is the one that most reads show */
+    /** @param expected the total of all accounts; null if it is the one that the first read shows */
     public Bank(Recording recording, @Nullable Long expected, boolean overdrafts) {
         this.reads = recording.each(this::read);
         this.expected = expected;
@@ -54,12 +53,7 @@ public final class Bank implements Promise {
         }
         Words.only(operation, "read");
         if (!operation.ok()) return null;
-        SortedMap<String, Long> balances = new TreeMap<>();
-        operation.answered().fieldsOrNone().forEach((account, balance) -> {
-            if (balance.equals(Datum.NIL)) throw new IllegalArgumentException("account " + account + " has no balance");
-            balances.put(account, Words.whole(balance));
-        });
-        return new Read(operation.index(), balances);
+        return new Read(operation.index(), RecordedLedger.balances(operation.answered()));
     }
 
     private static boolean movesMoney(Datum request) {
@@ -75,7 +69,7 @@ public final class Bank implements Promise {
     }
 
     private void compare(Ruling ruling) {
-        BigInteger total = expected != null ? BigInteger.valueOf(expected) : usual();
+        BigInteger total = expected != null ? BigInteger.valueOf(expected) : reads.get(0).total();
         if (total.bitLength() < Long.SIZE) ruling.fact("total", total.longValue());
         if (expected == null && total.signum() == 0 && !overdrafts && !transfers.isEmpty()) {
             Read empty = reads.stream().filter(read -> read.total().signum() == 0).findFirst().orElseThrow();
@@ -90,7 +84,11 @@ public final class Bank implements Promise {
         findUnknownAccounts(ruling);
         for (Read read : reads) {
             String saw = "#" + read.operation() + " read ";
-            if (!read.total().equals(total)) {
+            if (!read.total().equals(total) && expected == null) {
+                long first = reads.get(0).operation();
+                ruling.anomaly("wrong-total", saw + "a total of " + read.total() + ", but #" + first + " read " + total
+                        + ", and no transfer changes the total.", null, List.of(first, read.operation()), List.of());
+            } else if (!read.total().equals(total)) {
                 String wrong = saw + "a total of " + read.total() + ", where the accounts hold " + total + ".";
                 ruling.anomaly("wrong-total", wrong, null, List.of(read.operation()), List.of(saw + read.balances()));
             }
@@ -110,14 +108,5 @@ public final class Bank implements Promise {
             ruling.anomaly("unexpected-account", "#" + read.operation() + " read account " + account + ", which no transfer names and most reads do not have.", account,
                     List.of(read.operation()), List.of());
         }
-    }
-
-    /** What most reads saw; of several the first. */
-    private BigInteger usual() {
-        Map<BigInteger, Integer> seen = new LinkedHashMap<>();
-        for (Read read : reads) seen.merge(read.total(), 1, Integer::sum);
-        BigInteger usual = reads.get(0).total();
-        for (Map.Entry<BigInteger, Integer> total : seen.entrySet()) if (total.getValue() > seen.get(usual)) usual = total.getKey();
-        return usual;
     }
 }

@@ -1,17 +1,16 @@
 package io.minos.checker.internal.workload.counter;
 
-import io.minos.checker.internal.workload.Words;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import java.util.List;
 
-/** What a counter was seen to be. */
+/** What a counter was seen to be. One that does not exist yet is read as nil, which is 0. */
 public record Reading(long operation, String process, long invoked, long returned, long value) {
     public static List<Reading> of(Recording recording) {
         return recording.each(operation -> operation.ok() && operation.f().equals("read") ? of(operation) : null);
     }
 
     private static Reading of(Recorded operation) {
-        return new Reading(operation.index(), operation.process(), operation.invoked(), operation.returned(), Words.whole(operation.answered()));
+        return new Reading(operation.index(), operation.process(), operation.invoked(), operation.returned(), operation.answered().number(0));
     }
 }

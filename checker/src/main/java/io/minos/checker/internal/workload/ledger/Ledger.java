@@ -22,8 +22,13 @@ import java.util.stream.Stream;
  * @param ofAccounts whether the keys are accounts, which exist only while their opening is in effect
  * @param postings in the order of completion, and then the indeterminate ones in the order of invocation
  * @param windows in which writes may be undone
+ * @param opened the balance of each account, if the accounts were opened before the history; otherwise empty
  */
-record Ledger(List<String> keys, boolean ofAccounts, List<Posting> postings, LossWindows windows) {
+record Ledger(List<String> keys, boolean ofAccounts, List<Posting> postings, LossWindows windows, List<Long> opened) {
+    Ledger(List<String> keys, boolean ofAccounts, List<Posting> postings, LossWindows windows) {
+        this(keys, ofAccounts, postings, windows, List.of());
+    }
+
     Ledger {
         postings = postings.stream()
                 .sorted(Comparator.comparingLong(Posting::completed).thenComparingLong(Posting::invoked)).toList();
@@ -93,23 +98,29 @@ record Ledger(List<String> keys, boolean ofAccounts, List<Posting> postings, Los
             ledger.postings().forEach(posting -> postings.add(posting.shifted(keys.size())));
             keys.addAll(ledger.keys());
         }
-        return new Ledger(keys, ledgers.get(0).ofAccounts(), postings, ledgers.get(0).windows());
+        return new Ledger(keys, ledgers.get(0).ofAccounts(), postings, ledgers.get(0).windows(),
+                ledgers.stream().flatMap(ledger -> ledger.opened().stream()).toList());
     }
 
     Ledger withoutLosses() {
-        return new Ledger(keys, ofAccounts, postings, LossWindows.NONE);
+        return new Ledger(keys, ofAccounts, postings, LossWindows.NONE, opened);
+    }
+
+    Ledger with(List<Posting> others) {
+        return new Ledger(keys, ofAccounts, others, windows, opened);
     }
 
     /** Returns this ledger with a posting for each key of each read, so that each may have a point of its own. */
     Ledger keyByKey() {
-        return new Ledger(keys, ofAccounts, postings.stream().flatMap(one -> one.writes() ? Stream.of(one)
+        return with(postings.stream().flatMap(one -> one.writes() ? Stream.of(one)
                 : one.conditions().stream().map(condition ->
-                        new Posting(one.operation(), List.of(condition), List.of(), one.isFinal()))).toList(), windows);
+                        new Posting(one.operation(), List.of(condition), List.of(), one.isFinal()))).toList());
     }
 
     long[] initialState() {
         long[] state = new long[2 * keys.size()];
-        for (int key = 0; key < keys.size(); key++) state[2 * key + 1] = ofAccounts ? 0 : 1;
+        for (int key = 0; key < keys.size(); key++) state[2 * key + 1] = ofAccounts && opened.isEmpty() ? 0 : 1;
+        for (int key = 0; key < opened.size(); key++) state[2 * key] = opened.get(key);
         return state;
     }
 

@@ -5,6 +5,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
+import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.facts.LossWindows;
 import io.minos.checker.internal.facts.SettledReads;
 import io.minos.checker.internal.workload.ledger.LedgerFinding.Explained;
@@ -28,20 +29,22 @@ import java.util.stream.Collectors;
 
 /**
  * Judges the counters or the banks of a run at one level. Each gets sound bounds and then a bounded search, first
- * without losses. One whose search gives up passes on its bounds alone, and the result says so.
+ * without losses. A search that gives up is repeated with the time that the others left, and is then UNKNOWN.
  */
 public final class LedgerJudge {
-    /** A search that is slow rarely ends at all, so the searches get only a part of the check's time. */
-    private static final int TIME_DIVISOR = 2;
+    /** The second search of an object may do so many times the work of the first, which about fills its memory. */
+    private static final int LAST_EFFORT = 20;
 
     private final Set<Long> markedReads;
     private final Set<Long> finalReads;
     private final LossWindows windows;
     private final LedgerLevel level;
     private final Ruling ruling;
-    private final Budget budget;
     private final Set<Long> lost = new HashSet<>();
     private final List<Ledger> ledgers = new ArrayList<>();
+    private final List<Ledger> postponed = new ArrayList<>();
+    private final Budget budget;
+    private int effort = 1;
     private long undecided;
     private boolean inRealTime = true;
 
@@ -55,7 +58,17 @@ public final class LedgerJudge {
         windows = LossWindows.of(history);
         this.level = level;
         this.ruling = ruling;
-        this.budget = budget.share(TIME_DIVISOR);
+        this.budget = budget;
+    }
+
+    /** Creates a judge for ledgers without faults, whose postings say which reads are final. */
+    LedgerJudge(LedgerLevel level, Ruling ruling, Budget budget) {
+        markedReads = Set.of();
+        finalReads = Set.of();
+        windows = LossWindows.NONE;
+        this.level = level;
+        this.ruling = ruling;
+        this.budget = budget;
     }
 
     private static Operation refusalAsRead(Operation one) {
@@ -87,6 +100,14 @@ public final class LedgerJudge {
             }
         }
         if (finding == null || finding instanceof Refuted) finding = decide(ledger);
+        add(ledger, finding);
+    }
+
+    void add(Ledger ledger, LedgerFinding finding) {
+        if (finding instanceof Undecided && effort < LAST_EFFORT) {
+            postponed.add(ledger);
+            return;
+        }
         ledgers.add(ledger);
         inRealTime &= finding instanceof Explained explained && explained.inRealTime();
         if (finding instanceof Undecided) undecided++;
@@ -112,7 +133,7 @@ public final class LedgerJudge {
     }
 
     /** A loss is claimed only if the history has no explanation without one. */
-    private LedgerFinding decide(Ledger ledger) {
+    LedgerFinding decide(Ledger ledger) {
         LedgerFinding finding = decideAsIs(ledger.withoutLosses());
         if (!(finding instanceof Refuted) || ledger.windows().isEmpty()) return finding;
         finding = decideAsIs(ledger);
@@ -156,14 +177,19 @@ public final class LedgerJudge {
     /** Most stores keep more of real time than they guarantee, and such an order is found much sooner. */
     private LedgerFinding searchOrders(Ledger ledger, LedgerLevel at) {
         for (RealTime realTime : at.realTime() ? List.<RealTime>of() : List.of(RealTime.ALL, RealTime.WRITES)) {
-            LedgerFinding finding = LedgerSearch.decide(ledger, at, realTime, budget);
+            LedgerFinding finding = LedgerSearch.decide(ledger, at, realTime, effort, budget);
             if (finding instanceof Explained) return finding;
         }
-        return LedgerSearch.decide(ledger, at, RealTime.NONE, budget);
+        return LedgerSearch.decide(ledger, at, RealTime.NONE, effort, budget);
     }
 
     /** Judges all objects together if a client's order ties them. Returns what to add to the reason of a VALID. */
     public String finish() {
+        effort = LAST_EFFORT;
+        for (Ledger ledger : postponed) {
+            add(ledger, undecided > 0 || ruling.hasAnomalies() ? new Undecided() : decide(ledger));
+        }
+        effort = 1;
         String apart = "";
         if (level.session() && level.view() != View.ANY_SUBSET && !inRealTime && ledgers.size() > 1 && undecided == 0
                 && !ruling.hasAnomalies()) {
@@ -182,8 +208,9 @@ public final class LedgerJudge {
         if (level.realTime()) ruling.fact("linearizable", ledgers.size() - undecided);
         ruling.fact("boundsOnly", undecided);
         if (undecided > 0) {
-            return "; the search for an explanation gave up on " + undecided + " of " + ledgers.size()
-                    + ", for which only the bounds are checked";
+            ruling.unfinished("the search for an explanation at " + level.name() + " gave up on " + undecided + " of "
+                    + Quantity.of(ledgers.size(), ledgers.get(0).ofAccounts() ? "bank" : "counter")
+                    + ", whose reads are within their bounds");
         }
         return "; " + (level.realTime() ? "linearizable" : level.name()) + apart
                 + (lost.isEmpty() ? "" : ", with lost writes");

@@ -143,15 +143,15 @@ final class LedgerSearch {
     }
 
     /** A refutation holds for the level only if no more of real time is kept than the level demands. */
-    static LedgerFinding decide(Ledger ledger, LedgerLevel level, RealTime realTime, Budget budget) {
-        LedgerFinding finding = new LedgerSearch(ledger, level, realTime, LOSS_COST, budget).run();
+    static LedgerFinding decide(Ledger ledger, LedgerLevel level, RealTime realTime, int effort, Budget budget) {
+        LedgerFinding finding = new LedgerSearch(ledger, level, realTime, LOSS_COST, budget).run(effort);
         return finding instanceof LedgerFinding.Undecided && !ledger.windows().isEmpty()
-                ? new LedgerSearch(ledger, level, realTime, 0, budget).run() : finding;
+                ? new LedgerSearch(ledger, level, realTime, 0, budget).run(effort) : finding;
     }
 
-    private LedgerFinding run() {
+    private LedgerFinding run(int effort) {
         offer(deadEnd);
-        long workMax = WORK_MIN + WORK_PER_POSTING * postings.size();
+        long workMax = effort * (WORK_MIN + WORK_PER_POSTING * postings.size());
         while (!queue.isEmpty()) {
             if (work > workMax || !budget.spend(0)) return new LedgerFinding.Undecided();
             Candidate next = queue.remove();

@@ -68,6 +68,7 @@ final class SumBounds {
     /** In the order of invocation, and without the opening. */
     private final List<Write> writes = new ArrayList<>();
     private final @Nullable Write opening;
+    private final long openedBefore;
     private final Totals requested;
     private final Totals acknowledged;
     private final Map<String, Totals> own = new HashMap<>();
@@ -87,6 +88,7 @@ final class SumBounds {
             }
         }
         opening = opened;
+        openedBefore = ledger.opened().isEmpty() ? 0 : ledger.opened().get(number);
         writes.sort(Comparator.comparingLong(write -> write.posting().invoked()));
         requested = new Totals(writes, Posting::invoked);
         acknowledged = new Totals(writes, Posting::completed);
@@ -104,7 +106,8 @@ final class SumBounds {
         for (Read read : reads) {
             Condition condition = read.condition();
             if (read.posting().writes()) continue;
-            if (condition.allowsMissing() && (opening == null || !mustSee(read, opening, Fate.OPEN))) continue;
+            boolean exists = opening == null ? !ledger.opened().isEmpty() : mustSee(read, opening, Fate.OPEN);
+            if (condition.allowsMissing() && !exists) continue;
             long least = bound(read, false);
             long most = bound(read, true);
             if (condition.requiresMissing()) {
@@ -130,7 +133,7 @@ final class SumBounds {
     }
 
     private long initial() {
-        return opening == null ? 0 : opening.amount();
+        return opening == null ? openedBefore : opening.amount();
     }
 
     private Totals own(Posting posting) {

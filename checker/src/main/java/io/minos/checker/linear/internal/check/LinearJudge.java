@@ -30,12 +30,15 @@ import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Linearization;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Judges groups of spans. What the {@linkplain Witness revision witness} says of the whole history counts
@@ -69,6 +72,7 @@ public final class LinearJudge {
     private final History history;
     private final Testimony testimony;
     private final LossWindows windows;
+    private boolean excerpts;
     private boolean contradictionTold;
     private int groups;
     private int witnessed;
@@ -186,6 +190,20 @@ public final class LinearJudge {
         else ruling.noAnomalyFound();
     }
 
+    /** Lets this judge tell a violation without an order, where the states of that order would mislead. */
+    LinearJudge withExcerpts() {
+        excerpts = true;
+        return this;
+    }
+
+    /** Records a violation that was found without a search. */
+    <S, A> void refuted(String name, List<Span<A>> spans, Counterexample<A> small, Model<S, A> model) {
+        groups++;
+        decided++;
+        spansJudged += spans.size();
+        ruling.anomaly(Contradiction.told("nonlinearizable", name, small, model, history));
+    }
+
     /** A contradiction is told once; one about no operation in particular is another check's. */
     private <S, A> boolean isAbout(Testimony.Contradicted contradicted, Named<S, A> group) {
         if (contradictionTold || contradicted.kind().equals(Testimony.Contradicted.UNEXPLAINED)) return false;
@@ -239,7 +257,27 @@ public final class LinearJudge {
     }
 
     private <S, A> Counterexample<A> shrink(Engine engine, List<Span<A>> spans, Finding.NotLinearizable found, Model<S, A> model) {
-        return Contradiction.retold(new Shrinker<>(engine, model, budget.share(SHRINKING)).shrink(spans, found), model, budget.share(SHRINKING));
+        Counterexample<A> small = new Shrinker<>(engine, model, budget.share(SHRINKING)).shrink(spans, found);
+        return Contradiction.retold(excerpts ? excerpt(small, spans, model) : small, model, budget.share(SHRINKING));
+    }
+
+    /**
+     * Shrinking makes the other changes optional. An order would then tell of an object that is still empty although it
+     * was written, or pass through dozens of changes on which nothing depends.
+     */
+    private static <A> Counterexample<A> excerpt(Counterexample<A> small, List<Span<A>> all, Model<?, A> model) {
+        List<Span<A>> needed = small.spans().stream().filter(span -> !span.optional()).toList();
+        if (small.excerpt() || needed.isEmpty() || needed.size() > PLAIN_MAX) return small;
+        Span<A> last = Collections.max(needed, Comparator.comparingLong(Span::returned));
+        boolean seemsEmpty = small.spans().size() == 1 && all.stream().anyMatch(span ->
+                span.returned() < last.invoked() && !model.footprint(span.action(), Set.of()).pure());
+        if (!seemsEmpty && small.spans().size() - needed.size() <= PLAIN_MAX) return small;
+        String given = needed.stream().filter(span -> span.id() != last.id()).map(span -> "#" + span.id())
+                .collect(Collectors.joining(", "));
+        String why = model.describeAction(last.action()) + " is impossible"
+                + (given.isEmpty() ? "" : " together with " + given) + ", whichever of the other changes took effect";
+        return new Counterexample<>(needed, new Finding.NotLinearizable(List.of(), List.of(),
+                List.of(new Finding.Blocked(last.id(), why)), small.finding().steps()), true);
     }
 
     /** Unshrunk: only what could not come next. */

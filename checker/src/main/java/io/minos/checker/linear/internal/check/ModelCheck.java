@@ -5,6 +5,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.linear.Counterexample;
 import io.minos.checker.linear.Crew;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.linear.Finding;
@@ -12,6 +13,7 @@ import io.minos.checker.linear.Groups;
 import io.minos.checker.linear.Partition;
 import io.minos.checker.linear.Reductions;
 import io.minos.checker.linear.Span;
+import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.Model;
 import io.minos.checker.model.MultiRegister;
 import io.minos.checker.model.named.NamedModel;
@@ -38,6 +40,7 @@ public final class ModelCheck<S, A> implements Check {
         private final Model<S, A> model;
         private Finding finding = new Finding.Undecided(0, 0, 0);
         private Finding second = finding;
+        private Optional<Counterexample<A>> refutation = Optional.empty();
 
         private Part(String name, List<Span<A>> spans, Model<S, A> model) {
             this.name = name;
@@ -79,8 +82,11 @@ public final class ModelCheck<S, A> implements Check {
         List<Part<S, A>> parts = parts();
         decide(parts, budget);
         Ruling ruling = new Ruling(name(), "Every operation takes effect atomically between its invocation and its response.", history);
-        LinearJudge judge = new LinearJudge(history, ruling, budget);
-        for (Part<S, A> part : parts) judge.rule(part.name, part.spans, part.reduced, part.finding, part.model);
+        LinearJudge judge = new LinearJudge(history, ruling, budget).withExcerpts();
+        for (Part<S, A> part : parts) {
+            if (part.refutation.isPresent()) judge.refuted(part.name, part.spans, part.refutation.get(), part.model);
+            else judge.rule(part.name, part.spans, part.reduced, part.finding, part.model);
+        }
         if (second.isPresent()) compare(parts, ruling);
         judge.summary();
         long operations = parts.stream().mapToLong(part -> part.spans.size()).sum();
@@ -103,7 +109,9 @@ public final class ModelCheck<S, A> implements Check {
     private void decide(List<Part<S, A>> parts, Budget budget) {
         Groups.share(parts.size(), budget, crew, (share, i) -> {
             Part<S, A> part = parts.get(i);
-            part.finding = engine.check(part.reduced, part.model, second.isPresent() ? share.share(2) : share);
+            if (engine instanceof UniqueValues) part.refutation = SupersededReads.refute(part.spans, part.model);
+            part.finding = part.refutation.isPresent() ? part.refutation.get().finding()
+                    : engine.check(part.reduced, part.model, second.isPresent() ? share.share(2) : share);
             second.ifPresent(other -> part.second = other.check(part.spans, part.model, share.share(1)));
             return !(part.finding instanceof Finding.Undecided || second.isPresent() && part.second instanceof Finding.Undecided);
         });

@@ -120,8 +120,8 @@ class LedgerJudgeTest {
         CheckResult result = new SimulatedLedger(new LedgerHistory("linearizable", false), false, 13).run(0, 0, 10)
                 .checked(Budget.ofSteps(1, 1));
 
-        assertThat(result.facts()).containsEntry(Ruling.PASSED, Ruling.NO_ANOMALY_FOUND)
-                .containsEntry(Ruling.LOST_WRITE_COUNT, 1);
+        assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(result.facts()).containsEntry(Ruling.LOST_WRITE_COUNT, 1);
     }
 
     @Test

@@ -151,7 +151,7 @@ public final class CheckCommand extends StoreCommand {
             }
         }
         CheckText text = new CheckText(checked, name, options.engineName());
-        terminal().print(json ? text.json(elle.verbose()) : text.total());
+        if (!elle.printsLines()) terminal().print(json ? text.json(elle.verbose()) : text.total());
         terminal().flush();
         return text.exitCode();
     }
@@ -248,7 +248,7 @@ public final class CheckCommand extends StoreCommand {
             RunHistory run = new RunHistory(path, guarantees);
             Path file = run.file();
             Judgement judgement = run.judge(judge);
-            if (!json) {
+            if (printsProse()) {
                 if (files.size() > 1) {
                     terminal.println(file);
                 }
@@ -348,7 +348,7 @@ public final class CheckCommand extends StoreCommand {
     }
 
     private void reported(Path directory) {
-        if (!json) {
+        if (printsProse()) {
             terminal().println("report " + directory.resolve(Reports.HTML));
         }
     }
@@ -364,10 +364,16 @@ public final class CheckCommand extends StoreCommand {
         return Launcher.command("") + arguments.stream().map(RunFacts::quoted).collect(Collectors.joining(" "));
     }
 
+    private boolean printsProse() {
+        return !json && !elle.printsLines();
+    }
+
     private void told(CheckedFile checked) {
         if (checked.error() != null) {
             spec.commandLine().getErr().println("minos: " + PlainText.line(checked.error()));
-        } else if (!json) {
+        } else if (elle.printsLines()) {
+            terminal().println(checked.file() + " \t " + CheckText.validity(checked.exitCode()));
+        } else if (printsProse()) {
             CheckText.lines(checked, files.size() == 1).forEach(terminal()::println);
         }
     }

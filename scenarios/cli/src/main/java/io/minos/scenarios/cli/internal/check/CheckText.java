@@ -89,7 +89,7 @@ record CheckText(List<CheckedFile> files, String model, String engine) {
     String json(boolean likeElle) {
         Map<String, Object> all = new LinkedHashMap<>();
         if (likeElle) {
-            all.put("valid?", exitCode() == Verdict.VALID.exitCode() ? true : exitCode() == Verdict.INVALID.exitCode() ? false : "unknown");
+            all.put("valid?", validity(exitCode()));
         }
         if (!model.isEmpty()) {
             all.put("model", model);
@@ -98,6 +98,11 @@ record CheckText(List<CheckedFile> files, String model, String engine) {
         all.put("exitCode", exitCode());
         all.put("files", files);
         return json(all);
+    }
+
+    /** Returns elle-cli's word for a result. */
+    static Object validity(int exitCode) {
+        return exitCode == Verdict.VALID.exitCode() ? true : exitCode == Verdict.INVALID.exitCode() ? false : "unknown";
     }
 
     static String json(Object all) {

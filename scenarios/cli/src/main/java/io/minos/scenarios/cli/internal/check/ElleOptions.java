@@ -5,16 +5,31 @@ import io.minos.checker.txn.Phenomenon;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Stack;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** The options of elle-cli 0.1.9 that are more than another name for one of Minos's. */
+/** The options of elle-cli 0.1.10 that are more than another name for one of Minos's. */
 final class ElleOptions {
-    @Option(names = {"--verbose", "-v"}, description = "As --json, with elle-cli's field \"valid?\".")
+    enum Output { TEXT, JSON }
+
+    @Option(names = "--verbose", description = "The same as --output json.")
     private boolean verbose;
+
+    @Option(names = "--output", paramLabel = "O",
+            description = "Print what elle-cli does. With text, that is a line with each file, a tab, and true, false "
+                    + "or unknown. With json, it is --json with the field \"valid?\".")
+    private @Nullable Output output;
+
+    @Option(names = "-v", hidden = true, preprocessor = JsonUnlessNamed.class)
+    private @Nullable Output shortOutput;
 
     @Option(names = {"--directory", "-d"}, paramLabel = "DIR",
             description = "Write the reports of each history that is not VALID to a new subdirectory of DIR.")
@@ -33,8 +48,22 @@ final class ElleOptions {
     @Option(names = {"--plot-format", "-p"}, hidden = true)
     private String unusedPlotFormat = "";
 
+    /** Before elle-cli 0.1.10, {@code -v} took no value. */
+    static final class JsonUnlessNamed implements IParameterPreprocessor {
+        @Override
+        @SuppressWarnings("JdkObsolete") // Picocli chooses the type.
+        public boolean preprocess(Stack<String> rest, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+            if (rest.isEmpty() || !rest.peek().matches("text|json")) rest.push("json");
+            return false;
+        }
+    }
+
+    boolean printsLines() {
+        return output == Output.TEXT || shortOutput == Output.TEXT;
+    }
+
     boolean verbose() {
-        return verbose;
+        return verbose || output == Output.JSON || shortOutput == Output.JSON;
     }
 
     Optional<Path> directory() {

@@ -31,7 +31,7 @@ public final class GuaranteeOptions {
     @Option(names = {LEVEL, "--consistency-models", "-c"}, paramLabel = "C",
             description = "Isolation level of transactions, such as serializable or snapshot-isolation (default: that "
                     + "of the run). With --model list-append or rw-register: comma-separated levels (default: "
-                    + "strict-serializable).")
+                    + "strict-serializable). A bank or a counter takes one level, and a register takes sequential.")
     private @Nullable String consistency;
 
     @Option(names = "--reads", paramLabel = "R",

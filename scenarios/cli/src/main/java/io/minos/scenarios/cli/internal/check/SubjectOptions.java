@@ -26,11 +26,11 @@ public final class SubjectOptions {
 
     @Option(names = "--initial", paramLabel = "VALUE",
             description = "Initial value of each object, such as 0; '[1 2]' for a set or a queue; '{x 0, y 1}' for "
-                    + "the keys of transactions.")
+                    + "the keys of transactions or the accounts of a bank.")
     private @Nullable String initial;
 
     @Option(names = {"--total", "--total-amount", "-o"}, paramLabel = "N",
-            description = "For bank: the expected sum of all balances (default: the sum that most reads observed).")
+            description = "For bank: the expected sum of all balances (default: the sum of the first read).")
     private @Nullable Long total;
 
     @Option(names = {"--overdrafts", "--allow-negative-balances", "-n"},
@@ -88,10 +88,11 @@ public final class SubjectOptions {
         String consistency = guarantees.consistency();
         String models = consistency != null ? consistency : declared.map(DeclaredModel::consistency).orElse(null);
         ModelSpec spec = new ModelSpec(name, initial, consistencyModels("--consistency-model", models), new NamedCheck.Terms(total, overdrafts), keys, refused);
-        boolean linearizable = spec.isSearched() && spec.consistency().equals(List.of(ConsistencyModel.STRICT_SERIALIZABLE));
-        refuse("--consistency-model", consistency != null && !spec.hasConsistencyModels() && !linearizable, "list-append and rw-register", name);
+        if (consistency != null && spec.whyNotAtLevel().isPresent()) {
+            throw new ScenarioException("--consistency-model " + spec.whyNotAtLevel().get());
+        }
         refuse(total != null ? "--total" : "--overdrafts", (total != null || overdrafts) && !name.equals("bank"), "bank", name);
-        if (initial != null && spec.initializer().isEmpty()) {
+        if (initial != null && spec.initializer().isEmpty() && !spec.hasSums()) {
             throw new ScenarioException("--initial is not for " + name + ", which begins as it is");
         }
         if (!spec.isSearched()) {
