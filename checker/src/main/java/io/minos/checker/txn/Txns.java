@@ -82,6 +82,7 @@ public final class Txns {
 
     /** Hands all transactions to a check of Minos. Other programs need not call it. */
     public void copyTo(TxnSink sink) {
+        if (listOf.length == 0) sink.share(size(), keys, values, owners);
         int[][] versions = new int[lists.count()][];
         for (int list = 0; list < versions.length; list++) {
             versions[list] = new int[lists.list(list).size() + 1];
@@ -163,7 +164,7 @@ public final class Txns {
 
     /** The list that a list's reading is the beginning of. */
     int list(int micro) {
-        return listOf[micro];
+        return micro < listOf.length ? listOf[micro] : Lists.NONE;
     }
 
     /** The revision that last changed what was read; 0 if not known. */

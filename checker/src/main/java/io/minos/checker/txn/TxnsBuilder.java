@@ -89,7 +89,10 @@ public final class TxnsBuilder {
         kinds.add(kind.ordinal());
         keys.add(key);
         values.add(value);
-        listOf.add(list);
+        if (kind == Kind.READ_LIST) {
+            while (listOf.size() < kinds.size() - 1) listOf.add(Lists.NONE);
+            listOf.add(list);
+        }
         owners.add(ids.size() - 1);
         keyCount = Math.max(keyCount, key + 1);
         return this;

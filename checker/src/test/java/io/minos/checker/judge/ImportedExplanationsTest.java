@@ -12,10 +12,12 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.model.named.Datum;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Impasse;
 import io.minos.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,14 +51,19 @@ class ImportedExplanationsTest {
             }
             // The write of a value that was read is shown to say where the value came from.
             List<String> seen = all.stream().filter(one -> shown.contains(one.index()))
-                    .flatMap(one -> Accesses.observed(one).stream()).toList();
+                    .flatMap(one -> one.f().equals("cas") ? Stream.of(one.asked().items(2).get(0).toString())
+                            : Accesses.observed(one).stream()).toList();
+            List<Long> answered = new ArrayList<>(shown);
+            Stream.ofNullable(result.anomalies().get(0).impasse()).flatMap(impasse -> impasse.parts().stream())
+                    .filter(Impasse.Part::unanswered).map(Impasse.Part::operation).forEach(answered::remove);
             for (long spared : shown) {
                 if (all.stream().anyMatch(one -> one.index() == spared && (!one.ok() || one.f().equals("add")
                         || Accesses.written(one).stream().anyMatch(seen::contains)))) {
                     continue;
                 }
                 List<Recorded> fewer = all.stream().map(one -> one.f().equals("add")
-                        || (shown.contains(one.index()) && one.index() != spared) ? one : one.indeterminate()).toList();
+                        || (answered.contains(one.index()) && one.index() != spared) ? one : one.indeterminate())
+                        .toList();
                 assertThat(hasOrder(fewer, 0, realTime)).as("without #" + spared + ": " + story).isTrue();
             }
         }

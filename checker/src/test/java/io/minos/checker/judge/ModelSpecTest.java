@@ -134,6 +134,7 @@ class ModelSpecTest {
     @CsvSource(delimiter = ';', value = {
         "register; ?write 4 | read -> 4",
         "counter; read -> nil | add 4 | read -> 4",
+        "counter; add 1 | add 1 | add 1 | add 1 | add 1 | add 1 | add 1 | add 1 | add 1 | read -> 9 | add 1",
         "counter =7; add 4 | read -> 11",
         "counter sequential; 0: add 1 | 1: read -> 0 | 1: read -> 1",
         "bank; read -> [5 5] | transfer {from 0, to 1, amount 3} | read -> [[1 8] [0 2]]",

@@ -4,8 +4,21 @@ import java.util.Arrays;
 
 /** A growing list of ints without boxing. */
 final class IntList {
-    private int[] values = new int[4];
+    private int[] values;
     private int size;
+
+    IntList() {
+        this(0);
+    }
+
+    IntList(int expected) {
+        values = new int[Math.max(4, expected)];
+    }
+
+    /** Makes room at once, since growing step by step leaves up to a third unused. */
+    void reserve(int more) {
+        if (size + more > values.length) values = Arrays.copyOf(values, size + more + (size + more) / 16);
+    }
 
     /** Returns an array in which every element is -1, which stands for "none" throughout this package. */
     static int[] none(int length) {

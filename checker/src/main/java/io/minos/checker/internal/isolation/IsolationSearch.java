@@ -44,22 +44,22 @@ public final class IsolationSearch {
         IsolationRules rules = IsolationRules.of(level);
         Optional<OrderCertificate> likely = LikelyOrder.of(table, rules, budget);
         if (likely.isPresent()) {
-            OrderVerifier.verify(table, rules, LossWindows.NONE, likely.get(), new StepMeter(Budget.unlimited()));
-            return new Decision.Proved(List.of());
+            return proof(table, rules, LossWindows.NONE, likely.get(), new StepMeter(Budget.unlimited()));
         }
         if (!windows.isEmpty()) {
             try {
                 var meter = new StepMeter(budget.share(2));
                 var search = new IsolationSearch(table, rules, LossWindows.NONE, meter);
-                if (search.order != null) return search.proof(LossWindows.NONE);
+                if (search.order != null) return proof(table, rules, LossWindows.NONE, search.certificate(), meter);
             } catch (ImpossibleRead | Undecidable | StepMeter.Exhausted e) {
                 // The search with losses decides.
             }
         }
         try {
-            var search = new IsolationSearch(table, rules, windows, new StepMeter(budget.share(1)));
-            return search.order != null ? search.proof(windows)
-                    : new Decision.Refuted(new CoreShrinker(search, windows).explain(level));
+            var meter = new StepMeter(budget.share(1));
+            var search = new IsolationSearch(table, rules, windows, meter);
+            if (search.order == null) return new Decision.Refuted(new CoreShrinker(search, windows).explain(level));
+            return proof(table, rules, windows, search.certificate(), meter);
         } catch (ImpossibleRead e) {
             return new Decision.Refuted(ContradictionText.of(table, e));
         } catch (Undecidable e) {
@@ -83,11 +83,12 @@ public final class IsolationSearch {
         return new OrderReplay(events, withFewerLosses(Objects.requireNonNull(order)), meter).certificate();
     }
 
-    private Decision proof(LossWindows windows) {
-        OrderCertificate certificate = certificate();
-        OrderVerifier.verify(events.table, events.rules, windows, certificate, meter);
-        return new Decision.Proved(IntStream.range(0, events.table.size())
-                .filter(txn -> certificate.losses[txn] != OrderCertificate.NEVER).mapToObj(events.table::id).distinct().toList());
+    /** It is static, so that the verifier can have the memory of the search. */
+    private static Decision proof(TxnTable table, IsolationRules rules, LossWindows windows, OrderCertificate order,
+            StepMeter meter) {
+        OrderVerifier.verify(table, rules, windows, order, meter);
+        return new Decision.Proved(windows.isEmpty() ? List.of() : IntStream.range(0, table.size())
+                .filter(txn -> order.losses[txn] != OrderCertificate.NEVER).mapToObj(table::id).distinct().toList());
     }
 
     /** The solver may leave a loss behind that a later move has made needless. */

@@ -75,6 +75,10 @@ final class OrderConstraints {
         if (!txns.isEmpty()) paths.put(size() - 1, txns);
     }
 
+    void reserve(int more) {
+        for (IntList column : List.of(firsts, befores, afters, rules, micros, writes)) column.reserve(more);
+    }
+
     int size() {
         return firsts.size();
     }

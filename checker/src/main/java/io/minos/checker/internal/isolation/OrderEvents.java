@@ -68,7 +68,8 @@ final class OrderEvents {
             add(Kind.INSTANT, -1);
             if (i > 0) precedes(Rule.TIME, firstInstant + i - 1, firstInstant + i);
         }
-        txns().forEach(this::addLoss);
+        if (!windows.isEmpty()) txns().forEach(this::addLoss);
+        constraints.reserve(table.micros() - table.writeCount() + (rules.order() == Order.NONE ? 0 : table.size()));
         boolean needsEnd = !windows.isEmpty() || !txns().allMatch(sources::hasCommitted);
         txns().forEach(txn -> {
             meter.steps(8);
@@ -83,7 +84,7 @@ final class OrderEvents {
                 constraints.require(Rule.OBSERVED, micro, sources.source(micro), sources.owner(sources.source(micro)), txn);
             }
         });
-        orderLists();
+        if (sources.sequences() > 1) orderLists();
     }
 
     private IntStream txns() {
@@ -138,7 +139,7 @@ final class OrderEvents {
     }
 
     private void addLoss(int txn) {
-        if (windows.isEmpty() || !table.writes(txn)) return;
+        if (!table.writes(txn)) return;
         windowsThatMayUndo(txn).stream().mapToInt(this::startOf).min().ifPresent(earliest -> {
             losses[txn] = add(Kind.LOSS, txn);
             precedes(Rule.STRUCTURE, txn, losses[txn]);

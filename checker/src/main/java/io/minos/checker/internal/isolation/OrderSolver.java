@@ -94,7 +94,8 @@ final class OrderSolver {
     private void takeConstraints() {
         int first = constraintsTaken;
         constraintsTaken = constraints.size();
-        var edges = new IntList();
+        var edges = new IntList(constraintsTaken - first);
+        graph.reserve(constraintsTaken - first);
         for (int constraint = first; constraint < constraintsTaken; constraint++) {
             if (constraints.alternatives(constraint) == 1) edges.add(constraint);
             else addClause(constraint);

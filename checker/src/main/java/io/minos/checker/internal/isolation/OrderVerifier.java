@@ -14,7 +14,6 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Replays an {@link OrderCertificate} against the transactions and the definition of a level. It searches for nothing
@@ -22,21 +21,15 @@ import org.jspecify.annotations.Nullable;
  * Only the dirty reads of registers have no place in an order, and {@link ReadSources} compares them with the writes.
  */
 final class OrderVerifier {
-    /** The state of a key after a commit. A list's version is -1 if no read shows it. */
-    static final class KeyState {
-        final int txn;
-        final int write;
-        final int value;
-        final long lastInvoked;
-        final @Nullable KeyState before;
-        int node = -1;
-
-        KeyState(int txn, int write, int value, long lastInvoked, @Nullable KeyState before) {
-            this.txn = txn;
-            this.write = write;
-            this.value = value;
-            this.lastInvoked = lastInvoked;
-            this.before = before;
+    /**
+     * The states of keys, each after a commit. A state is a number, and -1 is the first one of every key.
+     *
+     * @param values a list's version is -1 if no read shows it
+     * @param latest of the transactions that the state shows, the one that was invoked last
+     */
+    record KeyStates(IntList writes, IntList values, IntList latest, IntList befores) {
+        KeyStates(int expected) {
+            this(new IntList(expected), new IntList(expected), new IntList(expected), new IntList(expected));
         }
     }
 
@@ -44,12 +37,13 @@ final class OrderVerifier {
     private final IsolationRules rules;
     private final OrderCertificate order;
     private final StepMeter meter;
-    private final @Nullable KeyState[] states;
-    private final @Nullable KeyState[] observed;
+    private final KeyStates all;
+    private final int[] states;
+    private final int[] observed;
     private final int[] lastCommits;
     private final int[] owners;
     /** By micro-operation: its transaction's last write of the key before it, and the last of all. */
-    private final int[] earlierWrites;
+    private final SparseInts earlierWrites;
     private final int[] lastWrites;
     private final PairMap acknowledgedAppends = new PairMap(0);
 
@@ -58,25 +52,26 @@ final class OrderVerifier {
         this.rules = rules;
         this.order = order;
         this.meter = meter;
-        states = new KeyState[table.keyCount()];
-        observed = new KeyState[table.micros()];
+        all = new KeyStates(table.writeCount());
+        states = IntList.none(table.keyCount());
+        observed = IntList.none(table.micros());
         lastCommits = IntList.none(table.keyCount());
-        owners = new int[table.micros()];
-        earlierWrites = new int[table.micros()];
+        owners = table.owners();
+        earlierWrites = new SparseInts(table.micros());
         lastWrites = new int[table.micros()];
         int[] writes = IntList.none(table.keyCount());
         for (int txn = 0; txn < table.size(); txn++) {
             int first = table.firstMicro(txn);
             for (int micro = first; micro < table.endMicro(txn); micro++) {
-                owners[micro] = txn;
-                earlierWrites[micro] = writes[table.key(micro)] < first ? -1 : writes[table.key(micro)];
+                earlierWrites.set(micro, writes[table.key(micro)] < first ? -1 : writes[table.key(micro)]);
                 if (table.kind(micro).writes()) writes[table.key(micro)] = micro;
             }
             for (int micro = first; micro < table.endMicro(txn); micro++) {
                 lastWrites[micro] = writes[table.key(micro)] < first ? -1 : writes[table.key(micro)];
             }
         }
-        txns().filter(txn -> table.ok(txn) && rules.reads() == Reads.DIRTY).flatMap(this::micros)
+        if (rules.reads() != Reads.DIRTY) return;
+        txns().filter(table::ok).flatMap(this::micros)
                 .filter(micro -> table.kind(micro) == Micro.APPEND)
                 .forEach(append -> acknowledgedAppends.put(table.key(append), table.value(append), append));
     }
@@ -87,7 +82,9 @@ final class OrderVerifier {
         verifier.checkOrders();
         verifier.checkLosses(windows);
         int[] commits = verifier.replay();
-        if (rules.hasVisibility()) new VisibilityVerifier(table, rules, order, meter).verify(commits, verifier.observed);
+        if (rules.hasVisibility()) {
+            new VisibilityVerifier(table, rules, order, verifier.all, meter).verify(commits, verifier.observed);
+        }
     }
 
     static void check(boolean holds, TxnTable table, int txn, String what) {
@@ -107,9 +104,10 @@ final class OrderVerifier {
     }
 
     private void checkOrders() {
-        long[] completions = txns().filter(table::ok).mapToLong(table::completed).sorted().distinct().toArray();
+        int[] timed = rules.order() == Order.REAL_TIME ? txns().filter(table::ok).toArray() : new int[0];
+        long[] completions = IntStream.of(timed).mapToLong(table::completed).sorted().distinct().toArray();
         int[] latestCommits = IntList.none(completions.length + 1);
-        txns().filter(table::ok).forEach(txn -> {
+        IntStream.of(timed).forEach(txn -> {
             int at = Arrays.binarySearch(completions, table.completed(txn)) + 1;
             latestCommits[at] = Math.max(latestCommits[at], order.commits[txn]);
         });
@@ -154,10 +152,13 @@ final class OrderVerifier {
         int[] changes = IntList.none(order.endTime);
         int[] firstReads = IntList.none(order.endTime);
         int[] nextReads = new int[table.micros()];
-        txns().forEach(txn -> IntStream.of(order.commits[txn], order.losses[txn]).filter(time -> time != NEVER).forEach(time -> {
-            check(changes[time] < 0 && time % 2 == 1, table, txn, "has no time of its own");
-            changes[time] = txn;
-        }));
+        for (int[] times : List.of(order.commits, order.losses)) {
+            for (int txn = 0; txn < times.length; txn++) {
+                if (times[txn] == NEVER) continue;
+                check(changes[times[txn]] < 0 && times[txn] % 2 == 1, table, txn, "has no time of its own");
+                changes[times[txn]] = txn;
+            }
+        }
         for (int read = 0; read < table.micros(); read++) {
             if (order.points[read] < 0) continue;
             nextReads[read] = firstReads[order.points[read]];
@@ -193,7 +194,7 @@ final class OrderVerifier {
                 check(!rules.hasSnapshots() || !rules.writersConflict() || lastCommits[key] < start(txn), table, txn,
                         "overlaps another writer");
             } else if (order.points[micro] >= 0 && !isDirty(txn)) {
-                boolean guarded = earlierWrites[micro] >= 0 || (rules.hasStableCursors() && lastWrites[micro] >= 0);
+                boolean guarded = earlierWrites.get(micro) >= 0 || (rules.hasStableCursors() && lastWrites[micro] >= 0);
                 check(!guarded || lastCommits[key] < order.points[micro], table, txn, "loses an update");
             }
         }
@@ -206,31 +207,37 @@ final class OrderVerifier {
     }
 
     /** Applies a transaction's writes of a key, given the last of them. */
-    private KeyState apply(int last, @Nullable KeyState before) {
-        int txn = owners[last];
-        if (table.kind(last) == Micro.WRITE) return new KeyState(txn, last, table.value(last), table.invoked(txn), before);
-        return new KeyState(txn, last, withAppends(before, last),
-                Math.max(table.invoked(txn), before == null ? Long.MIN_VALUE : before.lastInvoked), before);
+    private int apply(int last, int before) {
+        boolean appends = table.kind(last) == Micro.APPEND;
+        int earlier = appends && before >= 0 ? all.latest().get(before) : owners[last];
+        all.values().add(appends ? withAppends(before, last) : table.value(last));
+        all.latest().add(table.invoked(earlier) > table.invoked(owners[last]) ? earlier : owners[last]);
+        all.befores().add(before);
+        return all.writes().add(last);
     }
 
-    private int withAppends(@Nullable KeyState state, int last) {
-        int version = state == null ? TxnSink.EMPTY : state.value;
+    private int writer(int state) {
+        return owners[all.writes().get(state)];
+    }
+
+    private int withAppends(int state, int last) {
+        int version = state < 0 ? TxnSink.EMPTY : all.values().get(state);
         for (int element : appendsUpTo(last)) version = version < 0 ? -1 : table.child(table.key(last), version, element);
         return version;
     }
 
     private Deque<Integer> appendsUpTo(int last) {
         Deque<Integer> elements = new ArrayDeque<>();
-        for (int append = last; append >= 0; append = earlierWrites[append]) elements.push(table.value(append));
+        for (int append = last; append >= 0; append = earlierWrites.get(append)) elements.push(table.value(append));
         meter.steps(elements.size());
         return elements;
     }
 
     private void undo(int txn, int key) {
         var later = new IntList();
-        KeyState state = states[key];
-        for (; state != null && order.commits[state.txn] >= order.commits[txn]; state = state.before) {
-            if (state.txn != txn) later.add(state.write);
+        int state = states[key];
+        for (; state >= 0 && order.commits[writer(state)] >= order.commits[txn]; state = all.befores().get(state)) {
+            if (writer(state) != txn) later.add(all.writes().get(state));
         }
         meter.steps(later.size());
         while (!later.isEmpty()) state = apply(later.removeLast(), state);
@@ -239,29 +246,32 @@ final class OrderVerifier {
 
     private void checkRead(int txn, int read) {
         int key = table.key(read);
-        KeyState state = observed[read];
+        int state = observed[read];
         boolean ofList = table.kind(read) == Micro.READ_LIST;
         if (isDirty(txn)) {
             check(!ofList || isDirtyPrefix(table.elements(table.value(read)), key, state), table, txn, "reads another list");
             return;
         }
-        int own = earlierWrites[read];
-        int value = ofList ? withAppends(state, own) : own >= 0 ? table.value(own) : state == null ? Txns.NIL : state.value;
+        int own = earlierWrites.get(read);
+        int value = ofList ? withAppends(state, own) : own >= 0 ? table.value(own)
+                : state < 0 ? Txns.NIL : all.values().get(state);
         check((value == table.value(read)) != (table.kind(read) == Micro.READ_OTHER_THAN), table, txn, "reads another value");
         if (own >= 0 && !ofList) return;
         int point = order.points[read];
         check(point >= 0 && point < order.commits[txn] && (!rules.hasSnapshots() || point == start(txn)), table, txn,
                 "reads at the wrong time");
-        check(state == null || !table.isTimed() || state.lastInvoked <= table.completed(txn), table, txn, "reads the future");
+        check(state < 0 || !table.isTimed() || table.invoked(all.latest().get(state)) <= table.completed(txn), table,
+                txn, "reads the future");
     }
 
     /** Returns whether the acknowledged elements of the list begin the acknowledged elements of the state. */
-    private boolean isDirtyPrefix(List<Integer> elements, int key, @Nullable KeyState state) {
-        Deque<Integer> all = new ArrayDeque<>();
-        for (KeyState at = state; at != null; at = at.before) {
-            if (table.ok(at.txn)) appendsUpTo(at.write).descendingIterator().forEachRemaining(all::push);
+    private boolean isDirtyPrefix(List<Integer> elements, int key, int state) {
+        Deque<Integer> acknowledged = new ArrayDeque<>();
+        for (int at = state; at >= 0; at = all.befores().get(at)) {
+            if (!table.ok(writer(at))) continue;
+            appendsUpTo(all.writes().get(at)).descendingIterator().forEachRemaining(acknowledged::push);
         }
-        List<Integer> expected = List.copyOf(all);
+        List<Integer> expected = List.copyOf(acknowledged);
         List<Integer> shown = elements.stream().filter(element -> acknowledgedAppends.get(key, element) >= 0).toList();
         return shown.size() <= expected.size() && shown.equals(expected.subList(0, shown.size()));
     }

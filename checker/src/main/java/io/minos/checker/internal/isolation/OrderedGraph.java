@@ -2,6 +2,7 @@ package io.minos.checker.internal.isolation;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -100,6 +101,12 @@ final class OrderedGraph {
         return order;
     }
 
+    void reserve(int edges) {
+        for (IntList column : List.of(tags, forward.links, forward.targets, backward.links, backward.targets)) {
+            column.reserve(edges);
+        }
+    }
+
     int edges() {
         return tags.size();
     }
@@ -123,17 +130,26 @@ final class OrderedGraph {
         for (int edge = 0; edge < edges(); edge++) waiting[forward.targets.get(edge)]++;
         var ready = new PriorityQueue<Integer>(
                 (one, other) -> labels[one] != labels[other] ? Long.compare(labels[one], labels[other]) : one - other);
-        for (int node = 0; node < nodes; node++) if (waiting[node] == 0) ready.add(node);
+        // The nodes are nearly in order, so the queue stays short if each enters only when it may be the next.
+        long[] leastFrom = Arrays.copyOf(labels, nodes);
+        for (int node = nodes - 2; node >= 0; node--) leastFrom[node] = Math.min(leastFrom[node], leastFrom[node + 1]);
+        int entered = 0;
         int last = nodes;
         int placed = 0;
-        while (!ready.isEmpty()) {
+        while (entered < nodes || !ready.isEmpty()) {
+            if (entered < nodes && (ready.isEmpty() || leastFrom[entered] < labels[ready.element()])) {
+                if (waiting[entered] == 0) ready.add(entered);
+                entered++;
+                continue;
+            }
             int node = ready.remove();
             link(last, node);
             last = node;
             placed++;
             meter.steps(8);
             for (int edge = forward.heads[node]; edge >= 0; edge = forward.links.get(edge)) {
-                if (--waiting[forward.targets.get(edge)] == 0) ready.add(forward.targets.get(edge));
+                int target = forward.targets.get(edge);
+                if (--waiting[target] == 0 && target < entered) ready.add(target);
             }
         }
         if (placed < nodes) return cycleAmong(waiting);

@@ -49,16 +49,16 @@ final class ReadSources {
     private final boolean trustsTimes;
     private final StepMeter meter;
     private final int[] owners;
-    /** By write: the install that stands for it, and another write of its value. */
-    private final int[] installs;
-    private final int[] sameValues;
+    /** By write: another write of its value. */
+    private final SparseInts sameValues;
     /** By micro-operation: its transaction's first write of the key after it, and the last before it. */
-    private final int[] nextWrites;
-    private final int[] ownWrites;
-    private final PairMap writesByValue;
+    private final SparseInts nextWrites;
+    private final SparseInts ownWrites;
+    private final WritesByValue writesByValue;
     private final int[] firstInstalls;
     private final int[] nextInstalls;
     private final int[] sources;
+    private final IntList scratch = new IntList();
     private final BitSet external = new BitSet();
     private final BitSet replacing = new BitSet();
     private final BitSet possible = new BitSet();
@@ -79,15 +79,15 @@ final class ReadSources {
         allowsDirtyReads = rules.reads() == IsolationRules.Reads.DIRTY;
         trustsTimes = table.isTimed() || rules.order() == IsolationRules.Order.REAL_TIME;
         this.meter = meter;
-        owners = new int[table.micros()];
-        installs = IntList.none(table.micros());
-        nextWrites = IntList.none(table.micros());
-        sameValues = IntList.none(table.micros());
-        ownWrites = IntList.none(table.micros());
-        nextInstalls = IntList.none(table.micros());
+        owners = table.owners();
+        nextWrites = new SparseInts(table.micros());
+        sameValues = new SparseInts(table.micros());
+        ownWrites = new SparseInts(table.micros());
         sources = new int[table.micros()];
+        // Reads and writes never share a number, so they can share this array.
+        nextInstalls = sources;
         firstInstalls = IntList.none(table.keyCount());
-        writesByValue = new PairMap(table.micros() / 4);
+        writesByValue = new WritesByValue(table);
         resolved = IntList.none(2 * table.versions());
         latestWrites = IntList.none(2 * table.versions());
         addSequence(-1, -1, -1);
@@ -109,18 +109,16 @@ final class ReadSources {
             for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
                 int key = table.key(micro);
                 Micro kind = table.kind(micro);
-                owners[micro] = txn;
                 (kind == Micro.APPEND || kind == Micro.READ_LIST ? lists : registers).set(key);
-                if (lastWrites[key] >= table.firstMicro(txn)) ownWrites[micro] = lastWrites[key];
+                if (lastWrites[key] >= table.firstMicro(txn)) ownWrites.set(micro, lastWrites[key]);
                 if (!kind.writes()) continue;
                 lastWrites[key] = micro;
-                sameValues[micro] = writesByValue.put(key, table.value(micro), micro);
+                sameValues.set(micro, writesByValue.put(key, table.value(micro), micro));
             }
             for (int micro = table.endMicro(txn) - 1; micro >= table.firstMicro(txn); micro--) {
-                if (laterWrites[table.key(micro)] > micro) nextWrites[micro] = laterWrites[table.key(micro)];
+                if (laterWrites[table.key(micro)] > micro) nextWrites.set(micro, laterWrites[table.key(micro)]);
                 if (!table.kind(micro).writes()) continue;
                 laterWrites[table.key(micro)] = micro;
-                installs[micro] = lastWrites[table.key(micro)];
                 if (!isInstall(micro)) continue;
                 nextInstalls[micro] = firstInstalls[table.key(micro)];
                 firstInstalls[table.key(micro)] = micro;
@@ -137,14 +135,14 @@ final class ReadSources {
             external.set(read);
         } else if (isDirty(read)) {
             if (table.ok(reader) && table.kind(read) == Micro.READ) resolveDirtyRegister(read);
-        } else if (ownWrites[read] >= 0) {
-            if (table.ok(reader) && !matches(read, table.value(ownWrites[read]))) {
+        } else if (ownWrites.get(read) >= 0) {
+            if (table.ok(reader) && !matches(read, table.value(ownWrites.get(read)))) {
                 int other = writesByValue.get(table.key(read), table.value(read));
-                throw other >= 0 && table.failed(owners[other]) && sameValues[other] < 0 ? unexplained(read) : internal(read);
+                throw other >= 0 && table.failed(owners[other]) && sameValues.get(other) < 0 ? unexplained(read) : internal(read);
             }
         } else {
             external.set(read);
-            IntList candidates = candidates(read);
+            IntList candidates = candidates(read, scratch);
             for (int i = 0; i < candidates.size(); i++) possible.set(owners[candidates.get(i)]);
             boolean initial = matches(read, Txns.NIL);
             if (candidates.isEmpty() && !initial && table.ok(reader)) throw unexplained(read);
@@ -153,13 +151,13 @@ final class ReadSources {
     }
 
     private ImpossibleRead internal(int read) {
-        return new ImpossibleRead(ImpossibleRead.Flaw.INTERNAL, read, ownWrites[read]);
+        return new ImpossibleRead(ImpossibleRead.Flaw.INTERNAL, read, ownWrites.get(read));
     }
 
     private ImpossibleRead unexplained(int read) {
         int write = table.kind(read) == Micro.READ ? writesByValue.get(table.key(read), table.value(read)) : -1;
         if (write < 0) return new ImpossibleRead(ImpossibleRead.Flaw.GARBAGE, read, table.value(read));
-        while (isFuture(write, read) && sameValues[write] >= 0) write = sameValues[write];
+        while (isFuture(write, read) && sameValues.get(write) >= 0) write = sameValues.get(write);
         return new ImpossibleRead(isFuture(write, read) ? ImpossibleRead.Flaw.FUTURE
                 : table.failed(owners[write]) ? ImpossibleRead.Flaw.ABORTED : ImpossibleRead.Flaw.INTERMEDIATE, read, write);
     }
@@ -167,7 +165,7 @@ final class ReadSources {
     private void resolveDirtyRegister(int read) {
         judgeDirtyRegister(read);
         int write = table.value(read) == Txns.NIL ? -1 : writesByValue.get(table.key(read), table.value(read));
-        if (write >= 0 && sameValues[write] < 0 && table.ok(owners[write]) && ownWrites[read] < 0 && isOverwritten(read)) {
+        if (write >= 0 && sameValues.get(write) < 0 && table.ok(owners[write]) && ownWrites.get(read) < 0 && isOverwritten(read)) {
             sources[read] = write;
             replacing.set(read);
         }
@@ -175,9 +173,9 @@ final class ReadSources {
 
     /** Without isolation a register may show another transaction's write, but not the state before the reader's own. */
     private void judgeDirtyRegister(int read) {
-        if (table.value(read) == (ownWrites[read] < 0 ? Txns.NIL : table.value(ownWrites[read]))) return;
+        if (table.value(read) == (ownWrites.get(read) < 0 ? Txns.NIL : table.value(ownWrites.get(read)))) return;
         boolean ownOlder = table.value(read) == Txns.NIL;
-        for (int write = writesByValue.get(table.key(read), table.value(read)); write >= 0; write = sameValues[write]) {
+        for (int write = writesByValue.get(table.key(read), table.value(read)); write >= 0; write = sameValues.get(write)) {
             if (!isFuture(write, read)) return;
             ownOlder |= owners[write] == owners[read] && write < read;
         }
@@ -186,7 +184,7 @@ final class ReadSources {
 
     private int withoutOwnAppends(int read) {
         int version = table.value(read);
-        for (int own = ownWrites[read]; own >= 0; own = ownWrites[own]) {
+        for (int own = ownWrites.get(read); own >= 0; own = ownWrites.get(own)) {
             if (version == TxnSink.EMPTY || table.lastElement(version) != table.value(own)) throw internal(read);
             version = table.parent(version);
         }
@@ -194,7 +192,7 @@ final class ReadSources {
     }
 
     private int resolveDirtyList(int read) {
-        if (ownWrites[read] >= 0 && !table.elements(table.value(read)).contains(table.value(ownWrites[read]))) {
+        if (ownWrites.get(read) >= 0 && !table.elements(table.value(read)).contains(table.value(ownWrites.get(read)))) {
             throw internal(read);
         }
         return resolveList(read, table.value(read));
@@ -205,7 +203,7 @@ final class ReadSources {
         if (resolved[slot] < 0) resolved[slot] = sequenceOf(read, version, slot);
         int latest = latestWrites[slot];
         if (latest >= 0 && isTooLate(latest, read)) throw new ImpossibleRead(ImpossibleRead.Flaw.FUTURE, read, latest);
-        for (int later = nextWrites[read]; later >= 0 && version != TxnSink.EMPTY; later = nextWrites[later]) {
+        for (int later = nextWrites.get(read); later >= 0 && version != TxnSink.EMPTY; later = nextWrites.get(later)) {
             meter.steps(sequenceLengths.get(resolved[slot]));
             if (table.elements(version).contains(table.value(later))) throw new ImpossibleRead(ImpossibleRead.Flaw.FUTURE, read, later);
         }
@@ -225,14 +223,14 @@ final class ReadSources {
             if (latest < 0 || table.invoked(owners[append]) > table.invoked(owners[latest])) latestWrites[slot] = append;
             if (isDirty(read) && !table.ok(owners[append])) continue;
             if (table.failed(owners[append])) throw new ImpossibleRead(ImpossibleRead.Flaw.ABORTED, read, append);
-            int expected = last < 0 ? -1 : nextWrites[last];
-            if (expected >= 0 ? append != expected : ownWrites[append] >= 0) {
+            int expected = last < 0 ? -1 : nextWrites.get(last);
+            if (expected >= 0 ? append != expected : ownWrites.get(append) >= 0) {
                 throw new ImpossibleRead(ImpossibleRead.Flaw.TORN, read, expected >= 0 ? last : append);
             }
-            if (expected < 0) sequence = extend(sequence, installs[append], read);
+            if (expected < 0) sequence = extend(sequence, installOf(append), read);
             last = append;
         }
-        if (last >= 0 && nextWrites[last] >= 0 && !isDirty(read)) {
+        if (last >= 0 && nextWrites.get(last) >= 0 && !isDirty(read)) {
             throw new ImpossibleRead(ImpossibleRead.Flaw.INTERMEDIATE, read, last);
         }
         return sequence;
@@ -242,7 +240,7 @@ final class ReadSources {
     private int appendOf(int read, int element) {
         int found = writesByValue.get(table.key(read), element);
         if (found < 0) throw new ImpossibleRead(ImpossibleRead.Flaw.GARBAGE, read, element);
-        for (int other = sameValues[found]; other >= 0; other = sameValues[other]) {
+        for (int other = sameValues.get(found); other >= 0; other = sameValues.get(other)) {
             if (table.failed(owners[other])) continue;
             if (!table.failed(owners[found])) {
                 throw new Undecidable(table.names().value(element) + " was written to "
@@ -251,6 +249,12 @@ final class ReadSources {
             found = other;
         }
         return found;
+    }
+
+    private int installOf(int write) {
+        int last = write;
+        while (nextWrites.get(last) >= 0) last = nextWrites.get(last);
+        return last;
     }
 
     private int extend(int sequence, int install, int read) {
@@ -272,7 +276,8 @@ final class ReadSources {
     private void findCommitted() {
         for (int txn = 0; txn < table.size(); txn++) if (table.ok(txn)) committed.set(txn);
         var open = new IntList();
-        committed.stream().forEach(open::add);
+        possible.andNot(committed);
+        if (!possible.isEmpty()) committed.stream().forEach(open::add);
         while (!open.isEmpty()) {
             int txn = open.removeLast();
             for (int read = table.firstMicro(txn); read < table.endMicro(txn); read++) {
@@ -288,10 +293,14 @@ final class ReadSources {
 
     /** Returns the installs that can explain the read of a register. */
     IntList candidates(int read) {
-        var candidates = new IntList();
+        return candidates(read, new IntList());
+    }
+
+    private IntList candidates(int read, IntList candidates) {
+        candidates.clear();
         boolean byValue = table.kind(read) == Micro.READ;
         int write = byValue ? writesByValue.get(table.key(read), table.value(read)) : firstInstalls[table.key(read)];
-        for (; write >= 0; write = byValue ? sameValues[write] : nextInstalls[write]) {
+        for (; write >= 0; write = byValue ? sameValues.get(write) : nextInstalls[write]) {
             meter.steps(1);
             if (isInstall(write) && explains(write, read)) candidates.add(write);
         }
@@ -324,12 +333,12 @@ final class ReadSources {
     }
 
     boolean isInstall(int micro) {
-        return installs[micro] == micro && !table.failed(owners[micro]);
+        return table.kind(micro).writes() && nextWrites.get(micro) < 0 && !table.failed(owners[micro]);
     }
 
     /** Returns the last write of the key by the micro-operation's transaction before it, or -1. */
     int ownWrite(int micro) {
-        return ownWrites[micro];
+        return ownWrites.get(micro);
     }
 
     /** Returns the first of the key's installs in no particular order, or -1. */
@@ -348,7 +357,7 @@ final class ReadSources {
 
     /** Returns whether the read's transaction writes the key afterwards. */
     boolean isOverwritten(int read) {
-        return nextWrites[read] >= 0;
+        return nextWrites.get(read) >= 0;
     }
 
     /** Returns whether a dirty read shows that its transaction overwrites its {@link #source}, which is acknowledged. */

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The transactions that the search explains, as columns. Micro-operations are numbered through the whole table. The
@@ -44,9 +45,12 @@ public final class TxnTable {
     private final IntList siblings = new IntList();
     private final BitSet finalReads = new BitSet();
     private final BitSet finalStates = new BitSet();
-    private final IntList kinds = new IntList();
-    private final IntList keys = new IntList();
-    private final IntList values = new IntList();
+    private byte[] kinds = new byte[8];
+    private int[] keys = new int[8];
+    private int[] values = new int[8];
+    private int[] owners = new int[8];
+    private int micros;
+    private int writeCount;
     private final IntList parents = new IntList();
     private final IntList elements = new IntList();
     private final IntList versionKeys = new IntList();
@@ -65,7 +69,8 @@ public final class TxnTable {
     /** Takes each process's transactions in their order. A builder serves one thread, once. */
     public static final class Builder implements TxnSink {
         private final TxnTable table;
-        private ObjLongConsumer<Builder> conditions = (builder, id) -> { };
+        private @Nullable ObjLongConsumer<Builder> conditions;
+        private boolean shared;
 
         public Builder(Names names) {
             table = new TxnTable(names);
@@ -76,11 +81,11 @@ public final class TxnTable {
          * and began after the last acknowledged write.
          */
         public static Builder of(Txns txns, LongPredicate isMarkedFinal) {
-            return of(txns, isMarkedFinal, (builder, id) -> { });
+            return of(txns, isMarkedFinal, null);
         }
 
         /** @param conditions adds the comparisons of the indeterminate transaction with an id, as reads */
-        public static Builder of(Txns txns, LongPredicate isMarkedFinal, ObjLongConsumer<Builder> conditions) {
+        public static Builder of(Txns txns, LongPredicate isMarkedFinal, @Nullable ObjLongConsumer<Builder> conditions) {
             var builder = new Builder(txns.names());
             builder.conditions = conditions;
             txns.copyTo(builder);
@@ -114,9 +119,25 @@ public final class TxnTable {
             table.completed[txn] = ok ? completed : Txns.NEVER;
             table.ok.set(txn, ok);
             table.failed.set(txn, failed);
-            table.firstMicros.add(table.kinds.size());
+            table.firstMicros.add(table.micros);
             table.processCount = Math.max(table.processCount, process + 1);
-            if (!ok && !failed) conditions.accept(this, id);
+            if (!ok && !failed && conditions != null) conditions.accept(this, id);
+        }
+
+        @Override
+        public void share(int txns, int[] keys, int[] values, int[] owners) {
+            if (conditions != null || table.size() > 0) return;
+            shared = true;
+            table.kinds = new byte[keys.length];
+            table.keys = keys;
+            table.values = values;
+            table.owners = owners;
+            table.ids = new long[txns + 1];
+            table.invoked = new long[txns + 1];
+            table.completed = new long[txns + 1];
+            for (IntList column : List.of(table.processes, table.firstMicros, table.predecessors, table.siblings)) {
+                column.reserve(txns);
+            }
         }
 
         /** In an indeterminate transaction, a read is a condition: it holds if the transaction commits. */
@@ -185,9 +206,22 @@ public final class TxnTable {
         }
 
         void add(Micro kind, int key, int value) {
-            table.kinds.add(kind.ordinal());
-            table.keys.add(key);
-            table.values.add(value);
+            int micro = table.micros++;
+            if (micro == table.kinds.length) {
+                int room = micro + micro / 2 + 8;
+                table.kinds = Arrays.copyOf(table.kinds, room);
+                table.keys = Arrays.copyOf(table.keys, room);
+                table.values = Arrays.copyOf(table.values, room);
+                table.owners = Arrays.copyOf(table.owners, room);
+                shared = false;
+            }
+            table.kinds[micro] = (byte) kind.ordinal();
+            if (kind.writes()) table.writeCount++;
+            if (!shared) {
+                table.keys[micro] = key;
+                table.values[micro] = value;
+                table.owners[micro] = table.size() - 1;
+            }
             table.keyCount = Math.max(table.keyCount, key + 1);
         }
 
@@ -214,7 +248,21 @@ public final class TxnTable {
     }
 
     int micros() {
-        return kinds.size();
+        return micros;
+    }
+
+    int writeCount() {
+        return writeCount;
+    }
+
+    /** Returns the number of acknowledged transactions. */
+    public int acknowledged() {
+        return ok.cardinality();
+    }
+
+    /** Returns whether an acknowledged transaction begins with a read, which therefore shows what others did. */
+    public boolean beginsWithRead() {
+        return ok.stream().anyMatch(txn -> firstMicro(txn) < endMicro(txn) && !kind(firstMicro(txn)).writes());
     }
 
     int keyCount() {
@@ -295,29 +343,27 @@ public final class TxnTable {
         return txn + 1 < size() ? firstMicros.get(txn + 1) : micros();
     }
 
-    /** Returns the transaction of a micro-operation, by a binary search. */
+    /** Returns the transaction of a micro-operation. */
     int owner(int micro) {
-        int low = 0;
-        int high = size() - 1;
-        while (low < high) {
-            int middle = (low + high + 1) >>> 1;
-            if (firstMicro(middle) <= micro) low = middle;
-            else high = middle - 1;
-        }
-        return low;
+        return owners[micro];
+    }
+
+    /** Returns the same for all micro-operations, in an array that must not be changed. */
+    int[] owners() {
+        return owners;
     }
 
     Micro kind(int micro) {
-        return MICROS[kinds.get(micro)];
+        return MICROS[kinds[micro]];
     }
 
     int key(int micro) {
-        return keys.get(micro);
+        return keys[micro];
     }
 
     /** Returns what was written, appended, read or compared. A read of a list has a version. */
     int value(int micro) {
-        return values.get(micro);
+        return values[micro];
     }
 
     int versions() {

@@ -2,12 +2,11 @@ package io.minos.checker.internal.isolation;
 
 import io.minos.checker.internal.isolation.IsolationRules.Order;
 import io.minos.checker.internal.isolation.IsolationRules.Reads;
-import io.minos.checker.internal.isolation.OrderVerifier.KeyState;
+import io.minos.checker.internal.isolation.OrderVerifier.KeyStates;
 import io.minos.checker.internal.isolation.TxnTable.Micro;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The part of the {@link OrderVerifier} for levels without snapshots: no read precedes a commit that it must see. A
@@ -18,6 +17,9 @@ final class VisibilityVerifier {
     private final IsolationRules rules;
     private final OrderCertificate order;
     private final StepMeter meter;
+    private final KeyStates states;
+    /** By state of a list: the set that its reader must see. */
+    private final int[] listNodes;
     private final IntList lefts = new IntList();
     private final IntList rights = new IntList();
     /** By place in the order of commits: the set of that transaction alone, and the end of its nodes. */
@@ -26,7 +28,10 @@ final class VisibilityVerifier {
     /** By read: what it must see. */
     private final int[] sights;
 
-    VisibilityVerifier(TxnTable table, IsolationRules rules, OrderCertificate order, StepMeter meter) {
+    VisibilityVerifier(TxnTable table, IsolationRules rules, OrderCertificate order, KeyStates states,
+            StepMeter meter) {
+        this.states = states;
+        listNodes = IntList.none(states.writes().size());
         this.table = table;
         this.rules = rules;
         this.order = order;
@@ -34,7 +39,7 @@ final class VisibilityVerifier {
         sights = IntList.none(table.micros());
     }
 
-    void verify(int[] commits, @Nullable KeyState[] observed) {
+    void verify(int[] commits, int[] observed) {
         buildSets(commits, observed);
         int[] times = Arrays.stream(commits).map(txn -> order.commits[txn]).toArray();
         // A block of commits matters up to the last transaction that has a read of a key before the key's write in it.
@@ -72,7 +77,7 @@ final class VisibilityVerifier {
         return lefts.add(left);
     }
 
-    private void buildSets(int[] commits, @Nullable KeyState[] observed) {
+    private void buildSets(int[] commits, int[] observed) {
         int[] brought = new int[table.size()];
         int[] sessions = IntList.none(table.size());
         int[] writers = IntList.none(table.keyCount());
@@ -82,10 +87,12 @@ final class VisibilityVerifier {
             for (; before >= 0; before = table.sibling(before)) session = union(session, sessions[before]);
             int sight = session;
             for (int micro = table.firstMicro(txn); micro < table.endMicro(txn); micro++) {
-                KeyState state = observed[micro];
+                int state = observed[micro];
                 if (order.points[micro] >= 0) sights[micro] = sight;
                 if (rules.writersConflict() && table.kind(micro).writes()) sight = union(sight, writers[table.key(micro)]);
-                if (state != null) sight = union(sight, table.kind(micro) == Micro.READ_LIST ? all(state, brought) : brought[state.txn]);
+                if (state < 0) continue;
+                sight = union(sight, table.kind(micro) == Micro.READ_LIST ? all(state, brought)
+                        : brought[table.owner(states.writes().get(state))]);
             }
             rights.add(-1);
             singletons.add(lefts.add(-1));
@@ -102,11 +109,17 @@ final class VisibilityVerifier {
     }
 
     /** Returns the set that a reader of a list must see. */
-    private int all(KeyState list, int[] brought) {
-        Deque<KeyState> open = new ArrayDeque<>();
-        for (KeyState state = list; state != null && state.node < 0; state = state.before) open.push(state);
-        for (KeyState state : open) state.node = union(state.before == null ? -1 : state.before.node, brought[state.txn]);
-        return list.node;
+    private int all(int list, int[] brought) {
+        Deque<Integer> open = new ArrayDeque<>();
+        for (int state = list; state >= 0 && listNodes[state] < 0; state = states.befores().get(state)) {
+            open.push(state);
+        }
+        for (int state : open) {
+            int before = states.befores().get(state);
+            int writer = table.owner(states.writes().get(state));
+            listNodes[state] = union(before < 0 ? -1 : listNodes[before], brought[writer]);
+        }
+        return listNodes[list];
     }
 
     private void markWriters(int[] commits, int first, long[] writersOfKey, boolean on) {

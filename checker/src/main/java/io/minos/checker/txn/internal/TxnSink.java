@@ -2,6 +2,12 @@ package io.minos.checker.txn.internal;
 
 /** Takes transactions one by one: a call that begins the transaction, and then its micro-operations in order. */
 public interface TxnSink {
+    /**
+     * Offers the columns of the micro-operations that will follow, if none reads a list. A sink may keep them in
+     * place of a copy, and must not change them.
+     */
+    default void share(int txns, int[] keys, int[] values, int[] owners) {}
+
     /** The version of a list that has no elements. */
     int EMPTY = 0;
 

@@ -56,6 +56,24 @@ class CheckCommandTest {
         assertThat(out.toString()).startsWith("INVALID").contains("#2 process 1: read → 2");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--output", "-v"})
+    void prints_the_lines_that_scripts_for_elle_cli_parse(String option) throws IOException {
+        String good = file("good.edn", VALID);
+        String bad = file("bad.edn", INVALID);
+        assertThat(check(option, "text", good, bad, "--model", "register")).isEqualTo(1);
+        assertThat(out.toString().lines()).containsExactly(good + " \t true", bad + " \t false");
+    }
+
+    @Test
+    void a_misspelt_kind_of_fault_is_refused() throws IOException {
+        assertThat(check(file("history.jsonl", """
+                {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"historyVersion":1,"promises":\
+                {"reads":"eventual","isolation":"causal","durable":true,"settleMillis":1,"faults":["kill","kil"]}}}
+                """))).isEqualTo(Main.USAGE);
+        assertThat(err.toString()).contains("line 1: promises.faults has \"kil\"");
+    }
+
     @Test
     void what_an_engine_cannot_decide_is_unknown() throws IOException {
         assertThat(check(file("twice.edn", TWICE), "--model", "register", "--engine", "zones")).isEqualTo(2);
@@ -240,7 +258,7 @@ class CheckCommandTest {
                 Arguments.of("FILE FILE --to edn", "--to writes one history: give one FILE"),
                 Arguments.of("FILE --model mutex --initial 0", "--initial is not for mutex, which begins as it is"),
                 Arguments.of("FILE --model register --initial [0", "The initial value must be one value, such as 0 or [1 2], not \"[0\"."),
-                Arguments.of("FILE --model register --consistency-model serializable", "--consistency-model is for list-append and rw-register, not for register"),
+                Arguments.of("FILE --model register --consistency-model serializable", "--consistency-model of a register must be linearizable or sequential"),
                 Arguments.of("FILE --model rw-register --consistency-model eventual", "--consistency-model: there is no consistency model eventual; there are read-uncommitted, "),
                 Arguments.of("FILE --model counter --total 5", "--total is for bank, not for counter"),
                 Arguments.of("FILE --model register --jobs 0", "--jobs must be positive, not 0"),

@@ -4,6 +4,8 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.workload.Promise;
 import io.minos.checker.interop.FinalReadSelection;
+import io.minos.checker.interop.Format;
+import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * other way round.
  */
 public final class Counter implements Promise {
+    private static final int UNREAD_ONE_IN = 10;
+
+    /** Whether the test meant to end with final reads. */
+    private final boolean planned;
     private final List<Addition> additions;
     private final List<Reading> readings;
     private final FinalReadSelection finals;
@@ -26,6 +32,7 @@ public final class Counter implements Promise {
     public Counter(Recording recording) {
         finals = FinalReadSelection.of(recording, false);
         key = recording.operations().isEmpty() ? null : recording.operations().get(0).key();
+        planned = recording.format() == Format.MINOS || recording.operations().stream().anyMatch(Recorded::finalPhase);
         additions = Addition.of(recording);
         readings = Reading.of(recording);
     }
@@ -44,8 +51,14 @@ public final class Counter implements Promise {
             ruling.anomaly("out-of-bounds", "#" + read.operation() + " read " + read.value() + (key == null ? "" : " in " + key)
                     + ", where " + possible + ".", key, List.of(read.operation()), List.of());
         }
-        finals.missing().forEach(ruling::doubt);
-        return Quantity.of(readings.size(), "read") + " of " + Quantity.of(additions.size(), "addition") + ", each within its bounds";
+        // Jepsen's counter test has no final read, so its last few additions are always unread.
+        long lastRead = readings.stream().mapToLong(Reading::invoked).max().orElse(Long.MIN_VALUE);
+        List<Addition> certain = additions.stream().filter(Addition::certain).toList();
+        long unread = certain.stream().filter(addition -> addition.returned() > lastRead).count();
+        boolean endsInLoad = !planned && unread > 0 && UNREAD_ONE_IN * unread <= certain.size();
+        if (!endsInLoad) finals.missing().forEach(ruling::doubt);
+        return Quantity.of(readings.size(), "read") + " of " + Quantity.of(additions.size(), "addition") + ", each within its bounds"
+                + (endsInLoad ? ", with " + Quantity.of(unread, "addition") + " after the last read" : "");
     }
 
     /** How much had been added by a moment, of one sign. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,8 @@ final class LedgerSearch {
     private static final double APPROACH_COST = 0.05;
     /** For one that does not. */
     private static final double DETOUR_COST = 20;
+    /** For each event since an indeterminate write was invoked. */
+    private static final double AGE_COST = 0.05;
     /** For the first of a series of undos, so that another order of the last operations is tried before a loss. */
     private static final double LOSS_COST = 10;
 
@@ -108,6 +111,8 @@ final class LedgerSearch {
     private final Set<Placed> visited = new HashSet<>();
     private final PriorityQueue<Candidate> queue = new PriorityQueue<>(
             Comparator.comparingDouble(Candidate::score).thenComparingLong(Candidate::number).reversed());
+    private final Map<Integer, TreeSet<Long>> invocationsByKind = new HashMap<>();
+    private boolean prefersRecent;
     private long candidates;
     private long work;
     /** The latest posting at which an order ended, and the first node that ended there. */
@@ -150,6 +155,11 @@ final class LedgerSearch {
     }
 
     private LedgerFinding run(int effort) {
+        // The counters of other tools live long, and gather many old timeouts. A second search guesses the other way.
+        prefersRecent = ledger.opened().isEmpty() == (effort > 1);
+        for (int i = acknowledged; i < postings.size(); i++) {
+            invocationsByKind.computeIfAbsent(kinds[i], absent -> new TreeSet<>()).add(postings.get(i).invoked());
+        }
         offer(deadEnd);
         long workMax = effort * (WORK_MIN + WORK_PER_POSTING * postings.size());
         while (!queue.isEmpty()) {
@@ -213,7 +223,7 @@ final class LedgerSearch {
             if (realTime != RealTime.NONE && write.invoked() > horizon(node)) break;
             if (!write.holds(node.state) || !isEnabled(write, node)) continue;
             tried.set(kinds[i]);
-            pushOptional(new Move(i, false), node, target);
+            pushOptional(new Move(i, false), node, target, prefersRecent ? ageCost(i, node) : 0);
         }
         pushUndos(node, target);
         for (int i : enabled) {
@@ -241,12 +251,18 @@ final class LedgerSearch {
                 undos.add(0, new Move(i, true));
             }
         }
-        undos.forEach(undo -> pushOptional(undo, node, target));
+        undos.forEach(undo -> pushOptional(undo, node, target, 0));
     }
 
-    private void pushOptional(Move move, Node node, @Nullable Posting target) {
+    /** An indeterminate write mostly takes effect at once or never, so the latest of its kind says how likely it is. */
+    private double ageCost(int write, Node node) {
+        Long latest = invocationsByKind.get(kinds[write]).floor(horizon(node));
+        return latest == null ? 0 : Math.min(LOSS_COST, AGE_COST * (horizon(node) - latest));
+    }
+
+    private void pushOptional(Move move, Node node, @Nullable Posting target, double extraCost) {
         double distance = distance(target, postings.get(move.posting()).applied(node.state, move.undo()));
-        double cost = distance < distance(target, node.state) ? APPROACH_COST : DETOUR_COST;
+        double cost = extraCost + (distance < distance(target, node.state) ? APPROACH_COST : DETOUR_COST);
         if (move.undo() && node.moves.stream().noneMatch(Move::undo)) cost += lossCost;
         push(node.gain - cost - DISTANCE_COST * distance, node, move, cost);
     }

@@ -64,11 +64,14 @@ public final class TxnsCheck implements Check {
 
     /** @throws io.minos.checker.history.HarnessFailure one line with the place of an operation that is no such transaction */
     public TxnsCheck(String name, Recording recording, Transactions.Kind kind, List<ConsistencyModel> levels) {
-        this(name, Transactions.of(recording, kind), recording, levels);
+        this(name, Transactions.of(recording, kind), recording.operations().stream().filter(Recorded::finalPhase)
+                .map(Recorded::index).collect(Collectors.toSet()),
+                !recording.nodes().isEmpty() || recording.format() == Format.MINOS, levels);
     }
 
-    private TxnsCheck(String name, Txns txns, Recording recording, List<ConsistencyModel> levels) {
-        this(name, txns, () -> tableOf(txns, recording), levels);
+    /** @param timed false if the history may be written by hand or merged from logs, so that its order means nothing */
+    public TxnsCheck(String name, Txns txns, Set<Long> finalReads, boolean timed, List<ConsistencyModel> levels) {
+        this(name, txns, () -> tableOf(txns, finalReads, timed), levels);
     }
 
     /** @param table the same transactions, with what only the search can use, such as the final reads */
@@ -90,12 +93,9 @@ public final class TxnsCheck implements Check {
         this.levels = levels;
     }
 
-    private static TxnTable tableOf(Txns txns, Recording recording) {
-        Set<Long> marked = recording.operations().stream().filter(Recorded::finalPhase).map(Recorded::index)
-                .collect(Collectors.toSet());
-        TxnTable.Builder table = TxnTable.Builder.of(txns, marked::contains);
-        // The order of a history that was written by hand, or merged from several logs, may mean nothing.
-        if (recording.nodes().isEmpty() && recording.format() != Format.MINOS) table.untimed();
+    private static TxnTable tableOf(Txns txns, Set<Long> finalReads, boolean timed) {
+        TxnTable.Builder table = TxnTable.Builder.of(txns, finalReads::contains);
+        if (!timed) table.untimed();
         return table.build();
     }
 
@@ -120,8 +120,20 @@ public final class TxnsCheck implements Check {
         // At a level that allows missed writes, a long history is one huge component of harmless cycles.
         boolean needsCycles = txns.size() <= HARMLESS_CYCLES_TXNS_MAX || mayBeExcused(history)
                 || forbidden(Phenomenon.G_SINGLE);
-        TxnReport report = needsCycles ? analyze(history, budget) : TxnAnalysis.withoutCycles(txns, budget);
-        return judge(history, report, level -> IsolationSearch.decide(tableIn(history), level, windows, budget));
+        if (needsCycles) {
+            return judge(history, analyze(history, budget),
+                    level -> IsolationSearch.decide(tableIn(history), level, windows, budget));
+        }
+        // The analysis would take as long as the search, and has nothing to describe after a proof.
+        TxnTable all = tableIn(history);
+        Map<ConsistencyModel, Decision> decisions = new EnumMap<>(ConsistencyModel.class);
+        Function<ConsistencyModel, Decision> search = level ->
+                decisions.computeIfAbsent(level, one -> IsolationSearch.decide(all, one, windows, budget));
+        boolean proved = all.beginsWithRead()
+                && levels.stream().map(reduction::level).map(search).allMatch(Decision.Proved.class::isInstance);
+        return judge(history, !proved ? TxnAnalysis.withoutCycles(txns, budget)
+                : new TxnReport(List.of(), Map.of(), Set.of(), List.of(), true, all.acknowledged(), 1, Map.of()),
+                search);
     }
 
     private TxnTable tableIn(History history) {

@@ -13,9 +13,11 @@ import io.minos.checker.interop.Export;
 import io.minos.checker.interop.Format;
 import io.minos.checker.interop.HistoryFile;
 import io.minos.checker.interop.Recording;
+import io.minos.checker.interop.internal.TxnFile;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.linear.Engine;
+import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Linearization;
 import io.minos.checker.verdict.Verdict;
@@ -37,12 +39,14 @@ import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
@@ -77,6 +81,7 @@ import picocli.CommandLine.Parameters;
             "With several files, the exit code is that of the worst result."
         })
 public final class CheckCommand extends StoreCommand {
+    private static final int LONG_FILE_BYTES = 1 << 20;
     private static final Map<String, Format> WRITTEN = Map.of("edn", Format.EDN, "json", Format.JSON);
 
     @Parameters(arity = "0..*", paramLabel = "FILE", description = "History files or run directories.")
@@ -288,6 +293,8 @@ public final class CheckCommand extends StoreCommand {
         try {
             Optional<CheckedFile> ofRun = transactionsOfRun(file, model, judge);
             if (ofRun.isPresent()) return ofRun.get();
+            Optional<CheckedFile> plain = plainTransactions(HistoryFile.in(file), model, judge);
+            if (plain.isPresent()) return plain.get();
             Recording recording = model.prepare(read(file, given()));
             Judgement judgement =
                     judgeAndReport(file, recording, checker.apply(recording), judge, () -> model.orders(recording));
@@ -297,6 +304,22 @@ public final class CheckCommand extends StoreCommand {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A report draws every operation, so it needs the general reader. */
+    private Optional<CheckedFile> plainTransactions(Path file, ModelSpec model, Judge judge) throws IOException {
+        List<String> proofs = options.proofs(Optional.of(model.model()));
+        if (!proofs.stream().allMatch(model.model()::equals)) return Optional.empty();
+        if (!model.hasConsistencyModels() || model.initial() != null || model.keys() == Recording.Keys.TUPLES
+                || out != null || !Files.isRegularFile(file) || Files.size(file) < LONG_FILE_BYTES) {
+            return Optional.empty();
+        }
+        Format written = Objects.requireNonNullElseGet(given(), () -> HistoryFile.format(file));
+        Optional<TxnFile> txns = TxnFile.read(file, written, model.model().equals("list-append"));
+        if (txns.isEmpty()) return Optional.empty();
+        CheckResult result = txns.get().judge(model.model(), model.consistency(), judge.requiringProofs(proofs));
+        return elle.directory().isPresent() && result.verdict() != Verdict.VALID ? Optional.empty() : Optional.of(
+                new CheckedFile(file.toString(), written.toString(), result.verdict(), result, null, null, null));
     }
 
     private CheckedFile byOwnModel(Path file, Specification model) {
