@@ -33,6 +33,8 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
     private static final int EXCLUSIVE_FAULTS = 4;
     private static final int LASTING_MAX = 2;
     private static final int MANY_WRITES = 500;
+    /** Most episodes restart a node, so a store that starts this slowly gets fewer of them in a run. */
+    private static final long SLOW_START_MILLIS = 1_000;
     private static final int FEW_STATES = 4;
     private static final int CRASH_COPIES = 3;
 
@@ -41,12 +43,12 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
         // A change of members restricts a run's workloads and versions, so only one theme has it.
         List<DrawnState> usual = states.stream().filter(state -> state.by() != Approach.MEMBER_CHANGE).toList();
         Stream<DrawnState> serving = Stream.of(DrawnState.SERVING);
-        int turns = usual.size() > FEW_STATES ? 2 : 4;
+        int turns = usual.size() <= FEW_STATES ? 4 : setup.subject().startMillis() < SLOW_START_MILLIS ? 2 : 1;
         return switch (profile) {
             case RECOVERY -> pairs(usual.stream().filter(state -> !state.isAboutLeadership()), turns, 1);
             case ELECTIONS -> pairs(Stream.concat(serving, usual.stream()
                     .filter(state -> state.isAboutLeadership() || state.is(GeneralState.CATCHING_UP))), turns, 1);
-            case SWARM -> pairs(Stream.concat(serving, usual.stream()), turns / 2, 2);
+            case SWARM -> pairs(Stream.concat(serving, usual.stream()), (turns + 1) / 2, 2);
             case IO_POINTS -> ioPoints();
             case OPERATIONS -> exclusive(pairs(states.stream().filter(state -> !usual.contains(state)), 3, 1));
             case FILE -> setup.ownEpisodes();
@@ -60,7 +62,7 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
         List<FaultRecipe> faults = new ArrayList<>(setup.recipes(recipe ->
                 !recipe.isExclusive() && !recipe.isOwn() && recipe.kind() != FaultKind.IO_POINT));
         faults.addAll(setup.stops());
-        setup.points().nextCalls(dice).ifPresent(call -> faults.addAll(List.of(call, call)));
+        setup.points().nextCalls(dice, setup).ifPresent(call -> faults.addAll(List.of(call, call)));
         return Stream.concat(Stream.of(Optional.<FaultRecipe>empty()), faults.stream().flatMap(fault -> Collections
                 .nCopies(fault.has(FaultTrait.ENDS_PROCESS) ? CRASH_COPIES : 1, Optional.of(fault)).stream())).toList();
     }

@@ -39,6 +39,15 @@ enum RunProfile {
         this.applies = applies;
     }
 
+    /** Returns the chance of faults that need recorded disks, with which a cluster costs about half as much again. */
+    double recordedShare() {
+        return switch (this) {
+            case ELECTIONS -> 0;
+            case RECOVERY, SWARM, OPERATIONS -> 0.4;
+            case SWEEP, IO_POINTS, LEAKS, FILE -> 1;
+        };
+    }
+
     String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -130,9 +130,12 @@ public final class ScenarioDraw {
                 && WorkloadDraw.forLightLoad(workloads).stream().anyMatch(Workload.Operating.class::isInstance);
         List<Workload> load = load(dice.apply("workloads"), judged, dealt, light, profile).stream()
                 .map(workload -> WorkloadDraw.slowed(workload, slowdown)).toList();
-        Setup setup = setup(configured, nodes, load, light);
-        FaultDraw drawn = FaultDraw.of(profile, card.visit(), setup,
-                dealt.stream().flatMap(workload -> WorkloadDeal.threats(workload).stream()).distinct().toList());
+        List<FaultKind> threats = dealt.stream().flatMap(one -> WorkloadDeal.threats(one).stream()).distinct().toList();
+        Setup full = setup(configured, nodes, load, light);
+        boolean recorded = !full.isReplicated() || !full.has(FaultKind.KILL) || threats.contains(FaultKind.POWER_CUT)
+                || dice.apply("recorded").chance(profile.recordedShare());
+        Setup setup = recorded ? full : full.withoutRecordedDisks();
+        FaultDraw drawn = FaultDraw.of(profile, card.visit(), setup, threats);
         boolean leaks = profile == RunProfile.LEAKS;
         // A member that joins would run the first version, which an upgraded cluster may refuse.
         List<FaultSpec> faults = drawn.allFaults();

@@ -74,6 +74,11 @@ record Setup(Subject subject, int nodes, List<Workload> workloads, boolean light
                 .map(episode -> new Episode(episode.name(), episode.node(), episode.steps(), true)).toList();
     }
 
+    Setup withoutRecordedDisks() {
+        return new Setup(subject, nodes, workloads, light, allowed.stream()
+                .filter(recipe -> recipe.kind() != POWER_CUT && recipe.kind() != FaultKind.DISK_ERROR).toList(), points);
+    }
+
     boolean canCrash() {
         return has(KILL, POWER_CUT);
     }
