@@ -101,6 +101,12 @@ class ModelSpecTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = ';', value = {
         "register; read -> nil; the history has no write",
+        "kafka; send [[:send k 1]] -> [[:send k [0 1]]] | poll [[:poll]] -> [[:poll {k []}]]; may have lagged",
+        "comments; write 1 | write 2 | read -> []; no read shows a write",
+        "comments; write [k 1] | read [k nil] -> [k []]; no read shows a write",
+        "sequential; write 6 | read 6 -> [6 [1 0]]; which no add names",
+        "sequential; write k | read k -> [k [k_0 nil]]; newest first",
+        "kafka; ?txn [[:send k 1] [:send k 2]] | poll [[:poll]] -> [[:poll {k [[0 1]]}]]; 1 committed message",
         "register; write 1 | !read because :timeout; no read succeeded, of 1 (most often timeout)",
         "register =0; ?write 0 | read -> 0; no write succeeded",
         "cas-register; write 1 | read -> 1 | ?cas [7 8] | ?cas [7 8] | ?cas [7 8] | ?cas [7 8] | ?cas [7 8] | ?cas [7 8] | ?cas [7 8] | ?cas [7 8] | ?cas [7 8] | ?cas [7 8]; no cas succeeded, of 10",
@@ -144,7 +150,10 @@ class ModelSpecTest {
         "bank; read -> [5 0] | transfer {from 0, to 1, amount 3} | !transfer {from 1, to 0, amount 2} because :conflict",
         "cas-register sequential; 0: write 1 | 0: cas [1 2] | 1: read -> 1 | 1: read -> 2",
         "comments; write 1 | write 2 | read -> [1] | read -> [2 1]",
-        "sequential; write 6 | read 6 -> [6 [nil b a]]",
+        "sequential; write 6 | read 6 -> [6 [nil \"6_1\" \"6_0\"]]",
+        "sequential; add [6 a] | add [6 b] | read 6 -> [6 [nil b a]]",
+        "comments; write [j 1] | write [k 2] | read [j nil] -> [j []] | read [k nil] -> [k [2]]",
+        "cas-register; write false | cas [false 2] -> true | read -> 2",
         "kafka; txn [[:send a 1]] -> [[:send a [0 1]]] | txn [[:send a 2] [:poll]] -> [[:send a [1 2]] [:poll {a [[0 1]]}]] | poll [[:poll]] -> [[:poll {a [[1 2]]}]]",
         "register =3; read -> 3",
         "multi-register; write [[:w a 4] [:w b 2]] | ?read | read [[:r a nil] [:r b nil]] -> [[:r a 4] [:r b 2]]",
@@ -192,7 +201,11 @@ class ModelSpecTest {
         "kafka; send [[:send k 1]] | ?txn [[:poll]] -> [[:poll {k [[0 1] [1 1]]}]]; duplicate; 2",
         "bank; transfer {from a, to b, amount 1} | read -> {}; wrong-total; 0 2",
         "long-fork; read [[:r 1 nil]] -> [[:r 1 1]] | write [[:w 1 1]]; future-read; 0 2",
+        "kafka; send [[:send k 1]] -> [[:send k [0 1]]] | $poll [[:poll]] -> [[:poll {k []}]]; lost; 0 2",
         "total-queue; enqueue 1 | dequeue -> nil; lost; 0",
+        "sequential; write k | read k -> [k [j_1 j_0]]; phantom; 2",
+        "sequential; read k -> [k [k_0]] | write k; phantom; 0",
+        "sequential; write j | read k -> [j [j_0]]; malformed-response; 2",
         "register; write 1 -> 2 | read -> 1; malformed-response; 0",
         "cas-register; write [a 1] | write [b 1] | read [a nil] -> [b 1]; malformed-response; 4",
         "cas-register; write 1 | cas [1 2] -> [1 3]; malformed-response; 2",
@@ -294,6 +307,22 @@ class ModelSpecTest {
                 .isEqualTo("#2 read 2, which no operation had written.");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "cas-register; cas [1 2] -> false", "cas-register; cas [1 2] -> {:success false}", "mutex; acquire -> false",
+        "cas-register; write [k 1] | cas [k [1 2]] -> [k false]", "fifo-queue; enqueue 1 -> :failed",
+    })
+    void an_ok_that_denies_its_success_is_refused(String model, String operations) {
+        assertThatThrownBy(() -> judged(model, operations)).hasMessageContaining("that had no effect as fail");
+    }
+
+    @Test
+    void an_explanation_invents_neither_a_state_nor_a_response() throws IOException {
+        assertThat(judged("set", "add 1 | add 2 | read -> [1 2] | read -> nil").reason())
+                .contains("impossible").doesNotContain("set is [");
+        assertThat(judged("counter", "add 1 | read -> nil | read -> 1").reason()).startsWith("#2 read nil");
+    }
+
     @Test
     void a_history_of_completions_may_have_times() throws IOException {
         Path file = Files.writeString(directory.resolve("completions.edn"), """
@@ -346,6 +375,8 @@ class ModelSpecTest {
         "set; add 1 | contains 1 -> perhaps; 3",
         "counter; add 1 | read -> 1.5; 3",
         "g-set; add 1 | read -> 1; 3",
+        "sequential; write k | read k -> [k [[k_1] []]]; 3",
+        "sequential; write k | read k -> [k [true false]]; 3",
         "unique-ids; generate -> 1 | generate -> nil; 3",
         "etcd; put {key a, value b} -> {header {revision two}}; 1",
         "list-append; txn [[:append x 1]] | txn [[:r x nil]] -> [[:r x 1]]; 3",

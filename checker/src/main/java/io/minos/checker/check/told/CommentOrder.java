@@ -47,10 +47,12 @@ final class CommentOrder implements Promise {
     public String judge(Ruling ruling) {
         reads.forEach(read -> judge(read.operation(), new LinkedHashSet<>(read.ids()), ruling));
         ruling.proved();
-        if (reads.isEmpty() && acknowledged.stream().allMatch(write -> write.key() == null)) {
-            ruling.doubt("no read was answered");
-        }
         return Quantity.of(reads.size(), "read") + ", none with a write and without an earlier one";
+    }
+
+    @Override
+    public boolean isVacuous() {
+        return reads.stream().allMatch(read -> read.ids().isEmpty());
     }
 
     private void judge(Recorded read, Set<Datum> ids, Ruling ruling) {

@@ -33,6 +33,7 @@ final class FinalPolls {
 
     private final Map<String, MessageLog> logs;
     private final Ruling ruling;
+    private final boolean marked;
     /**
      * The successful polls that began after the last acknowledged send, and are marked as final if any are. Latest
      * first.
@@ -44,7 +45,7 @@ final class FinalPolls {
         this.ruling = ruling;
         long quiet = operations.stream().filter(send -> send.recorded().ok() && !send.sent().isEmpty())
                 .mapToLong(send -> send.recorded().returned()).max().orElse(Long.MIN_VALUE);
-        boolean marked = operations.stream().anyMatch(operation -> operation.recorded().finalPhase());
+        marked = operations.stream().anyMatch(operation -> operation.recorded().finalPhase());
         Map<String, Set<String>> assigned = new HashMap<>();
         Set<String> finalProcesses = new HashSet<>();
         for (LogOperation operation : operations) {
@@ -94,7 +95,14 @@ final class FinalPolls {
         List<Poll> ofKey = finals.stream().filter(poll -> poll.covers(key)).toList();
         if (ofKey.isEmpty() || !ofKey.get(0).returnedNothingOf(key)) {
             ruling.doubt("no final poll" + whose + " reached the end of log " + key + ", which leaves "
-                    + Quantity.of(missing.size(), "acknowledged message") + " unread");
+                    + Quantity.of(missing.size(), "committed message") + " unread");
+            return;
+        }
+        // Jepsen does not mark its final polls, but repeats them while a message is unseen.
+        if (!marked && ofKey.size() == 1) {
+            ruling.doubt("log " + key + " has " + Quantity.of(missing.size(), "committed message") + " unread, but #"
+                    + ofKey.get(0).operation().index() + ", the only poll after the last send, may have lagged;"
+                    + " poll again, or mark it with :final? true");
             return;
         }
         for (MessageLog.Sent send : missing) {

@@ -50,6 +50,7 @@ public record NamedCheck(String name, String description, String promise, List<S
             Ruling ruling = new Ruling(name, promise, history);
             List<String> judged = objects.stream().map(object -> object.judge(ruling)).toList();
             if (judged.isEmpty()) ruling.doubt("no operation constrains the state");
+            else if (objects.stream().allMatch(Promise::isVacuous)) ruling.doubt("no read shows a write");
             return ruling.result(judged.size() == 1 ? judged.get(0) : Quantity.of(judged.size(), "object") + ", each without a violation");
         }
     }

@@ -29,6 +29,10 @@ import java.util.stream.IntStream;
 public record MalformedResponses(List<Anomaly> anomalies, Check checkOfTheRest) {
     private static final Set<String> REPEAT_THEIR_VALUE = Set.of("write", "cas", "add", "broadcast", "enqueue");
     private static final Set<String> INSERTS = Set.of("add", "enqueue");
+    private static final Set<String> CHANGES =
+            Set.of("write", "put", "append", "cas", "enqueue", "transfer", "acquire", "release");
+    private static final Pattern DENIAL = Pattern.compile("(?i)false|fail(ed|ure)?");
+    private static final Pattern STATUS = Pattern.compile("(ok|success|succeeded|applied|swapped|status|result)\\??");
     private static final Pattern NUMBER = Pattern.compile("-?\\d+");
 
     /** @throws HarnessFailure what {@code model} throws about the first request that it cannot read */
@@ -52,6 +56,10 @@ public record MalformedResponses(List<Anomaly> anomalies, Check checkOfTheRest) 
     private static Recorded requireKnownCompletion(Recorded operation) {
         if (!operation.ok()) return operation;
         Datum response = operation.answered();
+        if (deniesSuccess(operation)) {
+            throw new IllegalArgumentException(operation.f() + " is ok, but completes with " + response
+                    + "; record an operation that had no effect as fail");
+        }
         List<List<Datum>> micros = response instanceof Datum.Items ? List.of() : Accesses.micros(operation.asked());
         boolean unknown = response.equals(Datum.NIL)
                 ? micros.stream().anyMatch(micro -> Accesses.isMicroRead(micro) && micro.size() == 3)
@@ -61,6 +69,22 @@ public record MalformedResponses(List<Anomaly> anomalies, Check checkOfTheRest) 
                     + ", and not with its request");
         }
         return operation;
+    }
+
+    private static boolean deniesSuccess(Recorded operation) {
+        if (!CHANGES.contains(operation.f())) return false;
+        Datum response = operation.answered();
+        boolean isLock = operation.f().equals("acquire") || operation.f().equals("release");
+        if (!isLock && response.equals(operation.argument())) return false;
+        if (response instanceof Datum.Fields map) {
+            return map.fields().entrySet().stream()
+                    .anyMatch(field -> STATUS.matcher(field.getKey()).matches() && isDenial(field.getValue()));
+        }
+        return isDenial(response) || (operation.f().equals("cas") && response.equals(Datum.of("0")));
+    }
+
+    private static boolean isDenial(Datum value) {
+        return value instanceof Datum.Scalar word && DENIAL.matcher(word.text()).matches();
     }
 
     private static MalformedResponses without(

@@ -11,4 +11,9 @@ public interface Promise {
      * @return what was judged, for a verdict of VALID
      */
     String judge(Ruling ruling);
+
+    /** Returns whether the promise holds only because no read of this object shows a write. */
+    default boolean isVacuous() {
+        return false;
+    }
 }

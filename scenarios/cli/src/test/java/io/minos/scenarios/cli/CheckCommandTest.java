@@ -66,6 +66,14 @@ class CheckCommandTest {
     }
 
     @Test
+    void the_lines_for_scripts_come_with_a_warning_about_a_cut() throws IOException {
+        String cut = file("cut.edn", VALID + "{:process 1, :type");
+        assertThat(check("--output", "text", cut, "--model", "register")).isZero();
+        assertThat(out.toString().lines()).containsExactly(cut + " \t true");
+        assertThat(err.toString()).startsWith("minos: " + cut + ": ");
+    }
+
+    @Test
     void a_misspelt_kind_of_fault_is_refused() throws IOException {
         assertThat(check(file("history.jsonl", """
                 {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"historyVersion":1,"promises":\

@@ -48,7 +48,7 @@ public final class Counter implements Promise {
             long most = perhapsUp.before(read.returned()) + certainDown.before(read.invoked());
             if (read.value() >= least && read.value() <= most) continue;
             String possible = least == most ? "only " + least + " was possible" : least + " to " + most + " were possible";
-            ruling.anomaly("out-of-bounds", "#" + read.operation() + " read " + read.value() + (key == null ? "" : " in " + key)
+            ruling.anomaly("out-of-bounds", "#" + read.operation() + " read " + read.shown() + (key == null ? "" : " in " + key)
                     + ", where " + possible + ".", key, List.of(read.operation()), List.of());
         }
         // Jepsen's counter test has no final read, so its last few additions are always unread.

@@ -43,8 +43,8 @@ public final class EventualCounter implements Promise {
         if (possible.size() > SUMS_MAX) ruling.doubt("too many additions are indeterminate");
         else for (Reading read : last) judge(read, possible, ruling);
         last.stream().filter(read -> read.value() != last.get(0).value()).findFirst().ifPresent(other -> ruling.doubt(
-                "the final reads disagree: #" + last.get(0).operation() + " saw " + last.get(0).value() + " and #"
-                + other.operation() + " saw " + other.value()));
+                "the final reads disagree: #" + last.get(0).operation() + " saw " + last.get(0).shown() + " and #"
+                + other.operation() + " saw " + other.shown()));
         judgeEarlier(readings.stream().filter(read -> !indices.contains(read.operation())).toList(), ruling);
         return Quantity.of(last.size(), "final read") + " of " + Quantity.of(additions.size(), "addition") + ", each the sum";
     }
@@ -54,7 +54,7 @@ public final class EventualCounter implements Promise {
         String sums = possible.size() == 1 ? "the sum of all additions is " + possible.first() : "what was added makes "
                 + (possible.size() <= SHOWN_MAX ? String.join(" or ", possible.stream().map(String::valueOf).toList())
                         : "one of " + possible.size() + " sums from " + possible.first() + " to " + possible.last());
-        ruling.anomaly("wrong-sum", "#" + read.operation() + ", the final read of process " + read.process() + ", saw " + read.value() + ", where " + sums + ".",
+        ruling.anomaly("wrong-sum", "#" + read.operation() + ", the final read of process " + read.process() + ", saw " + read.shown() + ", where " + sums + ".",
                 null, List.of(read.operation()), List.of());
     }
 
@@ -71,7 +71,7 @@ public final class EventualCounter implements Promise {
                 most += Math.max(0, amount);
                 if (sums.size() <= EARLIER_SUMS_MAX) List.copyOf(sums).forEach(sum -> sums.add(sum + amount));
             }
-            String saw = "#" + read.operation() + " read " + read.value();
+            String saw = "#" + read.operation() + " read " + read.shown();
             if (read.value() < least || read.value() > most) {
                 ruling.anomaly("out-of-bounds", saw + ", where the additions requested by then allow " + least + " to "
                         + most + ".", null, List.of(read.operation()), List.of());

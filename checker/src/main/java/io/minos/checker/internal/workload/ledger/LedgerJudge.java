@@ -44,6 +44,7 @@ public final class LedgerJudge {
     private final List<Ledger> ledgers = new ArrayList<>();
     private final List<Ledger> postponed = new ArrayList<>();
     private final Budget budget;
+    private final boolean needsJointOrder;
     private int effort = 1;
     private long undecided;
     private boolean inRealTime = true;
@@ -56,6 +57,7 @@ public final class LedgerJudge {
         finalReads = indices(requests, SettledReads.finalAmong(requests, history)
                 .and(read -> !level.realTime() || markedReads.contains(read.index())));
         windows = LossWindows.of(history);
+        needsJointOrder = false;
         this.level = level;
         this.ruling = ruling;
         this.budget = budget;
@@ -66,6 +68,7 @@ public final class LedgerJudge {
         markedReads = Set.of();
         finalReads = Set.of();
         windows = LossWindows.NONE;
+        needsJointOrder = true;
         this.level = level;
         this.ruling = ruling;
         this.budget = budget;
@@ -189,7 +192,7 @@ public final class LedgerJudge {
         for (Ledger ledger : postponed) {
             add(ledger, undecided > 0 || ruling.hasAnomalies() ? new Undecided() : decide(ledger));
         }
-        effort = 1;
+        if (!needsJointOrder) effort = 1;
         String apart = "";
         if (level.session() && level.view() != View.ANY_SUBSET && !inRealTime && ledgers.size() > 1 && undecided == 0
                 && !ruling.hasAnomalies()) {
@@ -198,6 +201,10 @@ public final class LedgerJudge {
             if (finding instanceof Refuted && lost.isEmpty() && !windows.isEmpty()) {
                 finding = search(joint);
                 if (finding instanceof Undecided) noteUnidentifiedLoss(joint);
+            }
+            if (finding instanceof Undecided && needsJointOrder) {
+                ruling.unfinished("each of " + ledgers.size() + " objects has an explanation at " + level.name()
+                        + ", but the search for one order of all gave up");
             }
             if (finding instanceof Undecided) apart = ", each by itself";
             else lost.clear();

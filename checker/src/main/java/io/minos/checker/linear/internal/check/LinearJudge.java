@@ -25,7 +25,11 @@ import io.minos.checker.linear.justintime.JustInTime;
 import io.minos.checker.linear.witness.Testimony;
 import io.minos.checker.linear.witness.Witness;
 import io.minos.checker.linear.zones.UniqueValues;
+import io.minos.checker.model.AppendRegister;
+import io.minos.checker.model.FifoQueue;
+import io.minos.checker.model.FiniteSet;
 import io.minos.checker.model.Model;
+import io.minos.checker.model.UnorderedQueue;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Linearization;
@@ -262,16 +266,20 @@ public final class LinearJudge {
     }
 
     /**
-     * Shrinking makes the other changes optional. An order would then tell of an object that is still empty although it
-     * was written, or pass through dozens of changes on which nothing depends.
+     * Shrinking makes the other changes optional. An order would then tell of an object that lacks what was written
+     * to it, or pass through dozens of changes on which nothing depends.
      */
     private static <A> Counterexample<A> excerpt(Counterexample<A> small, List<Span<A>> all, Model<?, A> model) {
         List<Span<A>> needed = small.spans().stream().filter(span -> !span.optional()).toList();
         if (small.excerpt() || needed.isEmpty() || needed.size() > PLAIN_MAX) return small;
         Span<A> last = Collections.max(needed, Comparator.comparingLong(Span::returned));
-        boolean seemsEmpty = small.spans().size() == 1 && all.stream().anyMatch(span ->
-                span.returned() < last.invoked() && !model.footprint(span.action(), Set.of()).pure());
-        if (!seemsEmpty && small.spans().size() - needed.size() <= PLAIN_MAX) return small;
+        boolean accumulates = model instanceof FiniteSet || model instanceof FifoQueue
+                || model instanceof UnorderedQueue || model instanceof AppendRegister;
+        Set<Long> kept = small.spans().stream().map(Span::id).collect(Collectors.toSet());
+        boolean lacksChange = (accumulates || kept.size() == 1) && all.stream().anyMatch(span ->
+                !kept.contains(span.id()) && span.returned() < last.invoked()
+                        && !model.footprint(span.action(), Set.of()).pure());
+        if (!lacksChange && small.spans().size() - needed.size() <= PLAIN_MAX) return small;
         String given = needed.stream().filter(span -> span.id() != last.id()).map(span -> "#" + span.id())
                 .collect(Collectors.joining(", "));
         String why = model.describeAction(last.action()) + " is impossible"

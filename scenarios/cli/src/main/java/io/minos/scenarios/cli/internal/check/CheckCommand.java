@@ -231,7 +231,7 @@ public final class CheckCommand extends StoreCommand {
         }
         try {
             Recording recording = read(files.get(0), given());
-            recording.remarks().forEach(remark -> spec.commandLine().getErr().println("minos: " + recording.file() + ": " + remark));
+            recording.remarks().forEach(remark -> warn(recording.file(), remark));
             Export.write(recording, WRITTEN.get(format), terminal());
             terminal().flush();
             return 0;
@@ -259,6 +259,7 @@ public final class CheckCommand extends StoreCommand {
                 }
                 Conclusion.print(terminal, judgement);
             }
+            warnIfCutOff(file, judgement);
             if (isReported(judgement)) {
                 Path report = destination(path);
                 run.report(report, judgement);
@@ -367,6 +368,7 @@ public final class CheckCommand extends StoreCommand {
             run.report(report, judgement);
             reported(report);
         }
+        warnIfCutOff(file, judgement);
         return Optional.of(CheckedFile.ofTransactions(file, judgement));
     }
 
@@ -396,9 +398,21 @@ public final class CheckCommand extends StoreCommand {
             spec.commandLine().getErr().println("minos: " + PlainText.line(checked.error()));
         } else if (elle.printsLines()) {
             terminal().println(checked.file() + " \t " + CheckText.validity(checked.exitCode()));
+            Objects.requireNonNullElse(checked.remarks(), List.<String>of())
+                    .forEach(note -> warn(checked.file(), note));
         } else if (printsProse()) {
             CheckText.lines(checked, files.size() == 1).forEach(terminal()::println);
         }
+    }
+
+    private void warnIfCutOff(Path file, Judgement judgement) {
+        if (!printsProse() && judgement.run().containsKey(HistoryReader.CUT_OFF_LINE)) {
+            warn(file.toString(), "its last line is cut off and was not checked");
+        }
+    }
+
+    private void warn(String file, String remark) {
+        spec.commandLine().getErr().println("minos: " + PlainText.line(file + ": " + remark));
     }
 
     private String progress(int judged, Workers workers) {
