@@ -452,6 +452,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             sentences.add("Skipped faults: " + grouped(skippedFaults) + "."
                     + (scenario.allFaults().isEmpty() ? " No fault is left, so the run cannot be VALID." : ""));
         }
+        asked.episodes().stream().filter(one -> one.faults().anyMatch(fault -> skippedFaults.containsKey(fault.kind().text())))
+                .forEach(episode -> sentences.add("Skipped episode: " + episode.name() + "."));
         for (WorkloadDefinition fitted : scenario.definitions()) {
             asked.definitions().stream().filter(fitted.getClass()::isInstance)
                     .forEach(workload -> workload.differenceTo(fitted).ifPresent(sentences::add));

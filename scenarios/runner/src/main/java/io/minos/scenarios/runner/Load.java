@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +54,9 @@ final class Load implements AutoCloseable {
     private final List<FinalOperations> finalOperations;
     private final long startNanos;
     private @Nullable SteeredClients steering;
+    private boolean steered;
+    private long steeredNanos;
+    private long askedNanos;
     private long worked;
     private @Nullable Throwable failure;
 
@@ -112,16 +116,24 @@ final class Load implements AutoCloseable {
 
     void workUntil(long end, BooleanSupplier isOver) throws InterruptedException {
         for (long now = System.nanoTime(); now - end < 0 && failure == null && !isOver.getAsBoolean(); now = System.nanoTime()) {
-            if (steering != null) plan.setRate(steering.rate().orElse(scenario.rate()), now);
+            if (steering != null) steer(steering.rate(), now);
             Optional<LoadPlan.Order<ClientProcess>> order = plan.next(now);
             if (order.isPresent()) {
                 progress.invoked(1);
-                worked += working.contains(order.get().client()) ? 1 : 0;
+                worked += !steered && working.contains(order.get().client()) ? 1 : 0;
                 order.get().client().perform(order.get().operation());
             } else {
                 take(Math.min(Math.min(end, plan.nextDueNanos()) - now, ASK_NANOS));
             }
         }
+    }
+
+    /** Pauses and bursts do not count for the rate that was reached. */
+    private void steer(OptionalDouble rate, long nowNanos) {
+        steeredNanos += steered ? nowNanos - askedNanos : 0;
+        askedNanos = nowNanos;
+        steered = rate.isPresent();
+        plan.setRate(rate.orElse(scenario.rate()), nowNanos);
     }
 
     /** Takes completions: waits for the first, then all that are there. */
@@ -195,7 +207,7 @@ final class Load implements AutoCloseable {
 
     /** Operations a second that the clients came to, of those that the scenario asks for, and how busy they were; so far. To be asked once. */
     ObjectNode rate() {
-        ObjectNode rate = JsonNodeFactory.instance.objectNode().put("reached", Math.round(worked * 1e10 / (System.nanoTime() - startNanos)) / 10.0);
+        ObjectNode rate = JsonNodeFactory.instance.objectNode().put("reached", Math.round(worked * 1e10 / (System.nanoTime() - startNanos - steeredNanos)) / 10.0);
         gauge.tell(rate);
         return rate;
     }

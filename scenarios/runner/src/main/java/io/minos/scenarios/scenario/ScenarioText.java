@@ -94,6 +94,13 @@ public final class ScenarioText {
         return WorkloadForm.written(workload);
     }
 
+    /** Returns the part of a file that has its episodes. */
+    public static String episodes(Scenario scenario) {
+        var text = new YamlText();
+        EpisodeForm.write(scenario.episodes(), text);
+        return text.toString();
+    }
+
     /** The part of a file that has these. */
     public static String faults(List<FaultSpec> faults) {
         var text = new YamlText();

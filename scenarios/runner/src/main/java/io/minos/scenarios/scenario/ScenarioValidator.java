@@ -1,5 +1,6 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.checker.internal.state.GeneralState;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.workload.CustomWorkload;
@@ -69,6 +70,10 @@ public final class ScenarioValidator {
                 FaultSpec fault = inject.fault();
                 check(Episode.ROLES.contains(fault.target()) ? fault.withTarget(new Target.Any()) : fault, place);
                 open.add(fault.kind());
+            } else if (step instanceof EpisodeStep.Await await && !episode.optional()
+                    && await.state().equals(GeneralState.EXPIRING_LEASE.text())
+                    && scenario.definitions().stream().allMatch(workload -> workload.leases().isZero())) {
+                throw new ScenarioException(file, place + ".await", "needs leases: workloads must name lease or lock");
             } else if (step instanceof EpisodeStep.Heal heal) {
                 if (heal.kind().isEmpty()) {
                     open.clear();

@@ -41,8 +41,7 @@ public final class TimeLine {
                 scenario.name(), nodes, scenario.concurrency(), rate, workloads);
         plan.differences().forEach(out::println);
         line(out, scenario.episodes().isEmpty() ? "0s" : "", "the nodes serve, and the load begins");
-        scenario.episodes().forEach(episode -> line(out, "episode", episode.name() + episode.faults()
-                .map(fault -> fault.kind().text()).collect(Collectors.joining(", ", " (", ")")).replace(" ()", "")));
+        ScenarioText.episodes(scenario).lines().forEach(text -> line(out, "", text));
         if (!scenario.episodes().isEmpty()) line(out, "0s", "the episodes are over");
         faults(out, scenario);
         line(out, YamlText.duration(scenario.duration()), "the load ends; faults are healed, everything is read back and checked");

@@ -164,7 +164,7 @@ final class EpisodePlay {
         var spec = new FaultSpec(written.kind(), target, written.parameters(),
                 new Trigger.When(new Moment.InEpisode(state), written.trigger()), written.duration(), episode.optional());
         require(until(episode.optional() ? OPTIONAL_TARGET_WITHIN : TARGET_WITHIN, QUERY_MILLIS,
-                () -> stage.faults().hasTarget(spec)), spec.kind().text() + " found no target");
+                () -> stage.faults().hasTarget(spec)), spec.kind().text() + " found no target that runs and is free of such faults");
         state = "";
         faults.add(new EpisodeFault(spec, stage));
         return faults.get(faults.size() - 1);
