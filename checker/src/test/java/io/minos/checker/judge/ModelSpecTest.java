@@ -375,6 +375,7 @@ class ModelSpecTest {
         "set; add 1 | contains 1 -> perhaps; 3",
         "counter; add 1 | read -> 1.5; 3",
         "g-set; add 1 | read -> 1; 3",
+        "comments; write 1 | read -> [{:id 1}]; 3",
         "sequential; write k | read k -> [k [[k_1] []]]; 3",
         "sequential; write k | read k -> [k [true false]]; 3",
         "unique-ids; generate -> 1 | generate -> nil; 3",

@@ -34,13 +34,17 @@ final class CommentOrder implements Promise {
 
     CommentOrder(Recording recording) {
         reads = recording.each(one -> {
-            if (one.f().equals("read")) return one.ok() ? new Read(one, one.answered().itemsOrNone()) : null;
+            if (one.f().equals("read")) return one.ok() ? new Read(one, ids(one.answered())) : null;
             Words.only(one, "write");
             if (!one.failed()) writes.putIfAbsent(Datum.of(one.argument().someText()), one);
             if (one.ok()) acknowledged.add(one);
             return null;
         });
         acknowledged.sort(Comparator.comparingLong(Recorded::returned));
+    }
+
+    private static List<Datum> ids(Datum response) {
+        return response.itemsOrNone().stream().map(id -> Datum.of(id.someText())).toList();
     }
 
     @Override

@@ -89,7 +89,8 @@ public final class SubjectOptions {
         String models = consistency != null ? consistency : declared.map(DeclaredModel::consistency).orElse(null);
         ModelSpec spec = new ModelSpec(name, initial, consistencyModels("--consistency-model", models), new NamedCheck.Terms(total, overdrafts), keys, refused);
         if (consistency != null && spec.whyNotAtLevel().isPresent()) {
-            throw new ScenarioException("--consistency-model " + spec.whyNotAtLevel().get());
+            throw new ScenarioException("--consistency-model "
+                    + spec.whyNotAtLevel().get().replace("not for " + spec.model(), "not for " + name));
         }
         refuse(total != null ? "--total" : "--overdrafts", (total != null || overdrafts) && !name.equals("bank"), "bank", name);
         if (initial != null && spec.initializer().isEmpty() && !spec.hasSums()) {
