@@ -112,6 +112,11 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
                 .findFirst();
     }
 
+    /** Returns whether it stops its targets gracefully in whatever state they are, and starts them when it is healed. */
+    public boolean stopsAtOnce() {
+        return kind == FaultKind.ROLLING_RESTART && !Parameters.WAITS.in(parameters);
+    }
+
     /** Returns whether it fills the store's quota, where the store has one. */
     public boolean fillsQuota() {
         return kind == FaultKind.DISK_FULL && Parameters.QUOTA.in(parameters);

@@ -15,7 +15,6 @@ import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.LastingKeys;
 import io.minos.nemesis.internal.NodeHolds;
-import io.minos.nemesis.internal.process.GracefulStop;
 import io.minos.nemesis.internal.trigger.MomentSources;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Network;
@@ -127,7 +126,7 @@ public final class Nemesis {
     /** An episode may end a process that the heal of a crash has only just started. */
     private boolean endsStart(FaultSpec spec) {
         return spec.trigger().moment().filter(Moment.InEpisode.class::isInstance).isPresent()
-                && (spec.facts().has(FaultTrait.CRASHES) || GracefulStop.isMeantBy(spec))
+                && (spec.facts().has(FaultTrait.CRASHES) || spec.stopsAtOnce())
                 && spec.target() instanceof Target.Named named && allowed(named.nodes())
                 && named.nodes().stream().allMatch(node -> cluster.pid(node).isPresent())
                 && unhealed().stream().filter(active -> !Collections.disjoint(active.targets(), named.nodes()))
@@ -228,7 +227,7 @@ public final class Nemesis {
         FaultDefinition definition = spec.kind().definition();
         boolean takesDown = definition.breaks(FaultDefinition.Part.PROCESS)
                 && definition.facts(spec.parameters()).traits().contains(FaultTrait.ENDS_PROCESS);
-        return holds.of(takesDown || GracefulStop.isMeantBy(spec) ? hit : List.of());
+        return holds.of(takesDown || spec.stopsAtOnce() ? hit : List.of());
     }
 
     private Fault create(Injection injection) {

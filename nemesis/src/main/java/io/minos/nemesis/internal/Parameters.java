@@ -18,6 +18,7 @@ public final class Parameters {
     private static final Pattern WHOLE = Pattern.compile("\\d{1,9}");
     /** Whether a full disk is the store's own quota. */
     public static final Parameter<Boolean> QUOTA = flag("quota", "false");
+    public static final Parameter<Boolean> WAITS = flag("waits", "true");
     /** Whether a user's command runs on this machine or on the node's host. */
     public static final Parameter<String> WHERE = oneOf("where", "here", "here", "host");
     public static final String AS_WRITTEN = "as-written";

@@ -70,6 +70,7 @@ class ManualCommandsTest {
             "./minos serve", "waits for a browser; LauncherProcessTest",
             "./minos bench", "measures for minutes; RealEtcdTest, LinearBenchTest, TxnBenchTest, WitnessBenchTest",
             "MINOS_JAVA_OPTS=-Xmx4g ./minos bench ", "measures for minutes; WitnessBenchTest",
+            "time MINOS_JAVA_OPTS=", "needs the million transactions of the line before",
             "ETCDCTL_API=3 etcdctl ", "needs the server of the line before; EtcdctlTest",
             "./minos (init|doctor|run .*mystore/)", "writes a store, or needs that one; InitAndDoctorTest",
             "curl ", "needs the server of the line before; NodeTest, MembersTest",

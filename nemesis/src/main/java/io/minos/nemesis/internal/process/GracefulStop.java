@@ -2,14 +2,10 @@ package io.minos.nemesis.internal.process;
 
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.Evidence;
-import io.minos.nemesis.fault.FaultKind;
-import io.minos.nemesis.fault.FaultSpec;
-import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.fault.Restarts;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.Fault;
-import io.minos.nemesis.internal.Parameters;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.network.Network;
@@ -20,13 +16,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** A {@code rolling-restart} that does not wait: the targets are stopped in whatever state, and healing starts them. */
-public record GracefulStop(Capabilities cluster, List<String> targets) implements Fault {
-    public static final Parameter<Boolean> WAITS = Parameters.flag("waits", "true");
+record GracefulStop(Capabilities cluster, List<String> targets) implements Fault {
     private static final Duration DRAINED_AFTER = Duration.ofMillis(700);
-
-    public static boolean isMeantBy(FaultSpec spec) {
-        return spec.kind() == FaultKind.ROLLING_RESTART && !WAITS.in(spec.parameters());
-    }
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {

@@ -13,6 +13,7 @@ import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.Parameters;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -31,8 +32,8 @@ import java.util.function.Consumer;
  */
 public final class RollingRestart implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS,
-                    it -> GracefulStop.isMeantBy(it.spec()) ? new GracefulStop(it.cluster(), it.targets())
-                            : new RollingRestart(it.cluster(), it.targets()), GracefulStop.WAITS)
+                    it -> it.spec().stopsAtOnce() ? new GracefulStop(it.cluster(), it.targets())
+                            : new RollingRestart(it.cluster(), it.targets()), Parameters.WAITS)
             .needs(Capability.RESTARTS)
             .traits(FaultTrait.ENDS_PROCESS)
             .drawn(Role.EXCLUSIVE.of(1.5, ALL, LEADER))

@@ -47,7 +47,7 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
         return switch (profile) {
             case RECOVERY -> pairs(usual.stream().filter(state -> !state.isAboutLeadership()), turns, 1);
             case ELECTIONS -> pairs(Stream.concat(serving, usual.stream()
-                    .filter(state -> state.isAboutLeadership() || state.is(GeneralState.CATCHING_UP))), turns, 1);
+                    .filter(state -> state.isAboutLeadership() || state.is(GeneralState.CATCHING_UP))), Math.max(2, turns), 1);
             case SWARM -> pairs(Stream.concat(serving, usual.stream()), (turns + 1) / 2, 2);
             case IO_POINTS -> ioPoints();
             case OPERATIONS -> exclusive(pairs(states.stream().filter(state -> !usual.contains(state)), 3, 1));

@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +49,7 @@ final class FakeHuntRunner implements HuntRunner {
     final List<Long> performed = new CopyOnWriteArrayList<>();
     /** By seed, what a run calls when it has stopped its nodes. */
     final Map<Long, Runnable> nodeStops = new ConcurrentHashMap<>();
-    final List<Duration> shrinkBudgets = new ArrayList<>();
+    final List<Duration> shrinkBudgets = new CopyOnWriteArrayList<>();
     boolean shrinkingFails;
     boolean sweeps;
 

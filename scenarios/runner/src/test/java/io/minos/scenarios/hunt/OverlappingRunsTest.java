@@ -52,9 +52,9 @@ class OverlappingRunsTest extends HuntFixture {
     }
 
     @Test
-    void a_finding_belongs_to_the_run_that_ends_first_and_is_shrunk_alone() throws Exception {
+    void a_finding_belongs_to_the_run_that_ends_first_and_is_shrunk_beside_the_other() throws Exception {
         runner.behaviours.put(1L, (run, seed) -> {
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> isRecorded(2));
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !runner.shrinkBudgets.isEmpty());
             violating("gap").perform(run, seed);
         });
         runner.behaviours.put(2L, violating("gap"));
@@ -68,7 +68,8 @@ class OverlappingRunsTest extends HuntFixture {
         }
 
         assertThat(printed()).containsOnlyOnce("NEW FINDING")
-                .containsSubsequence("seed 2  INVALID", "NEW FINDING", "seed 1  INVALID", "Shrinking", "seed 3  VALID");
+                .containsSubsequence("seed 2  INVALID", "NEW FINDING", "Shrinking", "seed 1  INVALID")
+                .contains("seed 3  VALID");
     }
 
     @Test

@@ -52,8 +52,7 @@ record WorkQueues(JetStreamApi api) {
         // The consumer's replica may lag, so only the stream's leader can say that a queue is empty.
         Optional<JsonNode> last = api.find("STREAM.MSG.GET." + NatsStreams.QUEUES, Map.of("last_by_subj", subject),
                 Bucket.NO_MESSAGE);
-        if (last.isEmpty() || last.get().at("/message/seq").asLong()
-                <= consumer(queue, subject).at("/ack_floor/stream_seq").asLong()) {
+        if (last.isEmpty() || last.get().at("/message/seq").asLong() <= consumer(queue, subject).at("/ack_floor/stream_seq").asLong()) {
             return Optional.empty();
         }
         Message message = api.pull(NatsStreams.QUEUES + "." + queue).orElseThrow(() -> new CallFailedException(

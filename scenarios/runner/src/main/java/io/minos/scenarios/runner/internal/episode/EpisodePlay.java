@@ -8,7 +8,6 @@ import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.nemesis.internal.Deadline;
-import io.minos.nemesis.internal.process.GracefulStop;
 import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
@@ -118,7 +117,7 @@ final class EpisodePlay {
         if (step instanceof EpisodeStep.Inject inject) {
             EpisodeFault fault = inject(inject.fault());
             // A planned restart starts its nodes whatever other faults do to them, so none may come meanwhile.
-            if (fault.kind().needs().contains(Capability.RESTARTS) && !GracefulStop.isMeantBy(inject.fault())) {
+            if (fault.kind().needs().contains(Capability.RESTARTS) && !inject.fault().stopsAtOnce()) {
                 until(HEALED_WITHIN, POLL_MILLIS, fault::isInjected);
             } else if (sign.isEmpty()) {
                 settle(fault::isInjected);
