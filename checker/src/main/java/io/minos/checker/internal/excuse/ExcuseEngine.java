@@ -20,12 +20,15 @@ import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.excuse.Excuse.Subject;
 import io.minos.checker.internal.excuse.ExcusePeriods.Period;
+import io.minos.checker.internal.profile.LineKind;
 import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.verdict.Judgement.FaultRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -47,9 +50,14 @@ public final class ExcuseEngine {
     private static final Set<String> CRASH_SIGNALS = Set.of("SIGILL", "SIGABRT", "SIGBUS", "SIGFPE", "SIGSEGV");
     /** A failed write to a mapped file raises SIGBUS, and many stores stop by SIGABRT. */
     private static final Set<String> FAIL_STOP_SIGNALS = Set.of("SIGABRT", "SIGBUS");
-    /** The faults to which a node may respond by stopping. */
+    /** How runtimes name an exception that nothing has caught, and how Rust reports a panic. */
+    private static final Pattern UNCAUGHT = Pattern.compile(
+            "^[\\w.$]*(\\wError|Exception)\\b|\\(\\w+Error\\)$| panicked at ");
+    /** The faults to which a node may respond by stopping, if it says why. */
     private static final Set<FaultTrait> STOPPING =
-            Set.of(FILLS_DISK, FAILS_DISK, WRITE_PROTECTS_DISK, CHANGES_MEMBERS, SETS_FAILPOINT, DAMAGES_FILES);
+            Set.of(FILLS_DISK, FAILS_DISK, WRITE_PROTECTS_DISK, CHANGES_MEMBERS);
+    /** The faults after which a node cannot trust its files, so that it may stop without a word, and abort. */
+    private static final Set<FaultTrait> BREAKING_DISK = Set.of(FAILS_DISK, WRITE_PROTECTS_DISK);
 
     /** A message with which a node may rightly end itself under a fault that has one of these traits. */
     private record Message(Predicate<String> isIn, Set<FaultTrait> traits, String because) {
@@ -80,9 +88,7 @@ public final class ExcuseEngine {
     ExcusePeriods forCrash(String node, String line) {
         List<RecordedFault> faults = events.faultsOf(node);
         List<Period> periods = new ArrayList<>();
-        Stream<Message> ofStore = StoreProfile.of(history).logs().excused().stream()
-                .map(crash -> new Message(crash.message()::isIn, crash.traits(), crash.why()));
-        for (Message message : Stream.concat(OF_OPERATING_SYSTEM.stream(), ofStore).toList()) {
+        for (Message message : messages()) {
             faults.stream().filter(fault -> hadAny(fault, node, message.traits()))
                     .filter(fault -> message.isIn().test(line))
                     .forEach(fault -> periods.add(period(fault, GRACE_NANOS, Subject.CRASH, message.because())));
@@ -93,10 +99,29 @@ public final class ExcuseEngine {
         return new ExcusePeriods(periods);
     }
 
-    /** Returns the excuse for an exit, whatever the node's log says about it. */
-    Optional<Excuse> forExit(NodeExit exit, String what) {
-        return exitPeriods(events.faultsOf(exit.node()), fault -> mayEnd(fault, exit))
-                .last(exit.nanos(), exit.nanos()).map(period -> period.grant(exit.node(), what, exit.nanos()));
+    private List<Message> messages() {
+        return Stream.concat(OF_OPERATING_SYSTEM.stream(), StoreProfile.of(history).logs().excused().stream()
+                .map(crash -> new Message(crash.message()::isIn, crash.traits(), crash.why()))).toList();
+    }
+
+    /**
+     * Returns the excuse for an exit.
+     *
+     * @param lastWords returns the lines in which the process may have said why it ended
+     */
+    Optional<Excuse> forExit(NodeExit exit, String what, Supplier<List<String>> lastWords) {
+        return exitPeriod(exit, fault -> mayEnd(fault, exit) || explains(fault, exit, lastWords))
+                .map(period -> period.grant(exit.node(), what, exit.nanos()));
+    }
+
+    /** Returns a fault that does not excuse the exit, and yet may be behind it. An abort must have named the fault. */
+    Optional<FaultRecord> suspectFor(NodeExit exit, Supplier<List<String>> lastWords) {
+        return exitPeriod(exit, fault -> hadAny(fault, exit.node(), STOPPING)
+                && (!isCrash(exit) || (isAbort(exit) && names(fault, exit, lastWords)))).map(Period::fault);
+    }
+
+    private Optional<Period> exitPeriod(NodeExit exit, Predicate<RecordedFault> isCause) {
+        return exitPeriods(events.faultsOf(exit.node()), isCause).last(exit.nanos(), exit.nanos());
     }
 
     /**
@@ -142,13 +167,46 @@ public final class ExcuseEngine {
         return CRASH_SIGNALS.contains(exit.signal());
     }
 
+    /** Returns whether the last error of the process is an exception that nothing has caught. */
+    static boolean isUncaught(NodeExit exit) {
+        return UNCAUGHT.matcher(exit.logged()).find();
+    }
+
+    static boolean isAbort(NodeExit exit) {
+        return exit.signal().equals("SIGABRT");
+    }
+
+    /** Returns whether the fault may end the process in this way, whatever its log says. */
     private boolean mayEnd(RecordedFault fault, NodeExit exit) {
         // A store that does not guarantee to survive damage may crash on what it reads.
         if (fault.has(RUNS_COMMAND) || (fault.has(DAMAGES_FILES) && !isCovered(fault))) return true;
         if (isCrash(exit) && !FAIL_STOP_SIGNALS.contains(exit.signal())) return false;
-        // A process that a fault has started must recover.
-        return hadAny(fault, exit.node(), STOPPING)
-                || (fault.has(ENDS_PROCESS) && (exit.startNanos() < fault.injectedNanos() || mayLackBackend(exit)));
+        if (hadAny(fault, exit.node(), Set.of(SETS_FAILPOINT, DAMAGES_FILES))) return true;
+        if (hadAny(fault, exit.node(), BREAKING_DISK) && !isUncaught(exit)) return true;
+        if (fault.has(CHANGES_MEMBERS)) {
+            return exit.isOrderly() || (fault.has(ENDS_PROCESS) && exit.signal().equals("SIGKILL"));
+        }
+        // A process that a fault has started must recover, and only a power cut takes the disk from a running one.
+        return fault.has(ENDS_PROCESS) && (!isCrash(exit) || fault.has(FaultTrait.LOSES_UNSYNCED_DATA))
+                && (exit.startNanos() < fault.injectedNanos() || mayLackBackend(exit));
+    }
+
+    /** Returns whether the way in which the process ended shows that the fault stopped it. */
+    private boolean explains(RecordedFault fault, NodeExit exit, Supplier<List<String>> lastWords) {
+        boolean breaksDisk = hadAny(fault, exit.node(), BREAKING_DISK);
+        if (exit.signal().equals("SIGBUS")) return breaksDisk || fault.hadOn(exit.node(), FILLS_DISK);
+        return hadAny(fault, exit.node(), STOPPING) && (!isCrash(exit) || (isAbort(exit) && breaksDisk))
+                && names(fault, exit, lastWords);
+    }
+
+    private boolean names(RecordedFault fault, NodeExit exit, Supplier<List<String>> lastWords) {
+        List<String> lines = lastWords.get();
+        if (fault.hadOn(exit.node(), FILLS_DISK)
+                && lines.stream().anyMatch(line -> StoreProfile.of(history).logs().is(LineKind.NO_SPACE, line))) {
+            return true;
+        }
+        return messages().stream().filter(message -> hadAny(fault, exit.node(), message.traits()))
+                .anyMatch(message -> lines.stream().anyMatch(message.isIn()));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.internal.excuse.ExcuseEngine;
+import io.minos.checker.internal.excuse.UnloggedExits;
 import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.profile.LogPattern;
 import io.minos.checker.internal.profile.StoreProfile;
@@ -29,8 +30,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The crashes in one node's log, as typed facts for its anomalies. No verdict depends on them. */
-public final class CrashLog {
+/** The crashes in one node's log, as typed facts for its anomalies, and the last lines of each process. */
+public final class CrashLog implements UnloggedExits.NodeLog {
     private static final int LINES_BEFORE = 5;
     private static final int TAIL_LINES = 20;
     /** A shell echoes the command of a node, which may have a password. */
@@ -127,11 +128,12 @@ public final class CrashLog {
                 .filter(report -> report.lastLine() >= number);
     }
 
-    /**
-     * Returns the anomaly with the crash that ended a process.
-     *
-     * @param quoted what the anomaly's summary gives as the cause
-     */
+    @Override
+    public List<String> lastLines(NodeExit exit) {
+        return tail(life(exit.nanos()));
+    }
+
+    @Override
     public Anomaly addTo(Anomaly anomaly, NodeExit exit, String quoted) {
         long life = life(exit.nanos());
         List<CrashReport> own = reports.descendingMap().values().stream()

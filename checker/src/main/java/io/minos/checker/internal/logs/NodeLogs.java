@@ -6,7 +6,6 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.excuse.CrashExcuses;
 import io.minos.checker.internal.excuse.Excuse;
-import io.minos.checker.internal.excuse.ExcuseEngine;
 import io.minos.checker.internal.excuse.UnloggedExits;
 import io.minos.checker.internal.profile.LineKind;
 import io.minos.checker.internal.profile.LogFormat;
@@ -124,9 +123,7 @@ public final class NodeLogs implements Check {
             if (handled == 0) firstHandled = reader.firstHandled;
             handled += reader.handled;
         }
-        granted.addAll(UnloggedExits.check(history, crashed, undecided, excusedNanos, ruling,
-                (anomaly, exit) -> crashLogs.apply(exit.node()).addTo(anomaly, exit,
-                        ExcuseEngine.isCrash(exit) ? exit.signal() : exit.logged())));
+        granted.addAll(UnloggedExits.check(history, crashed, undecided, excusedNanos, ruling, crashLogs));
         List<String> excused = granted.stream().map(Excuse::clause).toList();
         if (handled > 0) {
             ruling.fact(HANDLED_TRACES, "The logs have " + Quantity.of(handled, "stack trace") + " without a crash, which is no violation. "

@@ -25,6 +25,9 @@ logs:
     - message: '(?i)corrupt(ed|ion)?\b|checksum|crc mismatch|\bsnap: '
       under: [damages-chosen-files, leaves-damage]
       why: a node must stop when it finds its files damaged
+    - message: '(?i)removed from (the )?(cluster|group)|no longer a (member|voter)'
+      under: [changes-members]
+      why: a node may stop when it learns of its removal
   crashReport: ['^panic: |^fatal error: |^Exception in thread|^Traceback |"level":"(?:panic|fatal)"| C \| |\bFATAL\b']
   noSpace: ['(?i)no.space|ENOSPC|space exceeded|disk (is )?full|quota exceeded']
   snapshotSaved: ['saved (a )?snapshot']

@@ -49,10 +49,13 @@ class UnloggedExitsTest {
             INVALID; rolling-restart n1, wanted 139, started
             VALID;   wanted 143
             INVALID; wanted 139
-            VALID;   disk-full n1, unexpected 1, started, unexpected 134, started, unexpected 135
+            INVALID; rolling-restart n1, wanted 134, started
+            VALID;   disk-full n1, unexpected 135
+            UNKNOWN; disk-full n1, unexpected 1
+            INVALID; disk-full n1, unexpected 134
             INVALID; disk-full n1, unexpected 139
             INVALID; disk-full n2, unexpected 1
-            VALID;   disk-full n1, kill n1, wanted 137, started, unexpected 1
+            UNKNOWN; disk-full n1, kill n1, wanted 137, started, unexpected 1
             VALID;   member-remove n1, unexpected 0
             INVALID; member-add-learner n1, unexpected 1
             INVALID; member-add-learner n2, unexpected 134
@@ -85,10 +88,63 @@ class UnloggedExitsTest {
         assertThat(check(happened).verdict()).isEqualTo(expected);
     }
 
+    @ParameterizedTest(name = "{0}: {1}, {2}")
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   disk-full n1, unexpected 1;       OSError: [Errno 28] No space left on device
+            VALID;   disk-full n1, unexpected 1;       cannot append: disk full
+            UNKNOWN; disk-full n1, unexpected 134;     cannot append: disk full
+            UNKNOWN; disk-full n1, unexpected 0;       cannot recover
+            UNKNOWN; disk-full n1, unexpected 1;       java.net.SocketException: Socket closed
+            INVALID; disk-full n1, unexpected 134;     Assertion `index <= last' failed.
+            INVALID; disk-full n1, unexpected 139;     cannot append: disk full
+            INVALID; disk-full n1, unexpected 1;       KeyError: 7
+            INVALID; disk-full n1, unexpected 1;       java.lang.NullPointerException
+            INVALID; disk-full n1, unexpected 101;     thread 'main' panicked at src/log.rs:7:9:
+            VALID;   disk-error n1, unexpected 134;    fsync: Input/output error
+            VALID;   disk-error n1, unexpected 134;    cannot recover
+            INVALID; disk-error n1, unexpected 1;      KeyError: 7
+            VALID;   member-remove n1, unexpected 1;   this node was removed from the cluster
+            VALID;   member-remove n1, unexpected 137; cannot recover
+            UNKNOWN; member-remove n1, unexpected 1;   cannot recover
+            UNKNOWN; member-remove n1, unexpected 1;   cannot append: disk full
+            INVALID; member-remove n1, unexpected 1;   KeyError: 7
+            INVALID; member-remove n1, unexpected 134; cannot recover
+            INVALID; member-remove n1, unexpected 135; cannot recover
+            INVALID; member-replace n1, wanted 134;    cannot recover
+            """)
+    void a_disk_fault_or_a_change_of_members_excuses_only_the_exits_that_it_explains(Verdict expected, String happened,
+            String error) {
+        lastError = error;
+
+        assertThat(check(happened, error).verdict()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   cannot write: No space left on device|giving up;        giving up
+            VALID;   thread 't' panicked at a.rs:1:|No space left on device; thread 't' panicked at a.rs:1:
+            INVALID; cannot write: No space left on device|KeyError: 7;      KeyError: 7
+            """)
+    void the_last_lines_of_a_process_can_explain_its_exit(Verdict expected, String lines, String error) {
+        run.put("started", "2026-01-01T10:00:00Z");
+        lastError = error;
+
+        CheckResult result = check("disk-full n1, unexpected 1",
+                "2026-01-01T10:00:10Z starting\n2026-01-01T10:00:29Z appending\n" + lines.replace('|', '\n'));
+
+        assertThat(result.verdict()).isEqualTo(expected);
+    }
+
+    @Test
+    void an_abort_may_end_a_crash_that_is_excused() {
+        assertThat(check("disk-full n1, unexpected 134", "panic: no space left on device").verdict())
+                .isEqualTo(Verdict.VALID);
+    }
+
     @Test
     void the_learner_that_a_fault_has_added_may_exit() {
         run.putArray("nodes").add("n2").add("n3");
-        assertThat(check("member-add-learner n2, unexpected 1").verdict()).isEqualTo(Verdict.VALID);
+        assertThat(check("member-add-learner n2, unexpected 0").verdict()).isEqualTo(Verdict.VALID);
     }
 
     @Test
@@ -99,8 +155,8 @@ class UnloggedExitsTest {
 
     @Test
     void an_excused_exit_is_listed() {
-        assertThat(check("disk-full n1, unexpected 134").facts()).containsEntry(NodeLogs.EXCUSED,
-                List.of("n1 at 30.0 s under f3 (disk-full of n1), because that fault may end it (SIGABRT)"));
+        assertThat(check("disk-full n1, unexpected 135").facts()).containsEntry(NodeLogs.EXCUSED,
+                List.of("n1 at 30.0 s under f3 (disk-full of n1), because that fault may end it (SIGBUS)"));
     }
 
     @Test
