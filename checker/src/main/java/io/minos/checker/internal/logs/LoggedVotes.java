@@ -12,9 +12,11 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Prelude;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,17 +33,21 @@ final class LoggedVotes {
     private final boolean durable;
     private final ExcuseEngine engine;
     private final List<Excuse> excuses = new ArrayList<>();
+    private final Set<Vote> doubled = new HashSet<>();
+    private final CountedVotes counted;
 
     LoggedVotes(ElectionLines lines, History history, Ruling ruling) {
         this.lines = lines;
         this.ruling = ruling;
         durable = Guarantees.of(history).durable();
         engine = new ExcuseEngine(history);
+        counted = new CountedVotes(lines, history, ruling);
     }
 
     /** Reports the violations, and returns the number of votes that were logged. */
     long check() {
         lines.members().forEach(this::check);
+        excuses.addAll(counted.check(doubled));
         Excuse.record(excuses, ruling);
         return lines.members().stream().flatMap(List::stream).filter(line -> line.kind() == Kind.CASTS).count();
     }
@@ -88,6 +94,7 @@ final class LoggedVotes {
             if (now.candidate().equals(RaftLogs.NOBODY)) {
                 report(VOTE_FORGOTTEN, "had no vote in that term " + when, cast, restart, later);
             } else {
+                doubled.add(vote);
                 report(VOTED_TWICE, "for " + candidate(now) + " " + when, cast, restart, later);
             }
         }
@@ -106,6 +113,6 @@ final class LoggedVotes {
     }
 
     private String candidate(Vote vote) {
-        return vote.candidate().equals(vote.voter()) ? "itself" : lines.name(vote.candidate());
+        return vote.isForItself() ? "itself" : lines.name(vote.candidate());
     }
 }

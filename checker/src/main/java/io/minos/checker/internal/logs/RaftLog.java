@@ -31,7 +31,8 @@ import java.util.stream.StreamSupport;
 public final class RaftLog implements Check {
     /** The kinds of anomaly that the nodes' own logs show, also in a store whose Raft logs cannot be read. */
     public static final Set<String> LOGGED_KINDS =
-            Set.of("two-leaders", LoggedVotes.VOTED_TWICE, LoggedVotes.VOTE_FORGOTTEN, LoggedVotes.TERM_FORGOTTEN);
+            Set.of("two-leaders", LoggedVotes.VOTED_TWICE, LoggedVotes.VOTE_FORGOTTEN, LoggedVotes.TERM_FORGOTTEN,
+                    CountedVotes.NEVER_CAST);
 
     private final Map<String, Supplier<Stream<String>>> logs;
 

@@ -99,6 +99,11 @@ public final class LogPattern {
         return hasGroup(match.pattern().pattern(), name) ? Objects.requireNonNullElse(match.group(name), "") : "";
     }
 
+    /** Returns whether the pattern has a group of this name. */
+    public boolean hasGroup(String name) {
+        return hasGroup(pattern.pattern(), name);
+    }
+
     static boolean hasGroup(String regex, String name) {
         return regex.contains("(?<" + name + ">");
     }
