@@ -127,9 +127,10 @@ public final class Markup {
 
     private static boolean harmless(int c) {
         boolean control = c < 0x20 && c != '\n' && c != '\t' || c >= 0x7f && c <= 0x9f;
+        boolean separator = c == 0x2028 || c == 0x2029;
         boolean direction = c == 0x200e || c == 0x200f || c >= 0x202a && c <= 0x202e || c >= 0x2066 && c <= 0x2069;
         boolean notXml = c >= 0xd800 && c <= 0xdfff || c == 0xfffe || c == 0xffff;
-        return !control && !direction && !notXml;
+        return !control && !separator && !direction && !notXml;
     }
 
     private interface Writing {

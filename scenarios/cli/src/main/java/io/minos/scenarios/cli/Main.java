@@ -225,6 +225,6 @@ public final class Main implements Runnable {
 
     @Override
     public void run() {
-        spec.commandLine().usage(spec.commandLine().getOut(), CommandLine.Help.Ansi.OFF);
+        PlainText.document(spec.commandLine().getOut(), spec.commandLine().getUsageMessage(CommandLine.Help.Ansi.OFF));
     }
 }

@@ -3,6 +3,7 @@ package io.minos.junit.harness;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.core.joran.spi.JoranException;
+import io.minos.scenarios.logs.internal.PlainText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,6 @@ final class HarnessLog {
 
     /** Says what was not tested, since a test that passes shows nothing of its verdict. */
     static void warn(String sentence) {
-        System.err.println("minos: " + sentence);
+        System.err.println("minos: " + PlainText.line(sentence));
     }
 }

@@ -4,6 +4,7 @@ import io.minos.junit.port.Judged;
 import io.minos.scenarios.hunt.HuntLimits;
 import io.minos.scenarios.launch.internal.DrawnRuns;
 import io.minos.scenarios.launch.internal.RunRequest;
+import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
@@ -35,7 +36,8 @@ record RealHunt(Installation installation, Wishes wishes) {
         DrawnRuns runs =
                 DrawnRuns.of(environment, wishes.scenario(), given.target().stream().toList(), given, false, true);
         runs.machineLacks().forEach(HarnessLog::warn);
-        DrawnRuns.HuntVerdict ended = runs.verdict(directory, OptionalLong.of(seed), limits, new PrintWriter(printed));
+        DrawnRuns.HuntVerdict ended = runs.verdict(directory, OptionalLong.of(seed), limits,
+                PlainText.on(new PrintWriter(printed)));
         return new Judged(Judged.Outcome.valueOf(ended.verdict().name()),
                 ended.headline() + "\n\n" + printed, seed, Optional.of(directory),
                 Judged.Outcome.valueOf(ended.withoutAccepted().name()));

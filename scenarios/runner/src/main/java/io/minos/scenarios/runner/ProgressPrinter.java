@@ -2,6 +2,7 @@ package io.minos.scenarios.runner;
 
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.Waits;
+import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.process.internal.ShutdownHook;
 import java.io.PrintWriter;
 import java.util.function.Supplier;
@@ -48,7 +49,7 @@ public final class ProgressPrinter implements AutoCloseable {
 
     private void show() {
         if (terminal) {
-            out.print("\r" + line.get() + CLEAR_REST);
+            out.print("\r" + PlainText.line(line.get()) + CLEAR_REST);
         } else {
             out.println(line.get());
         }

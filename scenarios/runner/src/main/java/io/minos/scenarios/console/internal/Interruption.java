@@ -2,6 +2,7 @@ package io.minos.scenarios.console.internal;
 
 import io.minos.scenarios.process.internal.ShutdownHook;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** Says what is left when something is interrupted, by Ctrl-C or a signal. */
@@ -9,9 +10,15 @@ public final class Interruption implements AutoCloseable {
     private final ShutdownHook hook;
 
     public Interruption(PrintWriter out, Supplier<String> left) {
+        this(out, left, List::of);
+    }
+
+    /** @param further supplies lines that follow the one about what is left */
+    public Interruption(PrintWriter out, Supplier<String> left, Supplier<List<String>> further) {
         hook = new ShutdownHook("interruption", () -> {
             out.println();
             out.println("interrupted; " + left.get());
+            further.get().forEach(out::println);
         });
     }
 

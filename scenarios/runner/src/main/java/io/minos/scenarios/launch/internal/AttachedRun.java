@@ -83,8 +83,8 @@ public record AttachedRun(RunEnvironment environment, Plan plan, String store, l
             throws Exception {
         var progress = ProgressLine.withNotices(terminal);
         try (var cluster = opener.open(options.directory());
-                var interruption = new Interruption(cleanup,
-                        () -> "what was recorded is in " + options.directory() + "\n" + cluster.leaveAndReport());
+                var interruption = new Interruption(cleanup, () -> "what was recorded is in " + options.directory(),
+                        () -> List.of(cluster.leaveAndReport()));
                 var printer = ProgressLine.printer(progress::line, terminal)) {
             try {
                 return new Run(plan, options, cluster, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();

@@ -448,6 +448,6 @@ public final class DrawnRuns implements HuntRunner {
 
     private static void print(String line, PrintWriter terminal) {
         ProgressLine.clear();
-        terminal.println(" ".repeat(line.length() - line.stripLeading().length()) + PlainText.line(line));
+        terminal.println(line);
     }
 }

@@ -20,7 +20,7 @@ public record ReportedExperiment(RunSeries.Part run) implements RunSeries.Decora
 
     @Override
     public Judgement perform(Path directory, PrintWriter terminal) {
-        try (var grace = GracePeriod.offer(() -> terminal.println("\ninterrupted; healing, and writing the report"))) {
+        try (var grace = GracePeriod.offer(() -> terminal.printf("%ninterrupted; healing, and writing the report%n"))) {
             return run.perform(directory, terminal);
         }
     }

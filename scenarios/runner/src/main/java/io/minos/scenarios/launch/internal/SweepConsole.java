@@ -29,6 +29,6 @@ record SweepConsole(PrintWriter terminal) implements RecoverySweep.Display {
     @Override
     public void print(String line) {
         ProgressLine.clear();
-        terminal.println(line.replaceAll("\\p{Cntrl}", "?"));
+        terminal.println(line);
     }
 }

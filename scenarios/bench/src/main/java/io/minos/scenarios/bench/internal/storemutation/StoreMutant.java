@@ -24,6 +24,6 @@ record StoreMutant(String type, int line, String kind, int ordinal, String chang
     }
 
     String describe() {
-        return name() + ": " + change + "\n    " + source;
+        return name() + ": " + change + "; " + source;
     }
 }

@@ -38,6 +38,7 @@ import io.minos.scenarios.runner.Workers;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,7 +157,7 @@ public final class CheckCommand extends StoreCommand {
             }
         }
         CheckText text = new CheckText(checked, name, options.engineName());
-        if (!elle.printsLines()) terminal().print(json ? text.json(elle.verbose()) : text.total());
+        if (!elle.printsLines()) PlainText.document(terminal(), json ? text.json(elle.verbose()) : text.total());
         terminal().flush();
         return text.exitCode();
     }
@@ -232,7 +233,9 @@ public final class CheckCommand extends StoreCommand {
         try {
             Recording recording = read(files.get(0), given());
             recording.remarks().forEach(remark -> warn(recording.file(), remark));
-            Export.write(recording, WRITTEN.get(format), terminal());
+            var exported = new StringWriter();
+            Export.write(recording, WRITTEN.get(format), exported);
+            PlainText.document(terminal(), exported.toString());
             terminal().flush();
             return 0;
         } catch (HarnessFailure e) {

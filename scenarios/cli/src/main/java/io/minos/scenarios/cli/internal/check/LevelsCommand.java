@@ -16,6 +16,7 @@ import io.minos.checker.txn.internal.check.TxnsCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.cli.internal.StoreCommand;
+import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
@@ -101,7 +102,7 @@ public final class LevelsCommand extends StoreCommand {
     }
 
     private void print(ObjectNode data, List<String> lines) {
-        if (json) terminal().print(CheckText.json(data));
+        if (json) PlainText.document(terminal(), CheckText.json(data));
         else lines.forEach(terminal()::println);
         terminal().flush();
     }

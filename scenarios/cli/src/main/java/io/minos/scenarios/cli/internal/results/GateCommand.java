@@ -123,7 +123,7 @@ public final class GateCommand extends StoreCommand {
                 spec.commandLine().getErr().println("minos: warning: " + PlainText.line(warning)));
         String policy = PolicyText.of(draft, accepted.read());
         if (out == null) {
-            terminal().print(policy);
+            PlainText.document(terminal(), policy);
             terminal().flush();
         } else if (Files.exists(out)) {
             throw new ScenarioException(out + " exists already; --out names a new file");

@@ -12,6 +12,7 @@ import io.minos.scenarios.launch.internal.CampaignRuns;
 import io.minos.scenarios.launch.internal.DrawnRuns;
 import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.launch.internal.RunSeries;
+import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Passwords;
@@ -137,7 +138,7 @@ public final class HuntCommand extends StoreCommand {
         if (dryRun) {
             Optional.ofNullable(out).ifPresent(given -> drawn.useIoPoints(CampaignRuns.directory(given, part)));
             long first = Hunt.seeds(seed != null ? seed : RunRequest.freshSeed(), part).findFirst().orElseThrow();
-            terminal().println(drawn.drawForIdleMachine(first).text().stripTrailing());
+            PlainText.document(terminal(), drawn.drawForIdleMachine(first).text().stripTrailing());
             return 0;
         }
         Path given = out != null ? out : RunSeries.directory("hunt", null);

@@ -8,6 +8,7 @@ import io.minos.scenarios.launch.internal.ClassPath;
 import io.minos.scenarios.launch.internal.IoPointLearning;
 import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.launch.internal.RunSeries;
+import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.plan.Lack;
 import io.minos.scenarios.plan.MachineOffer;
 import io.minos.scenarios.plan.Place;
@@ -71,7 +72,8 @@ public final class FaultsCommand extends Subcommand {
         if (learn ? !FaultKind.IO_POINT.text().equals(name) : file != null || target != null || out != null || !classpath.isEmpty()) {
             throw new ScenarioException("a file, --learn, --target, --classpath and --out are only for 'minos faults io-point --learn'");
         }
-        terminal().print(learn ? learned() : Optional.ofNullable(name).map(FaultsCommand::one).orElseGet(FaultsCommand::all));
+        PlainText.document(terminal(),
+                learn ? learned() : Optional.ofNullable(name).map(FaultsCommand::one).orElseGet(FaultsCommand::all));
         terminal().flush();
         return 0;
     }
@@ -83,7 +85,7 @@ public final class FaultsCommand extends Subcommand {
             terminal().println("Recording the calls of one node, which takes about 15 s.");
             terminal().flush();
             return IoPointLearning.table(IoPointLearning.cached(ENVIRONMENT, subject, directory))
-                    + "\nThey are in " + directory.resolve(IoPointLearning.FILE) + ".\n";
+                    + "\nThey are in " + PlainText.line(directory.resolve(IoPointLearning.FILE).toString()) + ".\n";
         }
     }
 

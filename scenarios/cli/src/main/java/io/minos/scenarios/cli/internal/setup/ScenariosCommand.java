@@ -3,6 +3,7 @@ package io.minos.scenarios.cli.internal.setup;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.Scenario;
 import java.io.PrintWriter;
 import java.util.Locale;
@@ -24,7 +25,7 @@ public final class ScenariosCommand extends Subcommand {
     public Integer call() {
         PrintWriter out = terminal();
         Optional.ofNullable(name).ifPresentOrElse(
-                wanted -> out.print(Catalogue.yaml(Catalogue.scenario(wanted).name())),
+                wanted -> PlainText.document(out, Catalogue.yaml(Catalogue.scenario(wanted).name())),
                 () -> Catalogue.names().stream().map(Catalogue::scenario).forEach(scenario -> print(out, scenario)));
         out.flush();
         return 0;

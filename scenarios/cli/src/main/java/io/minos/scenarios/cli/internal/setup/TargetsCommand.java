@@ -2,6 +2,7 @@ package io.minos.scenarios.cli.internal.setup;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.cli.internal.StoreCommand;
+import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
@@ -47,13 +48,13 @@ public final class TargetsCommand extends StoreCommand {
                 new Column(NAME_WIDTH, 0, Column.Overflow.WRAP), new Column(WIDTH - NAME_WIDTH, 0, Column.Overflow.WRAP));
         Stores.all().forEach(kind -> add(table, kind));
         table.addRowValues(Scenario.Cluster.MAELSTROM + "FILE", "the Maelstrom program that a scenario file names (see also minos maelstrom --help)");
-        terminal().print(table);
+        PlainText.document(terminal(), table.toString());
         terminal().flush();
         return 0;
     }
 
     private static int printMatrix(PrintWriter out) {
-        out.print(FaultMatrix.of(Stores.all()));
+        PlainText.document(out, FaultMatrix.of(Stores.all()));
         for (FaultKind kind : FaultKind.values()) {
             FaultMatrix.missingHere(kind).ifPresent(what -> out.println("On this machine, " + kind.text() + " " + what));
         }

@@ -4,6 +4,7 @@ import io.minos.reports.RunFacts;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.launch.internal.Destination;
+import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.Played;
@@ -77,7 +78,7 @@ final class ShrinkCommand extends Subcommand {
         terminal.println("after   " + SimulationSize.of(smallest).line());
         terminal.println("        " + SimulationText.violation(smallest.violation().orElseThrow()));
         terminal.println();
-        terminal.println(file.strip());
+        PlainText.document(terminal, file.strip());
         terminal.println();
         if (output != null) {
             Files.writeString(output, file);

@@ -4,6 +4,7 @@ import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.console.internal.Interruption;
 import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.launch.internal.RunRequest;
+import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
@@ -104,7 +105,7 @@ public final class SimCommand extends Subcommand {
     private int one(SimulatedScenario scenario, long chosen) throws Exception {
         PrintWriter terminal = terminal();
         terminal.println("SEED=" + chosen);
-        terminal.print(scenario.describe());
+        PlainText.document(terminal, scenario.describe());
         terminal.flush();
         long start = System.nanoTime();
         Played played;
