@@ -133,6 +133,15 @@ class ResponseFieldsTest {
             gap;       0 w x 1 @2 | 0 w x 2 @4 | 1? w x 3
             valid;     0 w x 1 @2 | fault f1 disk-full n1 | 0 w x 2 @40 | healed f1 true | 0 w x 3 @50 | 0 w x 4 @51
             gap;       0 w x 1 @2 | fault f1 disk-full n1 | 0 w x 2 @40 | healed f1 true | 0 w x 3 @50 | 0 w x 4 @52
+            valid;     0 w x 1 @2 | padding | 0 w x 2 @5 | padded 3 0 | 0 w x 3 @7 | 0 w x 4 @8
+            gap;       0 w x 1 @2 | padding | 0 w x 2 @5 | padded 3 0 | 0 w x 3 @8
+            gap;       0 w x 1 @2 | 0 w x 2 @4 | padding | padded 3 0 | 0 w x 3 @7
+            gap;       padding | padded 3 0 | 0 w x 1 @5 | 0 w x 2 @7
+            valid;     padding | padded 3 1 | 0 w x 1 @5 | 0 w x 2 @7
+            gap;       padding | padded 3 1 | 0 w x 1 @5 | 0 w x 2 @7 | 0 w x 3 @9
+            valid;     0 w x 1 @2 | 1? w y 1 | padding | padded 1 0 | 0 w x 2 @4 | 0 w x 3 @5 | 0 w x 4 @7
+            valid;     0 w x 1 @2 | padding | padded 1 0 | 0 w x 2 @4 | padding | 0 w x 3 @40 | 0 w x 4 @90
+            valid;     0 w x 1 @2 | 0 w x 2 @5 | padded 7 0 | 0 w x 3 @6
             gap;       0 w x 1 @2 | 1? del y | 0 r x 1~2 @3
             gap;       0 w x 1 @2 | 0 w y 1 @3 | 1? del x | 2? del y | 0 range * @4
             valid;     0 w x 1 @2 | 0 w y 1 @3 | 1? del x | 2? del y | 0 range * @5

@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * 0 member-list a b c* …   and other words of operators: see {@link OperatorNotation}
  * log n1 commit 2 1a 1b    n1's log: see {@link OperatorNotation}
  * phase final
+ * padding                  an episode begins to write unrecorded     padded 3 1   … 3 were acknowledged, and 1 was not
  * broken log-matching why  a simulator saw a promise broken
  * </pre>
  */
@@ -83,6 +84,7 @@ public final class Notation {
         if (head.startsWith("+")) nanos += Long.parseLong(head.substring(1)) * 1_000_000;
         else if (head.equals("nodes") || head.equals("simulated") || head.equals("strict") || head.equals("shared") || head.equals("limits") || head.equals("hypothesis")) run(parts);
         else if (head.equals("facts")) facts(parts);
+        else if (head.startsWith("padd")) padding(parts);
         else if (head.equals("abort")) event(Event.RUNNER, null, Event.Type.INFO, F.ABORT, JSON.createObjectNode().put("reason", parts[1]), 0);
         else if (head.equals("fault")) event(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_INJECT, fault(parts), 0);
         else if (head.equals("active")) event(Event.NEMESIS, null, Event.Type.INFO, F.FAULT_ACTIVE, JSON.createObjectNode().put("id", parts[1]), 0);
@@ -96,6 +98,14 @@ public final class Notation {
         else if (head.equals("leader")) event(Event.RUNNER, null, Event.Type.INFO, F.LEADER, JSON.createObjectNode().put("node", parts[1]).put("term", Long.parseLong(parts[2])), 0);
         else if (head.startsWith("w") && head.length() > 1) watch(head, parts);
         else client(head, parts);
+    }
+
+    private void padding(String[] parts) {
+        ObjectNode value = JSON.createObjectNode().put("key", "minos/padding");
+        if (parts.length > 1) {
+            value.put("acknowledged", Long.parseLong(parts[1])).put("indeterminate", Long.parseLong(parts[2]));
+        }
+        event(Event.RUNNER, null, Event.Type.INFO, parts[0], value, 0);
     }
 
     private void run(String[] parts) {

@@ -21,14 +21,15 @@ import java.util.Set;
 public final class ForeignWrites {
     /** The field of the run event that is true if others write to the store too, and may compact it. */
     public static final String SHARED = "sharedWithOthers";
-    /** The event after which an episode's unrecorded writes may take effect. */
-    public static final String PADDING = "padding";
 
     /** From the injection of a fault that fills the store until its keys must be gone, as indices of the history. */
     private record Period(long from, long to) {}
 
     private final boolean ofTest;
     private final boolean always;
+    /** Whether other writers use keys that the history does not name. */
+    private final boolean hasOwnKeys;
+    private final Set<String> paddedKeys = new HashSet<>();
     private final List<Period> periods = new ArrayList<>();
     /** The first path segments of the keys that the history writes, or the whole keys if a test may write beside them. */
     private final Set<String> ownAreas = new HashSet<>();
@@ -55,8 +56,12 @@ public final class ForeignWrites {
             }
         }
         if (from >= 0) periods.add(new Period(from, Operation.NEVER));
-        history.notes(PADDING).forEach(note -> periods.add(new Period(note.index(), Operation.NEVER)));
-        if (always || !periods.isEmpty()) {
+        hasOwnKeys = always || !periods.isEmpty();
+        for (Padding padding : Padding.of(history)) {
+            paddedKeys.add(padding.key());
+            if (!padding.isCounted()) periods.add(new Period(padding.from(), Operation.NEVER));
+        }
+        if (hasOwnKeys) {
             Changes.of(history).forEach(change -> ownAreas.add(ofTest ? change.key() : area(change.key())));
         }
     }
@@ -76,7 +81,7 @@ public final class ForeignWrites {
 
     /** Other writers keep to keys of their own, so a key beside those that the history writes is not theirs. */
     public boolean mayOwn(String key) {
-        return (always || !periods.isEmpty()) && !ownAreas.contains(ofTest ? key : area(key));
+        return paddedKeys.contains(key) || (hasOwnKeys && !ownAreas.contains(ofTest ? key : area(key)));
     }
 
     public boolean areAlwaysPossible() {
@@ -92,7 +97,8 @@ public final class ForeignWrites {
     public static boolean writesItself(Event note) {
         JsonNode value = note.value();
         if (value == null) return false;
-        return note.f().equals(F.RUN) ? isShared(value) : note.f().equals(PADDING)
+        return note.f().equals(F.RUN) ? isShared(value)
+                : note.f().equals(Padding.BEGINS) || note.f().equals(Padding.ENDS)
                 || (note.f().equals(F.FAULT_INJECT) && FaultFacts.read(value).has(FaultTrait.FILLS_DISK));
     }
 

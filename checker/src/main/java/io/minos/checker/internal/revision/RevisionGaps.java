@@ -9,6 +9,7 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.Contradiction;
 import io.minos.checker.internal.facts.ForeignWrites;
+import io.minos.checker.internal.facts.Padding;
 import io.minos.checker.internal.facts.RevisionOwners;
 import io.minos.checker.internal.facts.Told;
 import io.minos.checker.linear.Budget;
@@ -23,7 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks that every revision has a cause. A revision that no known write made needs an indeterminate write or the end of a
- * lease, each of which explains one revision, and only one that was first reported after its request was sent.
+ * lease, each of which explains one revision, and only one that was first reported after its request was sent. So does
+ * a write of padding, and an acknowledged one explains no revision that was made after the padding had ended.
  */
 final class RevisionGaps {
     private RevisionGaps() {}
@@ -40,6 +42,7 @@ final class RevisionGaps {
                 .mapToLong(Operation::index).sorted().toArray();
         List<Operation> responses = new ArrayList<>(Told.of(history).answers());
         responses.sort(Comparator.comparingLong(Operation::revision));
+        var padded = new PaddedWrites(Padding.of(history));
         int available = 0;
         long unexplained = 0;
         long ofOthers = 0;
@@ -56,13 +59,14 @@ final class RevisionGaps {
                 ofOthers += gaps;
                 continue;
             }
-            unexplained += gaps;
+            unexplained += gaps - padded.use(gaps, since, deadline);
             while (available < causes.length && causes[available] < deadline) {
                 available++;
             }
-            if (unexplained > available) {
+            long possible = available + padded.indeterminateBefore(deadline);
+            if (unexplained > possible) {
                 ruling.anomaly(new Anomaly("gap", "The revision rose from " + before.revision() + " to " + response.revision() + " without a cause: by then "
-                        + Quantity.of(unexplained, "revision") + " belonged to no known write, and only " + Quantity.of(available, "indeterminate write")
+                        + Quantity.of(unexplained, "revision") + " belonged to no known write, and only " + Quantity.of(possible, "indeterminate write")
                         + " or ends of leases could have made them.", null, Stream.of(before.index(), response.index()).sorted().toList(),
                         List.of(before.describe() + ".", response.describe() + ".")).with(new Impossible(response.index(), null, null)));
                 return;
@@ -73,6 +77,35 @@ final class RevisionGaps {
         }
         ruling.fact("revisionsOfUnknownChanges", unexplained);
         if (ofOthers > 0) ruling.fact("revisionsWhileAFaultFilledTheStore", ofOthers);
+    }
+
+    /** The writes of padding that have not explained a revision yet. */
+    private static final class PaddedWrites {
+        private final List<Padding> paddings;
+        private final long[] used;
+
+        PaddedWrites(List<Padding> paddings) {
+            this.paddings = paddings;
+            used = new long[paddings.size()];
+        }
+
+        /** Returns how many revisions between two events the acknowledged writes explain, the oldest first. */
+        long use(long revisions, long since, long deadline) {
+            long left = revisions;
+            for (int i = 0; i < used.length && paddings.get(i).from() < deadline; i++) {
+                if (paddings.get(i).to() > since) {
+                    long taken = Math.min(left, paddings.get(i).acknowledged() - used[i]);
+                    used[i] += taken;
+                    left -= taken;
+                }
+            }
+            return revisions - left;
+        }
+
+        long indeterminateBefore(long deadline) {
+            return paddings.stream().filter(padding -> padding.from() < deadline).mapToLong(Padding::indeterminate)
+                    .sum();
+        }
     }
 
     /** An answered transaction that only deletes can have made no revision but the one in its header. A lock's header is that of its last read. */

@@ -15,6 +15,9 @@ public interface EpisodeClients {
         return 0;
     }
 
+    /** Ends a series of calls of {@link #pad}. */
+    default void endPadding() {}
+
     /** Reads some keys that were written during the episode, through a node. */
     default void readBack(String node) {}
 }

@@ -177,8 +177,12 @@ final class EpisodePlay {
                 .filter(one -> stage.cluster().nodes().contains(one) && !isAway(one)).findFirst()
                 .orElse(stage.cluster().nodes().get(0));
         var left = new AtomicLong(padding.bytes());
-        return until(padding.within(), POLL_MILLIS,
-                () -> left.addAndGet(-stage.clients().pad(through)) <= 0 || shown.getAsBoolean());
+        try {
+            return until(padding.within(), POLL_MILLIS,
+                    () -> left.addAndGet(-stage.clients().pad(through)) <= 0 || shown.getAsBoolean());
+        } finally {
+            stage.clients().endPadding();
+        }
     }
 
     /** The sensor is set before the cause begins, because a short state may be over when the cause returns. */

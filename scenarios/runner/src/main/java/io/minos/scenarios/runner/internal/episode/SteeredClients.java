@@ -1,11 +1,11 @@
 package io.minos.scenarios.runner.internal.episode;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.facts.ForeignWrites;
+import io.minos.checker.internal.facts.Padding;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
@@ -40,7 +40,10 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
     private final Set<String> written = ConcurrentHashMap.newKeySet();
     private final Map<String, Store> connections = new ConcurrentHashMap<>();
     private volatile OptionalDouble pace = OptionalDouble.empty();
-    private volatile String padding = "";
+    private String padding = "";
+    /** The writes of padding that were sent since the last {@link #endPadding}, and those that were acknowledged. */
+    private long paddingSent;
+    private long paddingAcknowledged;
 
     public SteeredClients(Scenario scenario, SystemUnderTest system, ProbeClient probes, Recorder recorder) {
         this.recorder = recorder;
@@ -74,26 +77,39 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
 
     /** A store with etcd's alarms gets a compare-and-set that fails, which fills its log and not its quota. */
     @Override
-    public int pad(String node) {
+    public synchronized int pad(String node) {
         if (padding.isEmpty()) {
-            if (!system.answers(F.ALARMS)) {
-                recorder.record(Event.RUNNER, null, Event.Type.INFO, ForeignWrites.PADDING,
-                        JsonNodeFactory.instance.objectNode().put("key", PADDED), null, null);
-            }
             int accepted = system.capability(Shapes.class).map(Shapes::valueBytes).orElse(0);
             padding = new SplittableRandom(0)
                     .ints(Math.max(PADDING_BYTES_MIN, Math.min(PADDING_BYTES_MAX, accepted)), 'a', 'z' + 1)
                     .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
         }
-        Operation request = Operation.request(system.answers(F.ALARMS) ? new Action.Cas(PADDED, "never", padding)
-                : new Action.Write(PADDED, padding));
-        if (system.answers(request) && connections.computeIfAbsent(node, to -> system.connectDirectly(to, TIMEOUT))
-                .perform(request).join().success().isPresent()) {
-            return padding.length();
+        boolean makesRevision = !system.answers(F.ALARMS);
+        Operation request = Operation.request(makesRevision ? new Action.Write(PADDED, padding)
+                : new Action.Cas(PADDED, "never", padding));
+        if (system.answers(request)) {
+            Store store = connections.computeIfAbsent(node, to -> system.connectDirectly(to, TIMEOUT));
+            if (makesRevision && paddingSent++ == 0) record(Padding.BEGINS, Padding.beginning(PADDED));
+            if (store.perform(request).join().success().isPresent()) {
+                if (makesRevision) paddingAcknowledged++;
+                return padding.length();
+            }
         }
         close();
         Deadline.pause(ProbeClient.REST_MILLIS);
         return 0;
+    }
+
+    @Override
+    public synchronized void endPadding() {
+        if (paddingSent == 0) return;
+        record(Padding.ENDS, Padding.ending(PADDED, paddingAcknowledged, paddingSent - paddingAcknowledged));
+        paddingSent = 0;
+        paddingAcknowledged = 0;
+    }
+
+    private void record(String f, JsonNode value) {
+        recorder.record(Event.RUNNER, null, Event.Type.INFO, f, value, null, null);
     }
 
     @Override
