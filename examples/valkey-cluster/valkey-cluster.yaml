@@ -17,7 +17,13 @@ cluster:
   profile: profile.yaml
 # Replication is asynchronous, and the append-only file has no checksums. A node that is emptied after a damage has
 # forgotten its cluster, and this file gives it no way to join.
-promises: {reads: eventual, durable: false, except: [bit-flip, roll-back, torn-end, wipe]}
+promises:
+  reads: eventual
+  durable: false
+  # These end a server, or can keep a primary silent until a replica takes over.
+  lostUnder: [kill, power-cut, rolling-restart, disk-full, disk-error, slow-disk, partition, partition-one-way,
+    flapping, clog, loss, reset, slow-link, data-limit, pause, stall-thread, cpu-throttle, clock-jump, clock-drift]
+  except: [bit-flip, roll-back, torn-end, wipe]
 workloads: [{kind: register}, {kind: set}]
 rate: 100
 duration: 20s

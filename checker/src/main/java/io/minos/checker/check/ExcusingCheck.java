@@ -16,7 +16,7 @@ import java.util.Optional;
  * If it does not, the violations that such a fault can have caused are reported in the fact {@link #EXCUSED} and do not
  * count.
  *
- * @param violatedByLoss whether a lost write violates the check, so that every fault excuses if writes are not durable
+ * @param violatedByLoss whether a lost write violates the check, so that the faults which may lose writes excuse it
  */
 public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) implements Check {
     /** The fact with a sentence about the violations that were excused. */
@@ -66,7 +66,7 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
 
     /** Returns whether a fault of this kind excuses violations of the check. */
     public boolean isExcusedBy(String faultKind, Guarantees guarantees) {
-        return !guarantees.covers(faultKind) || violatedByLoss && !guarantees.durable();
+        return !guarantees.covers(faultKind) || (violatedByLoss && guarantees.allowsLossUnder(faultKind));
     }
 
     @Override

@@ -22,11 +22,16 @@ import java.util.stream.Stream;
  * @param stated false for {@link #UNSTATED} alone
  * @param detects the damage to one node's files that the store detects; a history does not carry it
  * @param replicas what holds of reads at replicas, if that is less
+ * @param lostUnder the kinds of fault that may lose writes which are not durable; empty if every fault may
  */
 public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
-        boolean stated, List<Damage> detects, Optional<Replicas> replicas) {
+        boolean stated, List<Damage> detects, Optional<Replicas> replicas, List<String> lostUnder) {
+
     /** The field of a scenario file and of the run event. */
     public static final String FIELD = "promises";
+
+    private static final String LOST_UNDER = "lostUnder";
+    private static final int KINDS_NAMED_MAX = 5;
 
     /** What is expected of a store that states nothing: the strongest guarantees, under every fault. */
     public static final Guarantees UNSTATED = new Guarantees(Reads.LINEARIZABLE, ConsistencyModel.STRICT_SERIALIZABLE,
@@ -82,6 +87,12 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
     /** The levels of the whole history, while the others then hold of the history without its reads at replicas. */
     public record Replicas(Reads reads, ConsistencyModel isolation) {}
 
+    /** Creates guarantees under which every fault may lose writes that are not durable. */
+    public Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
+            boolean stated, List<Damage> detects, Optional<Replicas> replicas) {
+        this(reads, isolation, durable, faults, settle, stated, detects, replicas, List.of());
+    }
+
     /** Creates guarantees that make no exception for replicas. */
     public Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
             boolean stated, List<Damage> detects) {
@@ -96,6 +107,8 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
 
     public Guarantees {
         detects = List.copyOf(detects);
+        lostUnder = List.copyOf(new TreeSet<>(lostUnder));
+        if (durable && !lostUnder.isEmpty()) throw new IllegalArgumentException("lostUnder needs durable: false");
         if (settle.isNegative()) throw new IllegalArgumentException("settle must not be negative");
         settle = Duration.ofMillis(settle.toMillis());
     }
@@ -107,22 +120,33 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
         return faults.kinds().contains(faultKind) != faults.except();
     }
 
+    /** Returns whether writes are not durable, and this kind of fault may lose them. */
+    public boolean allowsLossUnder(String faultKind) {
+        return !durable && (lostUnder.isEmpty() || lostUnder.contains(faultKind) || !covers(faultKind)
+                || (faultKind.equals("read-only-disk") && lostUnder.contains("power-cut")));
+    }
+
+    /** Returns the same guarantees, except that these kinds of fault may lose writes; every kind if there are none. */
+    public Guarantees losingUnder(List<String> faultKinds) {
+        return new Guarantees(reads, isolation, false, faults, settle, true, detects, replicas, faultKinds);
+    }
+
     /** Returns the same guarantees, except under this kind of fault. */
     public Guarantees without(String faultKind) {
         List<String> kinds = new ArrayList<>(faults.kinds());
         if (faults.except()) kinds.add(faultKind);
         else kinds.remove(faultKind);
         return new Guarantees(reads, isolation, durable, new Coverage(kinds, faults.except()), settle, true, detects,
-                replicas);
+                replicas, lostUnder);
     }
 
     /** Returns the same guarantees with other levels. */
     public Guarantees at(Reads otherReads, ConsistencyModel otherIsolation) {
-        return new Guarantees(otherReads, otherIsolation, durable, faults, settle, true, detects, replicas);
+        return new Guarantees(otherReads, otherIsolation, durable, faults, settle, true, detects, replicas, lostUnder);
     }
 
     public Guarantees withReplicas(Optional<Replicas> others) {
-        return new Guarantees(reads, isolation, durable, faults, settle, true, detects, others);
+        return new Guarantees(reads, isolation, durable, faults, settle, true, detects, others, lostUnder);
     }
 
     public boolean hasLinearizableReads() {
@@ -157,7 +181,7 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
         if (isolation != reads.defaultIsolation()) weaknesses.add("transactions are " + isolation);
         replicas.ifPresent(own -> weaknesses.add(
                 "at replicas, reads are " + own.reads() + " and transactions " + own.isolation()));
-        if (!durable) weaknesses.add("acknowledged writes may be lost");
+        if (!durable) weaknesses.add("acknowledged writes may be lost" + lossCauses());
         if (!faults.equals(Coverage.ALL)) {
             String kinds = String.join(", ", faults.kinds());
             weaknesses.add(faults.except() ? "nothing is guaranteed under " + kinds
@@ -166,12 +190,18 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
         return weaknesses;
     }
 
+    private String lossCauses() {
+        if (lostUnder.size() > KINDS_NAMED_MAX) return " under " + lostUnder.size() + " kinds of fault";
+        return lostUnder.isEmpty() ? "" : " under " + String.join(", ", lostUnder);
+    }
+
     /** Adds them to a run event, if they are stated. */
     public void writeTo(ObjectNode run) {
         if (!stated) return;
         ObjectNode value = run.putObject(FIELD).put("reads", reads.toString()).put("isolation", isolation.toString())
                 .put("durable", durable).put("settleMillis", settle.toMillis());
         if (!faults.equals(Coverage.ALL)) faults.kinds().forEach(value.putArray(faults.field())::add);
+        if (!lostUnder.isEmpty()) lostUnder.forEach(value.putArray(LOST_UNDER)::add);
         replicas.ifPresent(own -> value.putObject("replicas").put("reads", own.reads().toString())
                 .put("isolation", own.isolation().toString()));
     }
@@ -199,7 +229,8 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
             }
             return new Guarantees(Reads.named(value.path("reads").asText()),
                     ConsistencyModel.named(value.path("isolation").asText()), value.get("durable").asBoolean(),
-                    coverage(value), Duration.ofMillis(value.get("settleMillis").asLong()), true)
+                    coverage(value), Duration.ofMillis(value.get("settleMillis").asLong()), true, List.of(),
+                    Optional.empty(), kinds(value, LOST_UNDER))
                     .withReplicas(value.optional("replicas").map(own -> new Replicas(Reads.named(own.path("reads").asText()),
                             ConsistencyModel.named(own.path("isolation").asText()))));
         } catch (IllegalArgumentException e) {
@@ -209,8 +240,14 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
 
     private static Coverage coverage(JsonNode value) {
         boolean except = !value.has("faults");
-        JsonNode list = value.path(except ? "except" : "faults");
-        if (!list.isMissingNode() && !list.isArray()) throw new IllegalArgumentException("faults must be a list");
-        return new Coverage(list.valueStream().map(JsonNode::asText).toList(), except);
+        return new Coverage(kinds(value, except ? "except" : "faults"), except);
+    }
+
+    private static List<String> kinds(JsonNode value, String field) {
+        JsonNode list = value.path(field);
+        if (!list.isMissingNode() && !list.isArray()) {
+            throw new IllegalArgumentException((field.equals(LOST_UNDER) ? field : "faults") + " must be a list");
+        }
+        return list.valueStream().map(JsonNode::asText).toList();
     }
 }

@@ -79,6 +79,24 @@ class PromisesTest {
                 "w1 watch x from 0 | w1 created @0 | 0 w x 1 | w1 > x=1~0 | 0 w x 2 | " + then + " | w1.")).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"kill, VALID", "read-only-disk, VALID", "wipe, VALID", "latency, INVALID"})
+    void only_the_faults_that_may_lose_writes_explain_two_winners_of_a_compare_and_set(String kind, Verdict expected) {
+        String fault = " | fault f1 " + kind + " n1 | ";
+        String race = "0 w x 1" + fault + "0 cas x 1 2 | 1 cas x 1 3 | healed f1 true | 0 r x 3";
+        Guarantees named = linearizable(false, "wipe").losingUnder(List.of("kill", "power-cut"));
+
+        assertThat(violations(named, race).isEmpty()).isEqualTo(expected == Verdict.VALID);
+        assertThat(violations(linearizable(false), race)).as("every fault may lose writes").isEmpty();
+        assertThat(violations(named, "0 w x 1 @2 | 0 w x 2 @3" + fault + "0 w y 1 @3").contains("revision"))
+                .isEqualTo(expected == Verdict.INVALID);
+    }
+
+    private static List<String> violations(Guarantees promises, String line) {
+        return judged(promises, line).checks().stream().filter(check -> check.verdict() == Verdict.INVALID)
+                .map(CheckResult::check).toList();
+    }
+
     @Test
     void a_level_without_sessions_hides_no_loss_that_lacks_a_fault() {
         var guarantees = new Guarantees(Reads.LINEARIZABLE, ConsistencyModel.SNAPSHOT_ISOLATION, false, Coverage.ALL,

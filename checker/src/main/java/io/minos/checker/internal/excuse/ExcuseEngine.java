@@ -20,6 +20,7 @@ import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.excuse.Excuse.Subject;
 import io.minos.checker.internal.excuse.ExcusePeriods.Period;
+import io.minos.checker.internal.facts.LossWindows;
 import io.minos.checker.internal.profile.LineKind;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.verdict.Judgement.FaultRecord;
@@ -152,12 +153,13 @@ public final class ExcuseEngine {
     /**
      * Returns the periods in which faults may violate a guarantee, each until the store had to settle.
      *
-     * @param byLoss whether a lost write explains the violation, so that every fault excuses if writes are not durable
+     * @param byLoss whether a lost write explains the violation, so that the faults which may lose writes excuse it
      */
     ExcusePeriods forViolations(boolean byLoss) {
         long settle = guarantees.settle().toNanos();
         return new ExcusePeriods(events.faults().stream()
-                .filter(fault -> fault.wasInjected() && (!isCovered(fault) || (byLoss && !guarantees.durable())))
+                .filter(fault -> (fault.wasInjected() && !isCovered(fault))
+                        || (byLoss && LossWindows.mayLose(fault, history)))
                 .map(fault -> isCovered(fault)
                         ? period(fault, settle, Subject.LOSS, "writes are not guaranteed to be durable")
                         : period(fault, settle, Subject.VIOLATION, NOT_COVERED)).toList());

@@ -37,7 +37,7 @@ public final class ViolationExcuses {
     /** When a request first named each key; {@link Long#MIN_VALUE} for those of leases and locks. */
     private final NavigableMap<String, Long> firstUseNanos = new TreeMap<>();
 
-    /** @param byLoss whether a lost write explains them, so that every fault excuses if writes are not durable */
+    /** @param byLoss whether a lost write explains them, so that the faults which may lose writes excuse them */
     public ViolationExcuses(History history, boolean byLoss) {
         this.history = history;
         this.changes = LosableChanges.of(history);

@@ -10,8 +10,8 @@ import io.minos.checker.internal.events.RecordedFault;
 import java.util.List;
 
 /**
- * The periods in which a store without durable writes may undo writes. Each fault has one, from its injection until
- * the store had to settle after its heal.
+ * The periods in which a store without durable writes may undo writes. Each fault that may lose writes has one,
+ * from its injection until the store had to settle after its heal.
  *
  * @param all in the order of injection; none if writes are durable
  */
@@ -30,8 +30,13 @@ public record LossWindows(List<Window> all) {
 
     public static LossWindows of(History history) {
         return history.derived(LossWindows.class, whole -> Guarantees.of(whole).durable() ? NONE
-                : new LossWindows(EventIndex.of(whole).faults().stream().filter(RecordedFault::wasInjected)
+                : new LossWindows(EventIndex.of(whole).faults().stream().filter(fault -> mayLose(fault, whole))
                         .map(fault -> window(fault, whole)).toList()));
+    }
+
+    /** Returns whether the guarantees allow this fault to lose acknowledged writes. */
+    public static boolean mayLose(RecordedFault fault, History history) {
+        return fault.wasInjected() && fault.kinds().stream().anyMatch(Guarantees.of(history)::allowsLossUnder);
     }
 
     private static Window window(RecordedFault fault, History history) {

@@ -23,6 +23,7 @@ final class PromisesSection {
     private static final String READS = "reads";
     private static final String ISOLATION = "isolation";
     private static final String DURABLE = "durable";
+    private static final String LOST_UNDER = "lostUnder";
     private static final String FAULTS = "faults";
     private static final String EXCEPT = "except";
     private static final String SETTLE = "settle";
@@ -38,13 +39,18 @@ final class PromisesSection {
     static Guarantees read(Fields top) {
         if (!top.has(Guarantees.FIELD)) return Guarantees.UNSTATED;
         Fields fields = top.mapping(Guarantees.FIELD,
-                List.of(READS, ISOLATION, DURABLE, FAULTS, EXCEPT, SETTLE, DETECTS, REPLICAS));
+                List.of(READS, ISOLATION, DURABLE, LOST_UNDER, FAULTS, EXCEPT, SETTLE, DETECTS, REPLICAS));
         Reads reads = oneOf(fields, READS, Reads.values(), Reads.LINEARIZABLE);
         ConsistencyModel isolation = oneOf(fields, ISOLATION, ConsistencyModel.values(), reads.defaultIsolation());
         Duration settle = fields.duration(SETTLE, Guarantees.UNSTATED.settle());
         if (settle.compareTo(SETTLE_MAX) > 0) throw fields.complaint(fields.pathOf(SETTLE), "must be at most 1h");
-        return new Guarantees(reads, isolation, fields.truth(DURABLE, true), coverage(fields), settle, true,
-                detects(fields), replicas(fields));
+        List<String> lostUnder = kinds(fields, LOST_UNDER);
+        boolean durable = fields.truth(DURABLE, true);
+        if (fields.has(LOST_UNDER) && (durable || lostUnder.isEmpty())) {
+            throw fields.complaint(fields.pathOf(LOST_UNDER), "needs durable: false and at least one kind of fault");
+        }
+        return new Guarantees(reads, isolation, durable, coverage(fields), settle, true, detects(fields),
+                replicas(fields), lostUnder);
     }
 
     private static Optional<Guarantees.Replicas> replicas(Fields promises) {
@@ -81,12 +87,16 @@ final class PromisesSection {
             throw fields.complaint(fields.pathOf(EXCEPT), "and faults are mutually exclusive; keep one of them");
         }
         String name = fields.has(FAULTS) ? FAULTS : EXCEPT;
+        return new Coverage(kinds(fields, name), name.equals(EXCEPT));
+    }
+
+    private static List<String> kinds(Fields fields, String name) {
         List<String> known = Stream.of(FaultKind.values()).map(FaultKind::text).toList();
         List<String> kinds = fields.list(name, Fields.Element::text);
         for (int i = 0; i < kinds.size(); i++) {
             if (!known.contains(kinds.get(i))) throw fields.unknown(name + "[" + i + "]", kinds.get(i), known);
         }
-        return new Coverage(kinds, name.equals(EXCEPT));
+        return kinds;
     }
 
     static void write(Guarantees promises, YamlText text) {
@@ -95,6 +105,7 @@ final class PromisesSection {
         fields.put(READS, promises.reads());
         fields.put(ISOLATION, promises.isolation());
         fields.put(DURABLE, promises.durable());
+        if (!promises.lostUnder().isEmpty()) fields.put(LOST_UNDER, promises.lostUnder());
         if (!promises.faults().equals(Coverage.ALL)) fields.put(promises.faults().field(), promises.faults().kinds());
         fields.put(SETTLE, YamlText.duration(promises.settle()));
         if (!promises.detects().isEmpty()) {

@@ -147,7 +147,8 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
         return kinds.stream().filter(kind -> demanded.covers(kind) && !documented.covers(kind)).findFirst()
                 .map(kind -> "it guarantees nothing under the fault " + kind)
                 .or(() -> Optional.of("a fault may lose acknowledged writes")
-                        .filter(any -> isLoss && !kinds.isEmpty() && demanded.durable() && !documented.durable()))
+                        .filter(any -> isLoss && kinds.stream().noneMatch(demanded::allowsLossUnder)
+                                && kinds.stream().anyMatch(documented::allowsLossUnder)))
                 .filter(any -> symptom.message().isEmpty());
     }
 

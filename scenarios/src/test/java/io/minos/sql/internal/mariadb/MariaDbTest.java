@@ -39,7 +39,7 @@ class MariaDbTest {
             ''     | isolation=repeatable-read                               | transactions are snapshot-isolation
             ''     | isolation=repeatable-read innodb_snapshot_isolation=OFF | transactions are read-committed
             ''     | innodb_flush_log_at_trx_commit=2 | .* serializable; nothing is guaranteed under power-cut
-            ''     | innodb_flush_log_at_trx_commit=0 | .* serializable; acknowledged writes may be lost
+            ''     | innodb_flush_log_at_trx_commit=0 | .* serializable; acknowledged writes may be lost under .*
             galera | innodb_flush_log_at_trx_commit=0 | transactions are snapshot-isolation
             galera | isolation=serializable           | transactions are snapshot-isolation
             galera | wsrep_sync_wait=0                | reads are eventual, .* snapshot-isolation

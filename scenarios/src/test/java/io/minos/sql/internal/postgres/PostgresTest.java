@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +41,9 @@ class PostgresTest {
         Guarantees guarantees = store("15.1").documentedPromises(Map.of(flag, value));
 
         assertThat(guarantees.durable()).isEqualTo(durable);
+        assertThat(List.of("kill", "failover", "disk-full", "command"))
+                .allMatch(kind -> guarantees.allowsLossUnder(kind) != durable);
+        assertThat(List.of("latency", "partition", "pause")).noneMatch(guarantees::allowsLossUnder);
         assertThat(String.join(",", guarantees.faults().kinds())).isEqualTo(excepted);
     }
 

@@ -2,6 +2,7 @@ package io.minos.sql.internal.mariadb;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.txn.ConsistencyModel;
+import io.minos.sql.internal.jdbc.AsynchronousCommits;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -25,8 +26,10 @@ record MariaDbGuarantees(String isolation, Function<String, Stream<String>> valu
         var given = new Guarantees(usual.reads(),
                 isolation.equals("repeatable-read") && hasSnapshots() ? ConsistencyModel.SNAPSHOT_ISOLATION
                         : usual.isolation(),
-                values.apply(FLUSH).noneMatch("0"::equals), usual.faults(), usual.settle(), true, usual.detects(),
-                usual.replicas());
+                true, usual.faults(), usual.settle(), true, usual.detects(), usual.replicas());
+        if (values.apply(FLUSH).anyMatch("0"::equals)) {
+            given = AsynchronousCommits.weaken(given);
+        }
         return values.apply(FLUSH).anyMatch("2"::equals) ? given.without("power-cut") : given;
     }
 

@@ -5,6 +5,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.OperatorAction;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
+import io.minos.sql.internal.jdbc.AsynchronousCommits;
 import io.minos.sql.internal.jdbc.ClientSettings;
 import io.minos.sql.internal.jdbc.Dialect;
 import io.minos.sql.internal.jdbc.SqlSession;
@@ -133,9 +134,12 @@ final class PostgresStore extends SqlStore {
     @Override
     protected Guarantees guarantees(Guarantees usual, Map<String, String> flags) {
         String commit = flags.getOrDefault("synchronous_commit", "").toLowerCase(Locale.ROOT);
-        var given = new Guarantees(usual.reads(), usual.isolation(), !PostgresServer.isOff(flags, "synchronous_commit"),
-                usual.faults(), usual.replicas().isPresent() ? STANDBYS_SETTLE : usual.settle(), true, usual.detects(),
+        var given = new Guarantees(usual.reads(), usual.isolation(), true, usual.faults(),
+                usual.replicas().isPresent() ? STANDBYS_SETTLE : usual.settle(), true, usual.detects(),
                 usual.replicas());
+        if (PostgresServer.isOff(flags, "synchronous_commit")) {
+            given = AsynchronousCommits.weaken(given);
+        }
         if (PostgresServer.isOff(flags, "fsync") || PostgresServer.isOff(flags, "full_page_writes")) {
             given = given.without("power-cut");
         }

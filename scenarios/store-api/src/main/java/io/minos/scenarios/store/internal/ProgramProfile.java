@@ -49,8 +49,9 @@ public record ProgramProfile(StoreProfile whole, StoreSettings settings, Guarant
     }
 
     private static ProgramProfile read(StoreProfile whole) {
-        ProfileNode stated = whole.at("guarantees").withOnly("reads", "isolation", "durable", "faults", "except",
-                "settle", "strongestWith", "detects", "sparseRevisions", "notJudged", "byDefault", "availableWith");
+        ProfileNode stated = whole.at("guarantees").withOnly("reads", "isolation", "durable", "lostUnder", "faults",
+                "except", "settle", "strongestWith", "detects", "sparseRevisions", "notJudged", "byDefault",
+                "availableWith");
         availableWith(whole);
         stated.at("byDefault").truth(false);
         whole.at("scenario").text();
@@ -92,12 +93,20 @@ public record ProgramProfile(StoreProfile whole, StoreSettings settings, Guarant
                 .optional(name -> name.oneOf(List.of(ConsistencyModel.values()), Object::toString))
                 .orElse(reads.defaultIsolation());
         boolean except = !stated.has("faults");
-        List<String> kinds = stated.at(except ? "except" : "faults")
-                .list(name -> name.oneOf(List.of(FaultKind.values()), FaultKind::text).text());
-        Guarantees guarantees = new Guarantees(reads, isolation, stated.at("durable").truth(true),
-                new Guarantees.Coverage(kinds, except),
-                stated.at("settle").optional(ProfileNode::duration).orElse(strongest.settle()), true);
+        boolean durable = stated.at("durable").truth(true);
+        List<String> lostUnder = kinds(stated.at("lostUnder"));
+        if (stated.has("lostUnder") && (durable || lostUnder.isEmpty())) {
+            throw stated.at("lostUnder").wrong("needs durable: false and at least one kind of fault");
+        }
+        Guarantees guarantees = new Guarantees(reads, isolation, durable,
+                new Guarantees.Coverage(kinds(stated.at(except ? "except" : "faults")), except),
+                stated.at("settle").optional(ProfileNode::duration).orElse(strongest.settle()), true, List.of(),
+                Optional.empty(), lostUnder);
         return guarantees.weaknesses().isEmpty() && !stated.has("settle") ? strongest : guarantees;
+    }
+
+    private static List<String> kinds(ProfileNode list) {
+        return list.list(name -> name.oneOf(List.of(FaultKind.values()), FaultKind::text).text());
     }
 
     /** Returns whether a scenario without promises is judged by the documented guarantees. */

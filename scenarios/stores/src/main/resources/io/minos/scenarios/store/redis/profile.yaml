@@ -4,6 +4,11 @@ guarantees:
   # Replication is asynchronous, so a failover may lose acknowledged writes, and the replicas converge later.
   reads: eventual
   durable: false
+  # These end a server, or can keep the master silent until the Sentinels fail over. A drawn latency is too small.
+  lostUnder: [kill, power-cut, rolling-restart, upgrade, failover, member-remove, member-replace, member-add-learner,
+    transfer-leader, wipe, torn-end, roll-back, disk-full, disk-error, slow-disk, partition, partition-one-way,
+    flapping, clog, loss, reset, slow-link, data-limit, dns-failure, pause, stall-thread, cpu-throttle,
+    clock-jump, clock-drift, command]
   # The commands in the append-only file have no checksum, so a server serves a value with a flipped bit.
   except: [bit-flip]
   notJudged: [revision, serializable-reads, durability]

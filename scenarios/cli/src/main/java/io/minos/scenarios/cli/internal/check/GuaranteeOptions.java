@@ -90,8 +90,8 @@ public final class GuaranteeOptions {
                 : stated.isolation() == stated.reads().defaultIsolation() ? wanted.defaultIsolation()
                 : stated.isolation();
         new Guarantees(wanted, isolation, Objects.requireNonNullElse(durable, stated.durable()), stated.faults(),
-                settle == null ? stated.settle() : Overrides.durationOrZero(settle), true)
-                .withReplicas(stated.replicas()).writeTo(run);
+                settle == null ? stated.settle() : Overrides.durationOrZero(settle), true, List.of(), stated.replicas(),
+                durable == null ? stated.lostUnder() : List.of()).writeTo(run);
         if (!isolation.forbids(Phenomenon.LOST_UPDATE)) skipGuardedUpdates(history, run);
     }
 
