@@ -1,5 +1,6 @@
 package io.minos.reports;
 
+import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.evidence.ShapeEvidence;
 import io.minos.checker.internal.logs.NodeLogs;
@@ -92,7 +93,11 @@ public final class Caveats {
 
     /** Returns a sentence, with a space before it, if the history can only be explained by lost writes. */
     static String toleratedLosses(Judgement judgement) {
-        return judgement.checksWithLostWrites().isEmpty() ? "" : " The store lost writes during faults, which these guarantees allow.";
+        // Several checks may count the same write.
+        long lost = judgement.checksWithLostWrites().stream().mapToLong(CheckResult::lostWriteCount).max().orElse(0);
+        return lost == 0 ? ""
+                : " The store lost at least " + Units.count(lost, "write")
+                        + " during faults, which these guarantees allow.";
     }
 
     /** Returns a sentence, with a space before it, that names the weaker promises; empty if there are none. */
@@ -101,10 +106,14 @@ public final class Caveats {
         return weaker == null ? "" : " The store was checked against weaker guarantees: " + weaker + ".";
     }
 
-    /** Returns a sentence, with a space before it, that counts the checks with excused violations, if there are any. */
+    /** Returns a sentence, with a space before it, that counts the excused violations, if there are any. */
     static String excusedViolations(Judgement judgement) {
+        if (judgement.run().get(ExcusingCheck.EXCUSED_COUNT) instanceof Number count) {
+            return " These guarantees excuse " + Units.count(count.longValue(), "violation") + ".";
+        }
+        // Older results do not have the number.
         return judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> checks
-                ? " " + (checks.size() == 1 ? "1 check" : checks.size() + " checks") + " found violations that these guarantees allow." : "";
+                ? " " + Units.count(checks.size(), "check") + " found violations that these guarantees allow." : "";
     }
 
     /** Returns a sentence, with a space before it, that names the faults which were skipped; empty if none was. */

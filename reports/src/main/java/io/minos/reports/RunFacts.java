@@ -2,6 +2,7 @@ package io.minos.reports;
 
 import static java.util.Map.entry;
 
+import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.events.EmptiedNodes;
 import io.minos.checker.internal.events.RunHeader;
@@ -44,6 +45,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
             NodeLogs.ROUTINE_TRACES, RunHeader.REMOTE, Judgement.HARNESS_FAILURES, EmptiedNodes.JOIN,
             RunHeader.CRASH_STATE, RunHeader.CRASH_POINT, StateReach.FACT, PlayedEpisode.FACT,
             RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, Judge.FAIL_FAST, SegmentedJudgement.GROWTH,
+            ExcusingCheck.EXCUSED_COUNT,
             Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS, Baseline.FACT, "skipReasons");
 
     private static final Pattern CLASS_PATH = Pattern.compile(" --classpath ([^' \\\\]++|'[^']*+'|\\\\.)++");

@@ -2,16 +2,26 @@ package io.minos.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.history.HistoryReader;
+import io.minos.checker.judge.Judge;
+import io.minos.checker.registry.CheckContext;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.Availability;
 import io.minos.checker.verdict.Judgement.Counts;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HeadlineTest {
     @Test
@@ -31,6 +41,33 @@ class HeadlineTest {
         CheckResult logs = new CheckResult("node-logs", "", Verdict.VALID, "", List.of(), 0, Map.of("excused", List.of("n1 at 3 s", "n2 at 9 s")), 1);
 
         assertThat(line(Verdict.VALID, 2, 2, logs)).endsWith(" 2 crashes of nodes are excused by the faults that caused them (see node-logs).");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "durable":true,"except":["kill"] | These guarantees excuse 2 violations.
+            "durable":false                  | The store lost at least 1 write during faults
+            """)
+    void valid_counts_the_violations_that_it_excuses(String weaker, String sentence, @TempDir Path directory)
+            throws IOException {
+        Path file = Files.writeString(directory.resolve("history.jsonl"), """
+                {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"historyVersion":1,"promises":{\
+                "reads":"linearizable","isolation":"strict-serializable","settleMillis":1000,%s}}}
+                {"index":1,"time":1,"process":"0","type":"invoke","f":"counter-add","value":{"key":"c","delta":2}}
+                {"index":2,"time":2,"process":"0","type":"ok","f":"counter-add","value":{"key":"c","delta":2}}
+                {"index":3,"time":3,"process":"nemesis","type":"info","f":"fault-inject","value":{"id":"f1",\
+                "kind":"kill","target":["n1"]}}
+                {"index":4,"time":4,"process":"0","type":"invoke","f":"counter-read","value":{"key":"c"}}
+                {"index":5,"time":5,"process":"0","type":"ok","f":"counter-read","value":{"key":"c","value":0}}
+                {"index":6,"time":6,"process":"0","type":"invoke","f":"counter-read","value":{"key":"c"}}
+                {"index":7,"time":7,"process":"0","type":"ok","f":"counter-read","value":{"key":"c","value":0}}
+                """.formatted(weaker));
+        Judgement judged = new Judge(Runnable::run, Duration.ofMinutes(1))
+                .judgeRun(HistoryReader.read(file), CheckContext.NONE);
+
+        // So short a history lacks the evidence for a pass.
+        assertThat(Headline.of(new Judgement(1, Verdict.VALID, "", judged.run(), judged.checks(), judged.faults(),
+                judged.availability(), judged.counts())).line()).contains(sentence);
     }
 
     @Test

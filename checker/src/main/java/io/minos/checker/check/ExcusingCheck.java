@@ -21,6 +21,8 @@ import java.util.Optional;
 public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) implements Check {
     /** The fact with a sentence about the violations that were excused. */
     public static final String EXCUSED = "excused";
+    /** The fact with the number of those violations. A run has the sum of its checks under the same name. */
+    public static final String EXCUSED_COUNT = "excusedViolationCount";
     /** The fact of a result that has judged nothing besides, and counts as skipped. */
     public static final String WHOLLY_EXCUSED = "whollyExcused";
     /** The kind of anomaly for a counter that is outside the sums of the additions that were sent. */
@@ -105,6 +107,7 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
         String excused = Quantity.of(whole.anomalyCount(), "violation") + " excused; the first came "
                 + excuses.get(0).clause();
         ruling.fact(EXCUSED, excused);
+        ruling.fact(EXCUSED_COUNT, whole.anomalyCount());
         Excuse.record(excuses, ruling);
         if (passed > 0) {
             return ruling.result("held in " + Quantity.of(passed, "period") + " that no fault excuses; " + excused);

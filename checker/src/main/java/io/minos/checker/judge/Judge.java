@@ -203,6 +203,9 @@ public final class Judge {
             reason = verdict == Verdict.INVALID ? reason + " " + abort.sentence() : abort.sentence();
         }
         Map<String, Object> facts = new LinkedHashMap<>(run(history, excused));
+        long excusedCount = running.stream().map(result -> result.join().facts().get(ExcusingCheck.EXCUSED_COUNT))
+                .mapToLong(count -> count instanceof Number number ? number.longValue() : 0).sum();
+        if (excusedCount > 0) facts.put(ExcusingCheck.EXCUSED_COUNT, excusedCount);
         if (!logs.isEmpty() && history.run().has("started")) facts.put(StateReach.FACT, StateReach.fact(history, logs));
         PlayedEpisode.addFacts(history, facts);
         List<String> failures = harnessFailures(history, results);

@@ -3,6 +3,7 @@ package io.minos.checker.judge;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
@@ -69,6 +70,7 @@ public final class SegmentedJudgement {
     private Experiment experiment = Experiment.NONE;
     private Verdict gravest = Verdict.VALID;
     private double sumOfRates;
+    private long excusedCount;
     private String problem = "";
 
     /** @param first the run event of the first segment */
@@ -171,6 +173,10 @@ public final class SegmentedJudgement {
         if (judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> sentences) {
             sentences.stream().limit(EXCUSED_MAX - excused.size()).forEach(text -> excused.add("Segment " + number + ", " + text));
             run.put(Judge.EXCUSED_VIOLATIONS, List.copyOf(excused));
+        }
+        if (judgement.run().get(ExcusingCheck.EXCUSED_COUNT) instanceof Number count) {
+            excusedCount += count.longValue();
+            run.put(ExcusingCheck.EXCUSED_COUNT, excusedCount);
         }
     }
 
