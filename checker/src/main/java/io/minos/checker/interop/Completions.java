@@ -46,7 +46,7 @@ final class Completions {
             Datum asked = completion.outcome() == Event.Type.OK ? Datum.NIL : line.value();
             operations.add(new Recorded(began, line.line(), completion.process(), line.f(), line.key(), asked, line.value(),
                     completion.outcome(), line.error(), began, ended, idleSinceNanos.getOrDefault(completion.process(), firstNanos),
-                    line.nanos(), line.node(), line.finalPhase(), null));
+                    line.nanos(), line.node(), line.finalPhase(), null, line.annotations()));
             idleSinceNanos.put(completion.process(), line.nanos());
             begun.put(completion.process(), place + 1);
             place += 2;

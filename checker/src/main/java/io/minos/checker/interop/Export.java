@@ -52,7 +52,9 @@ public final class Export {
         fields.put("f", word(operation.f()));
         fields.put("value", operation.f().equals("txn") ? transaction(value) : value(operation.key() == null ? value : Datum.of(Datum.of(operation.key()), value)));
         if (operation.node() != null) fields.put("node", text(operation.node()));
-        if (operation.finalPhase()) fields.put("final?", "true");
+        Map<String, Datum> annotations = operation.annotations().fieldsOrNone();
+        if (operation.finalPhase() && !annotations.containsKey("seek-to-beginning?")) fields.put("final?", "true");
+        annotations.forEach((name, annotation) -> fields.put(name, value(annotation)));
         if (!operation.error().equals(Datum.NIL) && !event.type().equals("invoke")) fields.put("error", value(operation.error()));
         return fields.entrySet().stream().map(field -> word(field.getKey()) + (edn ? " " : ":") + field.getValue()).collect(Collectors.joining(edn ? ", " : ",", "{", "}"));
     }

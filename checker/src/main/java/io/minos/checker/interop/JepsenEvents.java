@@ -2,6 +2,9 @@ package io.minos.checker.interop;
 
 import io.minos.checker.interop.Pairs.Line;
 import io.minos.checker.model.named.Datum;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Jepsen's events as maps, whatever they are written in. Needed are {@code type} and {@code value}; {@code process f key index time error node}
@@ -13,6 +16,7 @@ final class JepsenEvents {
     private static final String ONLY_F = "txn";
 
     private static final Datum TRUE = Datum.of("true");
+    private static final List<String> ANNOTATIONS = List.of("seek-to-beginning?", "rebalance-log");
 
     private JepsenEvents() {}
 
@@ -27,7 +31,8 @@ final class JepsenEvents {
                 return;
             }
             pairs.acceptTimed(new Line(line, event.field("index").number(-1), process, need(event, "type"), f(event), event.field("key").text(), event.field("value"), event.field("error"),
-                    event.field("time").number(0), event.field("node") instanceof Datum.Scalar node ? node.text() : null, isFinal(event)));
+                    event.field("time").number(0), event.field("node") instanceof Datum.Scalar node ? node.text() : null, isFinal(event),
+                    annotations(event)));
         } catch (IllegalArgumentException e) {
             throw pairs.wrong(line, e.getMessage());
         }
@@ -36,6 +41,14 @@ final class JepsenEvents {
     /** Maelstrom marks final reads; Jepsen's Kafka workload rewinds a consumer before its final polls. */
     private static boolean isFinal(Datum event) {
         return TRUE.equals(event.field("final?")) || TRUE.equals(event.field("final")) || TRUE.equals(event.field("seek-to-beginning?"));
+    }
+
+    private static Datum annotations(Datum event) {
+        Map<String, Datum> present = new TreeMap<>();
+        for (String name : ANNOTATIONS) {
+            if (!event.field(name).equals(Datum.NIL)) present.put(name, event.field(name));
+        }
+        return present.isEmpty() ? Datum.NIL : new Datum.Fields(present);
     }
 
     private static String f(Datum event) {

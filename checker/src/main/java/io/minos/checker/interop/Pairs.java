@@ -20,7 +20,12 @@ final class Pairs {
      * @param process null: the file does not say; the same for {@code node}
      */
     record Line(long line, long index, @Nullable String process, String type, String f, @Nullable String key, Datum value, Datum error, long nanos, @Nullable String node,
-            boolean finalPhase) {}
+            boolean finalPhase, Datum annotations) {
+        Line(long line, long index, @Nullable String process, String type, String f, @Nullable String key, Datum value,
+                Datum error, long nanos, @Nullable String node, boolean finalPhase) {
+            this(line, index, process, type, f, key, value, error, nanos, node, finalPhase, Datum.NIL);
+        }
+    }
 
     private record Open(long index, String process, Line line, long nanos) {}
 
@@ -155,7 +160,8 @@ final class Pairs {
         boolean ended = end != null && outcome != Event.Type.INFO;
         operations.add(new Recorded(begun.index(), line.line(), begun.process(), line.f(), line.key(), line.value(), end == null ? Datum.NIL : end.value(), outcome,
                 end == null ? Datum.NIL : end.error(), begun.index(), ended ? index : Recorded.NEVER, begun.nanos(), nanos,
-                line.node() != null || end == null ? line.node() : end.node(), line.finalPhase() || end != null && end.finalPhase(), null));
+                line.node() != null || end == null ? line.node() : end.node(), line.finalPhase() || end != null && end.finalPhase(), null,
+                end == null || end.annotations().equals(Datum.NIL) ? line.annotations() : end.annotations()));
     }
 
     /** All that was read; an operation without a completion has an unknown outcome. */

@@ -19,10 +19,19 @@ import org.jspecify.annotations.Nullable;
  * @param node that the request was sent to; null: not known
  * @param finalPhase whether the history marks it as one of the final reads, which begin when the cluster has recovered
  * @param malformed why no correct store can have given its response; null: nothing is known against it
+ * @param annotations a map with the further fields of its events that a model reads; nil if it has none
  */
 public record Recorded(long index, long line, String process, String f, @Nullable String key, Datum asked, Datum answered, Event.Type outcome, Datum error,
-        long invoked, long returned, long invokedNanos, long returnedNanos, @Nullable String node, boolean finalPhase, @Nullable String malformed) {
+        long invoked, long returned, long invokedNanos, long returnedNanos, @Nullable String node, boolean finalPhase, @Nullable String malformed,
+        Datum annotations) {
     public static final long NEVER = Long.MAX_VALUE;
+
+    public Recorded(long index, long line, String process, String f, @Nullable String key, Datum asked, Datum answered,
+            Event.Type outcome, Datum error, long invoked, long returned, long invokedNanos, long returnedNanos,
+            @Nullable String node, boolean finalPhase, @Nullable String malformed) {
+        this(index, line, process, f, key, asked, answered, outcome, error, invoked, returned, invokedNanos,
+                returnedNanos, node, finalPhase, malformed, Datum.NIL);
+    }
 
     public Recorded(long index, long line, String process, String f, @Nullable String key, Datum asked, Datum answered, Event.Type outcome, Datum error,
             long invoked, long returned, long invokedNanos, long returnedNanos) {
@@ -49,26 +58,26 @@ public record Recorded(long index, long line, String process, String f, @Nullabl
     }
 
     Recorded about(@Nullable String other, Datum nowAsked, Datum nowAnswered) {
-        return new Recorded(index, line, process, f, other, nowAsked, nowAnswered, outcome, error, invoked, returned, invokedNanos, returnedNanos, node, finalPhase, malformed);
+        return new Recorded(index, line, process, f, other, nowAsked, nowAnswered, outcome, error, invoked, returned, invokedNanos, returnedNanos, node, finalPhase, malformed, annotations);
     }
 
     /** The same as a final {@code read}. */
     Recorded asFinalRead() {
-        return new Recorded(index, line, process, "read", key, asked, answered, outcome, error, invoked, returned, invokedNanos, returnedNanos, node, true, malformed);
+        return new Recorded(index, line, process, "read", key, asked, answered, outcome, error, invoked, returned, invokedNanos, returnedNanos, node, true, malformed, annotations);
     }
 
     Recorded asTransaction() {
-        return new Recorded(index, line, process, "txn", key, asked, answered, outcome, error, invoked, returned, invokedNanos, returnedNanos, node, finalPhase, malformed);
+        return new Recorded(index, line, process, "txn", key, asked, answered, outcome, error, invoked, returned, invokedNanos, returnedNanos, node, finalPhase, malformed, annotations);
     }
 
     Recorded withMalformedResponse(String why) {
-        return new Recorded(index, line, process, f, key, asked, answered, outcome, error, invoked, returned, invokedNanos, returnedNanos, node, finalPhase, why);
+        return new Recorded(index, line, process, f, key, asked, answered, outcome, error, invoked, returned, invokedNanos, returnedNanos, node, finalPhase, why, annotations);
     }
 
     /** The same as if its response had never come. */
     public Recorded indeterminate() {
         Datum request = Accesses.needsArgument(this) ? argument() : asked;
-        return new Recorded(index, line, process, f, key, request, Datum.NIL, Event.Type.INFO, error, invoked, NEVER, invokedNanos, returnedNanos, node, finalPhase, null);
+        return new Recorded(index, line, process, f, key, request, Datum.NIL, Event.Type.INFO, error, invoked, NEVER, invokedNanos, returnedNanos, node, finalPhase, null, annotations);
     }
 
     /** What was done, in words: {@code read → 5}, {@code cas [1 2]}. */

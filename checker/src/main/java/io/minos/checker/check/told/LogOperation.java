@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an operation of a Kafka-style workload did to the logs.
  *
- * @param polled the messages that a successful operation polled, in their order
- * @param polledInVain those that a failed or indeterminate transaction polled; they were in the logs all the same
+ * @param batches the messages of each poll, in their order; those of a transaction that aborts were in the logs too
  * @param from the offset that a poll requested for each key; empty: the history does not say
  * @param offsets those that a {@code commit} commits, or that an {@code assign} found committed
+ * @param rebalanced the logs that the consumer's group took from it or gave to it during the operation
  */
-record LogOperation(Recorded recorded, List<Entry> sent, List<Entry> polled, List<Entry> polledInVain, boolean polls,
-        Map<String, Long> from, Map<String, Long> offsets) {
+record LogOperation(Recorded recorded, List<Entry> sent, List<List<Entry>> batches, Map<String, Long> from,
+        Map<String, Long> offsets, Set<String> rebalanced) {
     /** A message of one log; a send without a response has no offset. */
     record Entry(String key, String message, @Nullable Long offset) {}
 
@@ -40,7 +40,7 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<Entry> polled, Lis
     }
 
     private static LogOperation withOffsets(Recorded operation, Datum offsets) {
-        return new LogOperation(operation, List.of(), List.of(), List.of(), false, Map.of(), offsets(offsets));
+        return new LogOperation(operation, List.of(), List.of(), Map.of(), offsets(offsets), Set.of());
     }
 
     private static Map<String, Long> offsets(Datum value) {
@@ -59,9 +59,7 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<Entry> polled, Lis
      */
     private static LogOperation transaction(Recorded operation) {
         List<Entry> sent = new ArrayList<>();
-        List<Entry> polled = new ArrayList<>();
-        List<Entry> polledInVain = new ArrayList<>();
-        boolean polls = false;
+        List<List<Entry>> batches = new ArrayList<>();
         boolean completed = operation.ok() || operation.answered() instanceof Datum.Items;
         for (Datum micro : (completed ? operation.answer() : operation.asked()).itemsOrNone()) {
             List<Datum> part = micro.itemsOrNone();
@@ -71,18 +69,29 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<Entry> polled, Lis
                 boolean placed = value instanceof Datum.Items pair && pair.items().size() == 2;
                 sent.add(entry(part.get(1).toString(), placed ? value : Datum.of(Datum.NIL, value)));
             } else if (f.equals("poll")) {
-                polls = true;
+                List<Entry> polled = new ArrayList<>();
                 if (operation.ok() && part.size() > 1) addPolled(part.get(1), polled);
-                if (!operation.ok() && part.size() > 1) addPlaced(part.get(1), polledInVain);
+                if (!operation.ok() && part.size() > 1) addPlaced(part.get(1), polled);
+                batches.add(polled);
             } else {
                 throw new IllegalArgumentException(part
                         + " is not part of an operation on logs: it is [send key value] or [poll]");
             }
         }
         List<List<Datum>> request = Accesses.micros(operation.asked());
-        boolean namesOffsets = polls && request.size() == 1 && request.get(0).size() == 2;
+        boolean namesOffsets = !batches.isEmpty() && request.size() == 1 && request.get(0).size() == 2;
         Map<String, Long> from = namesOffsets ? offsets(request.get(0).get(1)) : Map.of();
-        return new LogOperation(operation, sent, polled, polledInVain, polls, from, Map.of());
+        return new LogOperation(operation, sent, batches, from, Map.of(), rebalanced(operation));
+    }
+
+    private static Set<String> rebalanced(Recorded operation) {
+        return annotation(operation, "rebalance-log").itemsOrNone().stream()
+                .flatMap(event -> event.field("keys").itemsOrNone().stream()).map(Datum::toString)
+                .collect(Collectors.toSet());
+    }
+
+    private static Datum annotation(Recorded operation, String name) {
+        return operation.annotations() instanceof Datum.Fields all ? all.field(name) : Datum.NIL;
     }
 
     /** A completion that is not ok may repeat its request, so only pairs of an offset and a message count. */
@@ -113,9 +122,22 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<Entry> polled, Lis
                 : (Long) pair.get(0).number(0));
     }
 
+    boolean polls() {
+        return !batches.isEmpty();
+    }
+
+    List<Entry> polled() {
+        return batches.size() == 1 ? batches.get(0) : batches.stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns whether its consumer may have moved past messages that the history does not show. */
+    boolean hidesPolls() {
+        return polls() && from.isEmpty() && !recorded.failed() && !hasPollResults();
+    }
+
     /** Returns whether each poll has a result. Maelstrom records none for a consumer that has no log to poll. */
     boolean hasPollResults() {
-        return recorded.ok() && !recorded.answered().equals(Datum.NIL) && Accesses.micros(recorded.answered()).stream()
+        return recorded.answered() instanceof Datum.Items && Accesses.micros(recorded.answered()).stream()
                 .filter(Accesses::isMicroRead).allMatch(poll -> poll.size() > 1 && !poll.get(1).equals(Datum.NIL));
     }
 
@@ -126,6 +148,14 @@ record LogOperation(Recorded recorded, List<Entry> sent, List<Entry> polled, Lis
     /** Returns whether the process gets other logs, or another position in them. */
     boolean assigns() {
         return recorded.f().equals("assign") || recorded.f().equals("subscribe");
+    }
+
+    boolean subscribes() {
+        return recorded.f().equals("subscribe");
+    }
+
+    boolean seeksToBeginning() {
+        return recorded.f().equals("assign") && annotation(recorded, "seek-to-beginning?").equals(Datum.of("true"));
     }
 
     /** Returns the keys of an assign or a subscribe. */

@@ -29,17 +29,20 @@ final class LogTransactions {
 
     static void judge(List<LogOperation> operations, Ruling ruling) {
         if (operations.stream().allMatch(one -> one.sent().isEmpty() || one.polled().isEmpty())) return;
-        List<LogOperation> possible = operations.stream().filter(one -> !one.recorded().failed()).toList();
-        Map<String, Long> sends = possible.stream().flatMap(one -> one.sent().stream())
+        Map<String, Long> sends = operations.stream().filter(one -> !one.recorded().failed())
+                .flatMap(one -> one.sent().stream())
                 .collect(Collectors.groupingBy(LogTransactions::name, Collectors.counting()));
         var numbers = new Numbering();
         var txns = new TxnsBuilder();
         int sent = numbers.ofValue("sent");
-        for (LogOperation operation : possible) {
+        for (LogOperation operation : operations) {
             Recorded one = operation.recorded();
+            // A poll counts whatever becomes of its transaction, so one that aborts is taken for a read-only one.
+            boolean counts = one.ok() || one.failed() || !operation.polled().isEmpty();
             txns.begin(one.index(), numbers.ofProcess(one.process()), one.invoked(), one.returned(),
-                    one.ok() ? Txns.Outcome.OK : Txns.Outcome.INFO, 0);
-            List<String> own = operation.sent().stream().map(LogTransactions::name).toList();
+                    counts ? Txns.Outcome.OK : Txns.Outcome.INFO, 0);
+            List<String> own = one.failed() ? List.of()
+                    : operation.sent().stream().map(LogTransactions::name).toList();
             for (LogOperation.Entry entry : operation.polled()) {
                 if (sends.getOrDefault(name(entry), 0L) != 1) continue;
                 if (own.contains(name(entry))) {

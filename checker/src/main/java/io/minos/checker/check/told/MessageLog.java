@@ -3,17 +3,23 @@ package io.minos.checker.check.told;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.interop.Recorded;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** One log: which message is at which offset, as those who sent and polled were told, and what became of each. */
 final class MessageLog {
-    /** @param committed whether the message must be in the log: its send was acknowledged, or another of its transaction was polled */
-    record Sent(Recorded operation, String message, @Nullable Long offset, boolean committed) {}
+    /**
+     * @param committed whether the message must be in the log: its send was acknowledged, or a message of its
+     *     transaction was polled
+     * @param committedAt the place in the history from which that is known
+     */
+    record Sent(Recorded operation, String message, @Nullable Long offset, boolean committed, long committedAt) {}
 
     /** @param operation the first that told of it */
     record Placed(String message, long offset, long operation) {}
@@ -21,10 +27,12 @@ final class MessageLog {
     private final String key;
     private final Map<String, Sent> sent = new LinkedHashMap<>();
     private final NavigableMap<Long, Placed> placed = new TreeMap<>();
-    private final Map<Long, Placed> observed = new HashMap<>();
+    private final Set<String> sentAgain = new HashSet<>();
     private final Map<String, Placed> places = new HashMap<>();
     /** The poll that returned a message first. */
     private final Map<String, Recorded> polled = new LinkedHashMap<>();
+    /** The messages of the polls that did not fail. */
+    private final Set<String> consumed = new HashSet<>();
     private long polledTo = -1;
     private long polledToBy;
 
@@ -34,13 +42,16 @@ final class MessageLog {
 
     void sent(Sent send, Ruling ruling) {
         Sent before = sent.get(send.message());
+        if (before != null && !before.operation().failed() && !send.operation().failed()) sentAgain.add(send.message());
         if (before == null || before.operation().failed() || send.committed() && !before.committed()) sent.put(send.message(), send);
         if (send.offset() != null && send.committed()) place(send.operation().index(), send.offset(), send.message(), ruling);
     }
 
+    /** A poll returns only committed messages, whatever becomes of its own transaction. */
     void polled(Recorded operation, long offset, String message, Ruling ruling) {
         polled.merge(message, operation, (one, other) -> one.returned() <= other.returned() ? one : other);
-        if (offset > polledTo) {
+        if (!operation.failed()) consumed.add(message);
+        if (!operation.failed() && offset > polledTo) {
             polledTo = offset;
             polledToBy = operation.index();
         }
@@ -48,14 +59,8 @@ final class MessageLog {
     }
 
     private void place(long operation, long offset, String message, Ruling ruling) {
-        placed.putIfAbsent(offset, new Placed(message, offset, operation));
-        observed(operation, offset, message, ruling);
-    }
-
-    /** Any poll shows where a message is, even if its transaction aborts. Only a committed one binds other consumers. */
-    void observed(long operation, long offset, String message, Ruling ruling) {
         Placed now = new Placed(message, offset, operation);
-        Placed before = observed.putIfAbsent(offset, now);
+        Placed before = placed.putIfAbsent(offset, now);
         if (before != null && !before.message().equals(message)) {
             tell(ruling, "inconsistent-offsets", "#" + before.operation() + " observed that offset " + offset + " of " + key + " has " + before.message()
                     + ", and #" + operation + " that it has " + message + ".", before.operation(), operation);
@@ -72,6 +77,17 @@ final class MessageLog {
         return next == null ? null : next.getValue();
     }
 
+    /** Returns where a poll found the message of a send that got no offset; null if that is not known. */
+    @Nullable Long offsetOf(String message) {
+        Placed place = sentAgain.contains(message) ? null : places.get(message);
+        return place == null ? null : (Long) place.offset();
+    }
+
+    boolean isCommitted(String message) {
+        Sent send = sent.get(message);
+        return send != null && send.committed();
+    }
+
     /** The messages that must be in the log. */
     List<Sent> committed() {
         return sent.values().stream().filter(Sent::committed).toList();
@@ -79,15 +95,19 @@ final class MessageLog {
 
     /** Those of them that no poll returned, and none passed over. */
     List<Sent> unseen() {
-        return committed().stream().filter(send -> !polled.containsKey(send.message()) && !passedOver(send)).toList();
+        return committed().stream().filter(send -> !consumed.contains(send.message()) && !passedOver(send)).toList();
+    }
+
+    boolean isSkippedByAll(Sent send) {
+        return !consumed.contains(send.message()) && passedOver(send);
     }
 
     private boolean passedOver(Sent send) {
         return send.offset() != null && send.offset() <= polledTo && polledTo >= 0;
     }
 
-    /** To be asked when all was told. */
-    void judge(Ruling ruling) {
+    /** @param hidesPolls whether a consumer may have polled messages that the history does not show */
+    void judge(Ruling ruling, boolean hidesPolls) {
         polled.forEach((message, reader) -> {
             Sent send = sent.get(message);
             String polls = "#" + reader.index() + " polled " + message + " from " + key;
@@ -100,15 +120,22 @@ final class MessageLog {
             }
         });
         for (Sent send : committed()) {
-            if (polled.containsKey(send.message()) || !passedOver(send)) continue;
-            tell(ruling, "lost", describe(send) + ", and no poll returned it, though #" + polledToBy + " got as far as " + polledTo + ".", send.operation().index(), polledToBy);
+            if (!isSkippedByAll(send)) continue;
+            String missed = describe(send) + ", and no poll " + (polled.containsKey(send.message()) ? "that succeeded " : "")
+                    + "returned it";
+            if (hidesPolls) {
+                ruling.doubt(missed + ", unless one without a recorded result did");
+            } else {
+                tell(ruling, "lost", missed + ", though #" + polledToBy + " got as far as " + polledTo + ".",
+                        send.operation().index(), polledToBy);
+            }
         }
     }
 
     /** {@code #4 sent 7 to k at offset 2}. */
     String describe(Sent send) {
         return "#" + send.operation().index() + " sent " + send.message() + " to " + key + (send.offset() == null ? "" : " at offset " + send.offset())
-                + (send.operation().ok() ? "" : " in a transaction that has committed, since another of its messages was polled");
+                + (send.operation().ok() ? "" : " in a transaction that has committed, since one of its messages was polled");
     }
 
     long messages() {
