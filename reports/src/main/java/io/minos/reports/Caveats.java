@@ -4,17 +4,20 @@ import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.evidence.ShapeEvidence;
 import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.SegmentedJudgement;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.PlanText;
 import io.minos.reports.plot.Units;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** What a reader must know about a run before trusting its verdict, in the same words in every report. */
 public final class Caveats {
@@ -48,6 +51,12 @@ public final class Caveats {
                         + RunFacts.text(traffic) + ".")));
         Optional.ofNullable(judgement.run().get(PLAN))
                 .ifPresent(differences -> caveats.add(new Caveat("plan", RunFacts.text(differences))));
+        PlanAccount.in(judgement.run()).filter(any -> judgement.verdict() != Verdict.INVALID).ifPresent(account -> {
+            var text = new PlanText(account);
+            // The headline of a pass has these sentences.
+            if (judgement.verdict() != Verdict.VALID) text.shortfalls().forEach(one -> caveats.add(new Caveat("plan", one)));
+            text.details().forEach(sentence -> caveats.add(new Caveat("plan", sentence)));
+        });
         Optional.ofNullable(judgement.run().get(SKIPPED_SHAPES)).filter(any -> judgement.verdict() == Verdict.VALID)
                 .ifPresent(shapes -> caveats.add(new Caveat("shapes", "The run drew none of these shapes: " + RunFacts.text(shapes) + ".")));
         judgement.checks().stream().map(check -> check.facts().get(ShapeEvidence.UNREACHED))
@@ -133,8 +142,14 @@ public final class Caveats {
                 : " " + Units.count(crashes) + " crashes of nodes are excused by the faults that caused them (see node-logs).";
     }
 
-    /** Returns a sentence, with a space before it, about the optional faults that were never injected. */
-    static String neverInjected(Judgement judgement) {
+    /** Returns a sentence, with a space before it, about what was planned and did not happen. */
+    static String shortfalls(Judgement judgement) {
+        return PlanAccount.in(judgement.run()).map(account -> new PlanText(account).shortfalls().stream()
+                .map(" "::concat).collect(Collectors.joining())).orElseGet(() -> neverInjected(judgement));
+    }
+
+    /** An older run has recorded no more of its plan than this. */
+    private static String neverInjected(Judgement judgement) {
         int count = judgement.faults().size() - judgement.injectedFaults().size();
         return count == 0 ? "" : " " + Units.count(count, "optional fault") + (count == 1 ? " was" : " were") + " never injected.";
     }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public record Headline(Verdict verdict, String sentence) {
     public static Headline of(Judgement judgement) {
         String sentence = switch (judgement.verdict()) {
-            case VALID -> valid(judgement) + Caveats.neverInjected(judgement) + Caveats.skippedFaults(judgement) + Caveats.weakerPromises(judgement) + Caveats.toleratedLosses(judgement)
+            case VALID -> valid(judgement) + Caveats.shortfalls(judgement) + Caveats.skippedFaults(judgement) + Caveats.weakerPromises(judgement) + Caveats.toleratedLosses(judgement)
                     + Caveats.excusedViolations(judgement) + skipped(judgement) + Caveats.excusedCrashes(judgement);
             case INVALID -> happened(judgement) + violated(judgement) + Caveats.weakerPromises(judgement) + alsoFailed(judgement);
             case UNKNOWN -> unknown(judgement);

@@ -1,17 +1,21 @@
 package io.minos.reports;
 
+import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.PlanText;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.series.Percentiles;
+import java.util.List;
 
 /** The run in a few figures, what was run, and the commands to do it again. */
 record RunSection(Markup page, RunReport report) {
     void write() {
         tiles();
         report.judgement().experiment().sentences().forEach(sentence -> page.leaf("p", sentence));
+        PlanAccount.in(report.judgement().run()).ifPresent(account -> planTable(account));
         RunFacts facts = report.facts();
         page.open("details", "class", "settings").leaf("summary", "Settings, versions and digests");
         page.open("dl", "class", "facts");
@@ -26,6 +30,17 @@ record RunSection(Markup page, RunReport report) {
                 page.leaf("dt", "Start the store on the crash's files").open("dd").leaf("code", command).close());
         page.leaf("dt", "Check this history again").open("dd").leaf("code", facts.recheck()).close();
         page.close();
+    }
+
+    private void planTable(PlanAccount account) {
+        page.open("div", "class", "scroll").open("table", "class", "narrow");
+        TableHead.write(page, "Plan", ">Planned", ">Happened");
+        page.open("tbody");
+        for (List<String> row : new PlanText(account).rows()) {
+            page.open("tr").leaf("td", row.get(0));
+            page.leaf("td", row.get(1), "class", "number").leaf("td", row.get(2), "class", "number").close();
+        }
+        page.close().close().close();
     }
 
     private void tiles() {

@@ -1,12 +1,14 @@
 package io.minos.reports;
 
 import io.minos.checker.internal.logs.InnerPromises;
+import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Hypothesis;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.reports.internal.MarkdownText;
+import io.minos.reports.internal.PlanText;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Markup;
@@ -56,6 +58,7 @@ public final class Summary {
         checks();
         lostWrites();
         counterexamples(triage);
+        PlanAccount.in(judgement.run()).ifPresent(this::plan);
         faults();
         coverage();
         recoveries();
@@ -148,6 +151,13 @@ public final class Summary {
                 line("");
             }
         }
+    }
+
+    private void plan(PlanAccount account) {
+        heading("Plan");
+        row("Part", "Planned", "Happened");
+        row("---", "--:", "--:");
+        new PlanText(account).rows().forEach(each -> row(each.stream().map(Summary::escaped).toArray(String[]::new)));
     }
 
     private void faults() {

@@ -59,6 +59,7 @@ public final class Ruling {
     private final Map<Fingerprint, Alike> alike = new LinkedHashMap<>();
     private final VariedExamples varied = new VariedExamples();
     private final Set<String> doubts = new LinkedHashSet<>();
+    private final Set<String> suspicions = new LinkedHashSet<>();
     private final Map<String, Object> facts = new LinkedHashMap<>();
     private final Set<Long> lostWrites = new TreeSet<>();
     private @Nullable String passed;
@@ -158,6 +159,14 @@ public final class Ruling {
     /** Something that keeps the promise from being judged. */
     public void doubt(String reason) {
         doubts.add(reason);
+    }
+
+    /** A doubt about something that the store did, and that may be a bug. Other runs that pass do not outweigh it. */
+    public void suspect(String reason) {
+        doubt(reason);
+        if (suspicions.size() < ANOMALIES_MAX && suspicions.add(reason)) {
+            fact(CheckResult.TO_CONFIRM, List.copyOf(suspicions));
+        }
     }
 
     /** A doubt that a longer load would remove. A sweep asks that of its recorded run, and not of each crash state. */

@@ -18,6 +18,7 @@ import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.evidence.MissingEvidence;
 import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.plan.PlanAccounting;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.checker.internal.state.StateReach;
@@ -208,6 +209,8 @@ public final class Judge {
         if (excusedCount > 0) facts.put(ExcusingCheck.EXCUSED_COUNT, excusedCount);
         if (!logs.isEmpty() && history.run().has("started")) facts.put(StateReach.FACT, StateReach.fact(history, logs));
         PlayedEpisode.addFacts(history, facts);
+        PlanAccounting.of(main, results.stream().anyMatch(result -> result.check().equals(RecoveryCheck.NAME)))
+                .ifPresent(account -> account.addTo(facts));
         List<String> failures = harnessFailures(history, results);
         if (!failures.isEmpty()) {
             facts.put(Judgement.HARNESS_FAILURES, failures);

@@ -9,6 +9,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.CheckResult;
@@ -163,6 +164,8 @@ public final class SegmentedJudgement {
             sumOfRates += reached.doubleValue();
             run.put(Judge.RATE_REACHED, Math.round(sumOfRates * 10 / number) / 10.0);
         }
+        PlanAccount.in(judgement.run()).ifPresent(account ->
+                PlanAccount.in(run).map(earlier -> earlier.plus(account)).orElse(account).addTo(run));
         Optional.ofNullable(judgement.run().get(Judge.WEAKER_PROMISES)).ifPresent(weaker -> run.put(Judge.WEAKER_PROMISES, weaker));
         Optional.ofNullable(judgement.run().get(Judge.FAIL_FAST))
                 .ifPresent(sentence -> run.put(Judge.FAIL_FAST, "In segment " + number + ", " + sentence));

@@ -21,6 +21,8 @@ public record CheckResult(String check, String promise, Verdict verdict, String 
         long millis) {
     /** The fact of an UNKNOWN result whose check crashed. */
     public static final String CRASHED = "crashed";
+    /** The fact with a sentence for each exit or hang that may be a bug, although the history does not prove that. */
+    public static final String TO_CONFIRM = "toConfirm";
 
     /** The fact of a VALID result that says how it passed: {@value #PROVED} or {@value #NO_ANOMALY_FOUND}. */
     private static final String PASSED = "passed";

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +77,13 @@ public record Judgement(int formatVersion, Verdict verdict, String reason, Map<S
     /** Returns the exit code of the verdict, or 255 if the run has {@linkplain #failed failed}. */
     public int exitCode() {
         return failed() ? HARNESS_FAILED : verdict.exitCode();
+    }
+
+    /** Returns the exits and hangs that may be bugs, although the history does not prove that. */
+    public List<String> toConfirm() {
+        return checks.stream().map(check -> check.facts().get(CheckResult.TO_CONFIRM))
+                .<String>flatMap(all -> all instanceof List<?> list ? list.stream().map(String::valueOf) : Stream.empty())
+                .toList();
     }
 
     /** Returns the checks that need lost writes to explain the history, which a store that is not durable may have. */

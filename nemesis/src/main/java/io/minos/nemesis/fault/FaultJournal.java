@@ -8,6 +8,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.events.EvidenceFacts;
 import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.internal.events.RecordedFault;
 import java.util.Collection;
 import java.util.List;
 
@@ -18,6 +19,13 @@ public record FaultJournal(Recorder recorder) {
 
     public void injecting(String id, FaultSpec spec, List<String> targets) {
         record(F.FAULT_INJECT, described(id, spec, targets));
+    }
+
+    /** Does the same on a real cluster, where a fault may not keep to its planned length. */
+    void injectingFor(String id, FaultSpec spec, List<String> targets) {
+        ObjectNode value = described(id, spec, targets);
+        if (!spec.duration().isZero()) value.put(RecordedFault.PLANNED_MILLIS, Math.max(1, spec.duration().toMillis()));
+        record(F.FAULT_INJECT, value);
     }
 
     private static ObjectNode described(String id, FaultSpec spec, List<String> targets) {

@@ -168,7 +168,7 @@ public final class Nemesis {
         List<Evidence> seen = new ArrayList<>(known);
         ActiveFault active = register(spec, leadersFor(spec), seen);
         try {
-            journal.injecting(active.id(), spec, active.targets());
+            journal.injectingFor(active.id(), spec, active.targets());
             log.info("{} injecting {}", active.id(), active.describe());
             active.hold().acquire();
             long injectedNanos = System.nanoTime();

@@ -2,6 +2,7 @@ package io.minos.reports.gate;
 
 import static java.util.stream.Collectors.joining;
 
+import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.Distribution;
@@ -11,6 +12,7 @@ import io.minos.checker.verdict.Measure;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Finding.Place;
 import io.minos.reports.gate.Policy.Bugs;
+import io.minos.reports.internal.PlanText;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
@@ -61,6 +63,8 @@ final class Demands {
         counted();
         undecided();
         harnessFailures();
+        toConfirm();
+        departures();
         weakerPromises();
         lostWrites();
         findings.addAll(Campaigns.findings(evidence.campaigns(), runs.candidate()));
@@ -178,6 +182,28 @@ final class Demands {
     }
 
     /** A policy's allowance for UNKNOWN does not cover a check that crashed, which may have hidden a violation. */
+    /** A policy's allowance for UNKNOWN runs is meant for those that tested too little. */
+    private void toConfirm() {
+        List<Place> places = runs.own().stream()
+                .flatMap(run -> run.run().judgement().toConfirm().stream().map(run::place)).toList();
+        if (!places.isEmpty()) {
+            findings.add(new Finding("toConfirm", "", Verdict.UNKNOWN, "The runs have " + Units.count(places.size())
+                    + (places.size() == 1 ? " exit or hang that may be a bug." : " exits or hangs that may be bugs.")
+                    + " Read the logs, and remove such a run only if the store was not the cause.", places));
+        }
+    }
+
+    private void departures() {
+        List<Place> places = new ArrayList<>();
+        counted.forEach(run -> PlanAccount.in(run.run().judgement().run())
+                .map(account -> String.join(" ", new PlanText(account).shortfalls())).filter(text -> !text.isEmpty())
+                .ifPresent(text -> places.add(run.place(text))));
+        if (!places.isEmpty()) {
+            findings.add(new Finding("plan", "", Verdict.VALID, Units.count(places.size(), "counted run")
+                    + " showed less than planned. The gate counts only the faults and the load that happened.", places));
+        }
+    }
+
     private void harnessFailures() {
         List<Place> places = runs.own().stream()
                 .flatMap(run -> run.run().judgement().harnessFailures().stream().limit(1).map(run::place)).toList();

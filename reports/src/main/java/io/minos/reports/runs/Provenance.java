@@ -1,5 +1,6 @@
 package io.minos.reports.runs;
 
+import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.reports.RunFacts;
 import java.time.Duration;
 import java.time.Instant;
@@ -116,9 +117,10 @@ public record Provenance(Map<String, Object> facts) {
         return RunFacts.began(facts);
     }
 
-    /** Returns the planned length of the load. */
+    /** Returns the length of the load: as planned, or less if it was ended early. */
     public Optional<Duration> duration() {
-        return millis("durationMillis");
+        long missing = PlanAccount.in(facts).map(account -> account.loadMillis().missing()).orElse(0L);
+        return millis("durationMillis").map(planned -> planned.minusMillis(Math.min(missing, planned.toMillis())));
     }
 
     /** Returns the duration that the scenario states, if the run has recorded that it was shortened. */

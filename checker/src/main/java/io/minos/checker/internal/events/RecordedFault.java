@@ -26,6 +26,9 @@ public final class RecordedFault {
     /** The field of a {@code fault-healed} event by which the judge takes an unconfirmed heal for a failed one. */
     static final String ASSUMED_FAILED = "assumedFailed";
 
+    /** The field of a {@code fault-inject} event that says how long the fault was to last. */
+    public static final String PLANNED_MILLIS = "forMillis";
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** How far a fault is. A heal that has failed is tried again, and the fault is unhealed if the last try fails. */
@@ -48,6 +51,7 @@ public final class RecordedFault {
     private final FaultRecord injection;
     private final boolean typed;
     private final boolean optional;
+    private final long plannedMillis;
     private final FaultFacts facts;
     private final Set<Observation> evidence = new LinkedHashSet<>();
     private FaultRecord record;
@@ -66,6 +70,7 @@ public final class RecordedFault {
         record = injection;
         typed = value.has(FaultTrait.FIELD);
         optional = value.path("optional").asBoolean();
+        plannedMillis = value.path(PLANNED_MILLIS).asLong();
         facts = FaultFacts.read(value);
     }
 
@@ -166,6 +171,23 @@ public final class RecordedFault {
     public long healedNanos() {
         Long healed = record.healedNanos();
         return healed == null ? Long.MAX_VALUE : healed;
+    }
+
+    /** Returns how long the fault was to last; 0 if until further notice, or if the history does not say. */
+    public long plannedMillis() {
+        return plannedMillis;
+    }
+
+    /**
+     * Returns how long Minos kept the fault in force; 0 if it did not heal it. The heal of a link or a stall counts, since
+     * it waits for evidence first. Other injections and heals are the store's own work, such as a restart.
+     */
+    public long heldNanos() {
+        if (healBeganNanos == null || targets().isEmpty()) return 0;
+        if (has(FaultTrait.CUTS_LINKS, FaultTrait.STALLS) && stage == Stage.HEALED) {
+            return healedNanos() - record.effectNanos();
+        }
+        return healBeganNanos - (has(FaultTrait.CRASHES) ? record.effectNanos() : inForceNanos());
     }
 
     /** Returns its own kind and those that it amounts to. Guarantees cover it only if they cover them all. */

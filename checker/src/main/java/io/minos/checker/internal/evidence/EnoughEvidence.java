@@ -70,7 +70,15 @@ public final class EnoughEvidence implements Check {
         if (readInTheEnd) finalReads(history, ruling);
         ruling.fact("answered", ok);
         ruling.proved();
-        return ruling.result(Quantity.of(ok, "answered operation") + " of the load" + duringFaults + (readInTheEnd ? ", and final reads of all changes from every node" : ""));
+        return ruling.result(Quantity.of(ok, "answered operation") + " of the load" + duringFaults + (readInTheEnd ? ", and final reads of all changes " + readers(history) : ""));
+    }
+
+    private static String readers(History history) {
+        if (RunHeader.hasClientRouting(history)) return "through a client that routes them";
+        Set<String> silent = new TreeSet<>(EventIndex.of(history).header().nodes());
+        history.operations(Action.Range.class).stream().filter(read -> read.ok() && read.f().equals(F.FINAL_READ))
+                .forEach(read -> silent.remove(String.valueOf(read.answeredBy())));
+        return silent.isEmpty() ? "from every node" : "from other nodes in place of " + String.join(", ", silent);
     }
 
     /** Returns which of the responses that this check demands a load still lacks, while it is going on. */

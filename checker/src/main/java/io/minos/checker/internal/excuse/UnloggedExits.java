@@ -75,10 +75,11 @@ public final class UnloggedExits {
             boolean mayBeExplained = isLogged || undecided.contains(exit.node());
             if (suspect.isPresent() && (mayBeExplained || !ExcuseEngine.isUncaught(exit)
                     || OF_SHUTDOWN.matcher(exit.logged()).find())) {
-                ruling.doubt(summary(exit, status, " under " + suspect.get().describe()
+                ruling.suspect(summary(exit, status, " under " + suspect.get().describe()
                         + ", which may not be the cause"));
             } else {
-                report(exit, status, !mayBeExplained && isFailureOfStore(exit, status, history, engine), ruling, logs);
+                report(exit, status, !mayBeExplained && isFailureOfStore(exit, status, history, engine), history,
+                        ruling, logs);
             }
         }
         return excuses;
@@ -100,18 +101,21 @@ public final class UnloggedExits {
 
     /** A failing status is a crash in any language, unless something other than a bug can be behind it. */
     private static boolean isFailureOfStore(NodeExit exit, int status, History history, ExcuseEngine engine) {
-        if (NO_FAILURE.contains(status) || OF_MACHINE.matcher(exit.logged()).find()
-                || exit.index() > history.phaseIndex("done").orElse(Long.MAX_VALUE)
-                || history.notes(F.HARNESS_FAILURE).stream().anyMatch(note -> note.index() < exit.index())
-                || EmptiedNodes.of(history).getOrDefault(exit.node(), Long.MAX_VALUE) < exit.nanos()) {
-            return false;
-        }
+        if (NO_FAILURE.contains(status) || hasOutsideCause(exit, history)) return false;
         // On another host, the status may be that of ssh or kubectl.
         return ExcuseEngine.isUncaught(exit)
                 || !(EventIndex.of(history).header().remote() || engine.mayHaveGivenUp(exit));
     }
 
-    private static void report(NodeExit exit, int status, boolean isFailureOfStore, Ruling ruling,
+    /** Returns whether the machine or Minos is known to be behind the exit. */
+    private static boolean hasOutsideCause(NodeExit exit, History history) {
+        return OF_MACHINE.matcher(exit.logged()).find()
+                || exit.index() > history.phaseIndex("done").orElse(Long.MAX_VALUE)
+                || history.notes(F.HARNESS_FAILURE).stream().anyMatch(note -> note.index() < exit.index())
+                || EmptiedNodes.of(history).getOrDefault(exit.node(), Long.MAX_VALUE) < exit.nanos();
+    }
+
+    private static void report(NodeExit exit, int status, boolean isFailureOfStore, History history, Ruling ruling,
             Function<String, ? extends NodeLog> logs) {
         String cause = ", under no fault that can end it";
         String logged = exit.logged();
@@ -122,8 +126,10 @@ public final class UnloggedExits {
         } else if (isFailureOfStore) {
             Anomaly crash = crash(exit, summary(exit, status, cause), List.of());
             ruling.anomaly(logs.apply(exit.node()).addTo(crash, exit, logged));
-        } else {
+        } else if (hasOutsideCause(exit, history)) {
             ruling.doubt(summary(exit, status, cause));
+        } else {
+            ruling.suspect(summary(exit, status, cause));
         }
     }
 

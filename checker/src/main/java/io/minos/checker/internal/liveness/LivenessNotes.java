@@ -14,6 +14,8 @@ public final class LivenessNotes {
     public static final String MAJORITY = "majority";
     /** A member has run for long without catching up. */
     public static final String STUCK_MEMBER = "stuck-member";
+    /** How short of processor time the machine was during an outage. */
+    public static final String PROCESSORS = "processors";
     public static final String STACK_DUMP = "stack-dump";
     public static final String RESOURCES = "resources";
 

@@ -34,9 +34,27 @@ final class MajorityProgress {
         return outcome;
     }
 
-    private static String judge(History history, Event note, List<String> nodes, Ruling ruling) {
-        long end = history.notes().stream().filter(later -> later.index() > note.index() && ENDS.contains(later.f()))
+    /** Returns whether a bare majority with this node in it has acknowledged a write since that time. */
+    static boolean neededForWrite(History history, String node, long sinceNanos) {
+        int bare = EventIndex.of(history).header().nodes().size() / 2 + 1;
+        for (Event note : history.notes(LivenessNotes.MAJORITY)) {
+            List<String> nodes = LivenessNotes.texts(LivenessNotes.value(note).path("nodes"));
+            long end = endIndex(history, note);
+            if (note.timeNanos() >= sinceNanos && nodes.size() == bare && nodes.contains(node) && history.operations()
+                    .stream().anyMatch(one -> one.index() > note.index() && one.completed() < end && one.didChange())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static long endIndex(History history, Event note) {
+        return history.notes().stream().filter(later -> later.index() > note.index() && ENDS.contains(later.f()))
                 .mapToLong(Event::index).findFirst().orElse(Long.MAX_VALUE);
+    }
+
+    private static String judge(History history, Event note, List<String> nodes, Ruling ruling) {
+        long end = endIndex(history, note);
         String names = String.join(", ", nodes);
         // Without that node they are no majority, and the check of the logs judges its exit.
         if (EventIndex.of(history).exits().stream().anyMatch(exit -> exit.isUnexpected()
@@ -56,7 +74,7 @@ final class MajorityProgress {
                 String what = node + (reads ? " answered no read" : " accepted no write") + " for " + length.toSeconds()
                         + " s, although " + names + " were healed and are a majority";
                 if (length.compareTo(RecoveryCheck.BOUND) < 0) {
-                    ruling.doubt(what + ", which is too short to call it permanent");
+                    ruling.suspect(what + ", which is too short to call it permanent");
                     continue;
                 }
                 ruling.anomaly(new Anomaly(STUCK_MAJORITY, what + " (last error: " + last.errorInWords() + ").", null,

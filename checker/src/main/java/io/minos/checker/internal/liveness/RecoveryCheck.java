@@ -39,9 +39,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks that the cluster comes back: once every fault is healed, every node accepts writes and answers reads again. Only an
- * outage that lasts until the final reads is a violation; limits on passing outages belong to {@link AvailabilityCheck}.
- * The exceptions are {@link PartialOutages}, {@link StuckSessions} and {@link MajorityProgress}, with other proof.
+ * Checks that the cluster comes back: once every fault is healed, every node accepts writes and answers reads again. This
+ * class judges the outages that last until the final reads, and {@link UnseenRecoveries} all others. Tighter limits belong
+ * to {@link AvailabilityCheck}. {@link PartialOutages}, {@link StuckSessions} and {@link MajorityProgress} have other proof.
  */
 public final class RecoveryCheck implements Check {
     public static final String NAME = "recovery";
@@ -176,13 +176,17 @@ public final class RecoveryCheck implements Check {
             new PartialOutages(history).check(events.header().nodes(), ruling);
             StuckSessions.check(history, ruling);
         }
+        if (!ruling.hasAnomalies() && RunOrigin.of(history) == RunOrigin.RUN && EmptiedNodes.of(history).isEmpty()) {
+            new UnseenRecoveries(history, ruling).check();
+        }
         if (EmptiedNodes.of(history).keySet().stream().anyMatch(node -> since.stream()
                 .noneMatch(one -> one.ok() && node.equals(one.node()) && Service.WRITES.includes(one)))) {
             unhealed.ifPresent(ruling::doubt);
         }
         if (since.isEmpty()) ruling.doubt(unhealed.orElse("no request was sent " + when));
+        List<String> unshown = CatchUpEvidence.unshownNodes(history);
         return ruling.result((healed == 0 ? passWithoutFaults(events) : "the cluster served again " + when)
-                + majorities);
+                + majorities + (unshown.isEmpty() ? "" : "; " + CatchUpEvidence.words(unshown)));
     }
 
     /** Returns why the cluster may be right not to serve. */
@@ -258,7 +262,7 @@ public final class RecoveryCheck implements Check {
     }
 
     /** A workload with a single object is probed on that object. */
-    private static boolean isProbe(Operation request) {
+    static boolean isProbe(Operation request) {
         return request.action().firstKey().startsWith(Anomaly.PROBE_PREFIX)
                 || (request.action() instanceof CustomAction custom && custom.key().equals(custom.workload() + "/0"));
     }

@@ -304,7 +304,7 @@ public final class NodeLogs implements Check {
                 return;
             }
             if (decision.excuse().isPresent()) excused.add(decision.excuse().get());
-            else ruling.doubt(node + " logged \"" + shown.strip() + "\", and " + decision.why());
+            else ruling.suspect(node + " logged \"" + shown.strip() + "\", and " + decision.why());
             isUndecided |= decision.excuse().isEmpty();
             decision.nanos().ifPresent(excusedNanos::add);
             crash = new Crash(line);

@@ -107,16 +107,17 @@ record CutRun(Path run, Path copy) {
         }
     }
 
-    /** Returns the judgement of the copy, if it has a violation that the baseline does not accept. */
+    /** Returns the judgement of the copy, if it has a violation that the baseline does not accept, or a suspicion. */
     private Optional<Judgement> violation(Scenario scenario, Baseline baseline) throws IOException {
         if (copy.resolve(Reports.HISTORY).toFile().length() == 0) return Optional.empty();
         History history = HistoryReader.read(copy.resolve(Reports.HISTORY));
         Judgement judgement = new Judge(Runnable::run, TIME_PER_CHECK).withWorkloads(scenario.definitions())
                 .judgeRun(history, UnfinishedHistory.context(history, RunLogs.in(copy)));
-        return Optional.of(baseline.recordIn(judgement)).filter(one -> baseline.verdict(one) == Verdict.INVALID);
+        return Optional.of(baseline.recordIn(judgement))
+                .filter(one -> baseline.verdict(one) == Verdict.INVALID || !one.toConfirm().isEmpty());
     }
 
-    /** Puts the copy in the place of all that the stopped run has left, and reports it if it has a violation. */
+    /** Puts the copy in the place of all that the stopped run has left, and reports it if it has a judgement. */
     private void replaceRun(Optional<Judgement> violation) throws IOException {
         for (Path entry : FileTrees.entries(run)) {
             if (!entry.equals(copy) && !entry.endsWith(HuntDirectory.SCENARIO)) {

@@ -430,7 +430,8 @@ public final class Hunt implements AutoCloseable {
             if (failure != null) {
                 HuntSteps.writeFailure(failure, directory.place(run.seed));
             } else if (run.late && directory.judgement(run.seed)
-                    .map(judged -> !judged.failed() && baseline.verdict(judged) == Verdict.UNKNOWN).orElse(run.cut)) {
+                    .map(judged -> !judged.failed() && judged.toConfirm().isEmpty()
+                            && baseline.verdict(judged) == Verdict.UNKNOWN).orElse(run.cut)) {
                 directory.drop(run.seed, sinceMark());
                 console.accept("The time ran out before seed " + run.seed + " had a verdict, so it does not count.");
                 continue;

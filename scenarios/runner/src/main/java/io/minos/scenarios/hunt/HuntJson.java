@@ -12,6 +12,7 @@ import io.minos.reports.FileProblem;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.TriageJson;
 import io.minos.scenarios.draw.Feature;
+import io.minos.scenarios.suite.CampaignDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,6 +80,8 @@ final class HuntJson {
         hunt.knownBugs().forEach((bug, runs) -> known.addObject().putPOJO("bug", bug).putPOJO("runs", paths(runs)));
         ObjectNode unknown = json.putObject("unknown");
         hunt.unknownByCause().forEach((cause, runs) -> unknown.putPOJO(cause, paths(runs)));
+        ObjectNode toConfirm = json.putObject("toConfirm");
+        hunt.toConfirm().forEach(run -> toConfirm.putPOJO(CampaignDirectory.RUNS + "/" + run.name(), run.toConfirm()));
         json.putPOJO("excused", paths(hunt.excused()));
         coverage(json, hunt.coverage());
         return json.putPOJO("subject", hunt.subject());

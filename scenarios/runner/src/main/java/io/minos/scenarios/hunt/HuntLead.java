@@ -10,6 +10,7 @@ import io.minos.reports.plot.Units;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.shrink.ShrinkResult;
 import io.minos.scenarios.suite.CampaignDirectory;
+import io.minos.scenarios.suite.CampaignRun;
 import io.minos.scenarios.suite.Ending;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ record HuntLead(HuntState hunt, Path directory, boolean running, String command,
         List<Point> points = new ArrayList<>();
         hunt.fresh().forEach(finding -> points.add(point("New", finding, false)));
         hunt.known().forEach(finding -> points.add(point("Known", finding, hunt.triage().baseline().given())));
+        hunt.toConfirm().forEach(run -> points.add(pointToConfirm(run)));
         if (!running) {
             obstacle().forEach(points::add);
             if (hunt.fresh().isEmpty() && hunt.campaign().outcome() != Ending.FAILED && !command.isEmpty()) {
@@ -77,13 +79,24 @@ record HuntLead(HuntState hunt, Path directory, boolean running, String command,
         }
         List<String> tried = hunt.directories(finding).stream().map(name -> HuntDirectory.FINDINGS + "/" + name)
                 .toList();
-        String jars = classPath.isEmpty() ? "" : " --classpath " + RunFacts.quoted(classPath);
+        String jars = classPathOption();
         return tried.stream().filter(this::recurred).findFirst()
                 .map(shrunk -> new Point(label, sentence, report, "It is shrunk. Save it as a regression test",
                         Launcher.command("regression ") + path(shrunk) + " ci/regressions" + jars))
                 .orElseGet(() -> new Point(label, sentence, report,
                         tried.isEmpty() ? "Shrink it" : "The hunt could not repeat it. Shrink it for longer",
                         Launcher.command("shrink ") + path(finding.firstRun().path()) + " --finding " + id + jars));
+    }
+
+    private Point pointToConfirm(CampaignRun run) {
+        String place = CampaignDirectory.RUNS + "/" + run.name() + "/";
+        return new Point("To confirm: seed " + run.seed(), String.join("; ", run.toConfirm()) + ".", place + Reports.HTML,
+                "Read the logs, and run it again", Launcher.command("run ") + path(place + HuntDirectory.SCENARIO)
+                        + " --seed " + run.seed() + classPathOption());
+    }
+
+    private String classPathOption() {
+        return classPath.isEmpty() ? "" : " --classpath " + RunFacts.quoted(classPath);
     }
 
     /** A finding that never recurred makes no regression test. */
@@ -99,6 +112,7 @@ record HuntLead(HuntState hunt, Path directory, boolean running, String command,
     /** Returns the commonest reason why runs had no verdict, if such runs decide the exit code. */
     private Stream<Point> obstacle() {
         Ending outcome = hunt.campaign().outcome();
+        if (outcome == Ending.UNKNOWN && !hunt.toConfirm().isEmpty()) return Stream.empty();
         Stream<List<HuntedRun>> groups = outcome == Ending.UNKNOWN ? hunt.unknownByCause().values().stream()
                 : Stream.of(hunt.runs(Ending.FAILED)).filter(runs -> outcome == Ending.FAILED && !runs.isEmpty());
         return groups.max(Comparator.comparingInt(List::size)).stream().map(runs -> new Point(

@@ -3,6 +3,7 @@ package io.minos.scenarios.hunt;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.reports.internal.finding.Triage;
+import io.minos.scenarios.suite.CampaignRun;
 import io.minos.scenarios.suite.CampaignState;
 import io.minos.scenarios.suite.Ending;
 import io.minos.scenarios.suite.internal.UntestedFaults;
@@ -103,6 +104,11 @@ record HuntState(HuntSubject subject, long firstSeed, CampaignState campaign, Li
     Map<String, List<HuntedRun>> unknownByCause() {
         return grouped(runs.stream().filter(run -> run.outcome() == Ending.UNKNOWN).toList(),
                 run -> List.of(run.cause()));
+    }
+
+    /** Returns the runs with an exit or a hang that may be a bug. */
+    List<CampaignRun> toConfirm() {
+        return campaign.runs().stream().filter(run -> !run.toConfirm().isEmpty()).toList();
     }
 
     FeatureCoverage coverage() {

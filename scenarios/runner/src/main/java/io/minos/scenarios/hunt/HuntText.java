@@ -199,7 +199,9 @@ final class HuntText {
             case MISSING -> "No run showed a violation, but the hunt lacks " + (hunt.runs(Ending.MISSING).isEmpty()
                     ? Units.count(hunt.campaign().missingShards().size(), "shard") + "."
                     : "the result of " + hunt.runs(Ending.MISSING).size() + " of its " + runs + ".");
-            case UNKNOWN, ELSEWHERE -> valid == 0 ? "No run came to a verdict, so nothing was shown."
+            case UNKNOWN, ELSEWHERE -> !hunt.toConfirm().isEmpty() ? "No run proved a violation, but "
+                    + hunt.toConfirm().size() + " of " + runs + " had an exit or a hang that may be a bug."
+                    : valid == 0 ? "No run came to a verdict, so nothing was shown."
                     : "No run showed a violation, but " + hunt.runs(Ending.UNKNOWN).size() + " of " + runs
                             + " had no verdict, which is more than a fifth.";
             case VALID -> "No violation was found in " + Units.count(valid, "checked run")

@@ -20,9 +20,10 @@ import java.util.Optional;
  * @param reason why the run is no pass
  * @param weakerGuarantees how the store's guarantees fall short of the strongest ones; empty if they do not
  * @param excused whether it has violations or lost writes that these guarantees allow
+ * @param needsConfirmation whether it has an exit or a hang that may be a bug
  */
 record HuntedRun(long seed, Ending ending, Ending outcome, String cause, String reason, Triage triage,
-        RunFeatures features, String weakerGuarantees, boolean excused) {
+        RunFeatures features, String weakerGuarantees, boolean excused, boolean needsConfirmation) {
 
     static HuntedRun judged(CampaignRun run, Triage triage, Judgement judgement, RunFeatures features) {
         Optional<CheckResult> undecided = judgement.checks().stream()
@@ -32,12 +33,13 @@ record HuntedRun(long seed, Ending ending, Ending outcome, String cause, String 
                 undecided.filter(check -> !judgement.failed()).map(CheckResult::reason)
                         .orElse(run.doubt().isEmpty() ? judgement.reason() : run.doubt()), triage, features,
                 String.valueOf(judgement.run().getOrDefault(Judge.WEAKER_PROMISES, "")),
-                judgement.run().containsKey(Judge.EXCUSED_VIOLATIONS) || !judgement.checksWithLostWrites().isEmpty());
+                judgement.run().containsKey(Judge.EXCUSED_VIOLATIONS) || !judgement.checksWithLostWrites().isEmpty(),
+                !judgement.toConfirm().isEmpty());
     }
 
     /** Returns a run that has no judgement. The campaign still knows the violations of one that was deleted. */
     static HuntedRun unjudged(CampaignRun run, Triage triage, String reason, RunFeatures features) {
-        return new HuntedRun(run.seed(), run.ending(), run.outcome(), "", reason, triage, features, "", false);
+        return new HuntedRun(run.seed(), run.ending(), run.outcome(), "", reason, triage, features, "", false, false);
     }
 
     String name() {

@@ -27,7 +27,7 @@ final class RunPruning {
 
     /** @param others the hunt's other runs */
     static void prune(Path directory, HuntedRun run, List<HuntedRun> others, boolean keepHistory) throws IOException {
-        if (!keepHistory && !isExample(run, others)) {
+        if (!keepHistory && !run.needsConfirmation() && !isExample(run, others)) {
             FileTrees.delete(directory.resolve(NODES));
             FileTrees.delete(directory.resolve(TestCommandsWorkload.KIND));
             Files.deleteIfExists(directory.resolve(Reports.HISTORY));

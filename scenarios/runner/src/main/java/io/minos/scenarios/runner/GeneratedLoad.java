@@ -194,7 +194,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
     @Override
     public boolean endRound(LeakRounds rounds) throws InterruptedException {
         recovery.helpOut();
-        if (!recovery.awaitService(system.nodes(), RecoveryCheck.BOUND.dividedBy(2))) {
+        if (!recovery.awaitService(system.nodes(), RecoveryCheck.BOUND)) {
             return false;
         }
         clients().hangUp();

@@ -1,6 +1,7 @@
 package io.minos.scenarios.runner;
 
 import io.minos.checker.history.Event;
+import io.minos.checker.internal.plan.PlannedLoad;
 import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.nemesis.fault.FaultJournal;
 import io.minos.nemesis.fault.FaultSpec;
@@ -12,12 +13,16 @@ import io.minos.scenarios.runner.internal.episode.EpisodeClients;
 import io.minos.scenarios.runner.internal.episode.EpisodeSeries;
 import io.minos.scenarios.runner.internal.episode.EpisodeStage;
 import io.minos.scenarios.runner.internal.schedule.FaultSchedule;
+import io.minos.scenarios.runner.internal.schedule.PlannedInjections;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
 import io.minos.scenarios.runner.internal.schedule.ScheduleEvents;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.internal.Episode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,6 +53,7 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
         if (scenario.experiment().isBounded()) heal.faults().keepTo(scenario.experiment().nodesMax());
         load.connect(random);
         List<FaultSpec> specs = new ArrayList<>(scenario.faults());
+        recordPlan(run, scenario.episodes(), specs);
         Optional<Result> early = scenario.episodes().isEmpty() ? Optional.empty()
                 : playEpisodes(run, load, heal, new SplittableRandom(random.nextLong()), specs);
         if (early.isPresent()) return early.get();
@@ -60,9 +66,19 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
                 break;
             }
             run.phases.enter(Phase.LOAD);
-            result = playRound(run, load, heal, leaks.get().repeated(scenario.faults()));
+            List<FaultSpec> repeated = leaks.get().repeated(scenario.faults());
+            recordPlan(run, List.of(), repeated);
+            result = playRound(run, load, heal, repeated);
         }
         return result;
+    }
+
+    private void recordPlan(RunContext run, List<Episode> episodes, List<FaultSpec> timed) {
+        Map<String, Long> injections = new HashMap<>(PlannedInjections.of(timed, scenario.duration()));
+        episodes.forEach(episode -> episode.faults()
+                .forEach(fault -> injections.merge(fault.kind().text(), (long) episode.repeat(), Long::sum)));
+        new PlannedLoad(episodes.stream().mapToLong(Episode::repeat).sum(), injections, scenario.duration().toMillis())
+                .recordIn(run.recorder);
     }
 
     /**

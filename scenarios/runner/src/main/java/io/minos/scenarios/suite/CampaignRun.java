@@ -5,6 +5,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Headline;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.Violation;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +22,11 @@ import org.jspecify.annotations.Nullable;
  * @param skippedFaults the kinds of its scenario's faults that the target cannot have, separated by commas
  * @param countsAs how it ends without its findings, if the baseline accepts them all; otherwise null
  * @param doubt why such a run is still no pass
+ * @param toConfirm its exits and hangs that may be bugs
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record CampaignRun(String name, String scenario, String target, long seed, int shard, Ending ending, String sentence, String started, long loadMillis, List<String> fingerprints,
-        String skippedFaults, @Nullable Ending countsAs, String doubt) {
+        String skippedFaults, @Nullable Ending countsAs, String doubt, List<String> toConfirm) {
     private static final String NOT_YET = "It has not been run, or its record is lost.";
 
     public CampaignRun {
@@ -33,6 +35,15 @@ public record CampaignRun(String name, String scenario, String target, long seed
         fingerprints = fingerprints == null ? List.of() : List.copyOf(fingerprints);
         skippedFaults = given(skippedFaults);
         doubt = given(doubt);
+        toConfirm = toConfirm == null ? List.of() : List.copyOf(toConfirm);
+    }
+
+    /** Creates a run that has nothing to confirm. */
+    public CampaignRun(String name, String scenario, String target, long seed, int shard, Ending ending,
+            String sentence, String started, long loadMillis, List<String> fingerprints, String skippedFaults,
+            @Nullable Ending countsAs, String doubt) {
+        this(name, scenario, target, seed, shard, ending, sentence, started, loadMillis, fingerprints, skippedFaults,
+                countsAs, doubt, List.of());
     }
 
     /** Creates a run that no baseline accepts. */
@@ -67,9 +78,10 @@ public record CampaignRun(String name, String scenario, String target, long seed
 
     CampaignRun judged(Judgement judgement) {
         List<String> broken = Violation.of(judgement).stream().map(violation -> violation.fingerprint().toString()).toList();
-        long millis = judgement.run().get("durationMillis") instanceof Number number ? number.longValue() : 0;
+        long millis = new Provenance(judgement.run()).duration().orElse(Duration.ZERO).toMillis();
         return new CampaignRun(name, scenario, target, seed, shard, Ending.of(judgement), Headline.of(judgement).sentence(),
-                String.valueOf(judgement.run().getOrDefault("started", "")), millis, broken, new Provenance(judgement.run()).skippedFaults());
+                String.valueOf(judgement.run().getOrDefault("started", "")), millis, broken, new Provenance(judgement.run()).skippedFaults(),
+                null, "", judgement.toConfirm());
     }
 
     /** Returns the ending that counts for the exit code. */
@@ -84,7 +96,7 @@ public record CampaignRun(String name, String scenario, String target, long seed
 
     CampaignRun countedAs(@Nullable Ending other, String why) {
         return new CampaignRun(name, scenario, target, seed, shard, ending, sentence, started, loadMillis, fingerprints,
-                skippedFaults, other, why);
+                skippedFaults, other, why, toConfirm);
     }
 
     /** Without a judgement. */
@@ -94,7 +106,8 @@ public record CampaignRun(String name, String scenario, String target, long seed
 
     /** Returns the same record, as the only shard of a merged campaign has it. */
     CampaignRun merged() {
-        return new CampaignRun(name, scenario, target, seed, Shard.WHOLE.index(), ending, sentence, started, loadMillis, fingerprints, skippedFaults);
+        return new CampaignRun(name, scenario, target, seed, Shard.WHOLE.index(), ending, sentence, started, loadMillis, fingerprints, skippedFaults,
+                null, "", toConfirm);
     }
 
     /** The same run, planned for another shard. */

@@ -85,7 +85,10 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
         return formatVersion == HUNT_FORMAT_VERSION;
     }
 
-    /** The worst of its runs. A hunt tolerates a few UNKNOWN ones, since some drawn runs test too little. */
+    /**
+     * The worst of its runs. A hunt tolerates a few UNKNOWN ones, since some drawn runs test too little,
+     * but none with an exit or a hang that may be a bug.
+     */
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public Ending ending() {
         return worst(runs.stream().map(CampaignRun::ending).toList());
@@ -99,7 +102,7 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
     private Ending worst(List<Ending> endings) {
         Ending worst = Stream.concat(endings.stream(), missingShards().stream().map(any -> Ending.MISSING))
                 .max(Comparator.naturalOrder()).orElse(isHunt() ? Ending.UNKNOWN : Ending.ELSEWHERE);
-        boolean fewAreUnknown = isHunt() && !runs.isEmpty()
+        boolean fewAreUnknown = isHunt() && !runs.isEmpty() && runs.stream().allMatch(run -> run.toConfirm().isEmpty())
                 && Collections.frequency(endings, Ending.UNKNOWN) * HUNT_RUNS_PER_UNKNOWN <= runs.size();
         return worst == Ending.UNKNOWN && fewAreUnknown ? Ending.VALID : worst;
     }

@@ -38,10 +38,10 @@ record RetriedRun(RunSeries.Part run, int retries) implements RunSeries.Decorato
         }
     }
 
-    /** A node's unexplained exit may be a rare crash, which a retry would hide. */
+    /** An unexplained exit or outage may be a rare bug, which a retry would hide. */
     private static boolean deservesRetry(Judgement judgement) {
         int exitCode = Baseline.recordedIn(judgement).exitCode(judgement);
-        return exitCode == Verdict.UNKNOWN.exitCode() && judgement.checks().stream()
+        return exitCode == Verdict.UNKNOWN.exitCode() && judgement.toConfirm().isEmpty() && judgement.checks().stream()
                 .noneMatch(check -> check.check().equals(NodeLogs.NAME) && check.verdict() == Verdict.UNKNOWN);
     }
 }

@@ -45,6 +45,7 @@ public final class HangMonitor implements AutoCloseable {
     private static final String DIRECTORY = "stacks";
     /** This is less than any check allows, since the next fault may end the hang. */
     private static final Duration SUSPECT_AFTER = Duration.ofSeconds(2);
+    private static final Duration SAMPLE_AFTER = Duration.ofSeconds(1);
     private static final int EARLY_DUMPS_PER_NODE = 2;
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(10);
     /** A member that keeps up is only behind by what is in flight. */
@@ -59,6 +60,8 @@ public final class HangMonitor implements AutoCloseable {
     private final Diagnostics profile;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(Daemons.named("stack-dumps"));
     private final Map<String, Integer> dumps = new ConcurrentHashMap<>();
+    private final ProcessorPressure pressure = new ProcessorPressure(Path.of("/proc"));
+    private final ExecutorService samples = Executors.newSingleThreadExecutor(Daemons.named("processor-samples"));
     private volatile @Nullable String reasonAtEnd;
     // The recorder's lock guards the remaining fields, since it is held while an event is observed.
     private final EventIndex events = new EventIndex();
@@ -66,6 +69,7 @@ public final class HangMonitor implements AutoCloseable {
     private final Map<String, Integer> earlyDumps = new HashMap<>();
     private final Set<String> suspects = new HashSet<>();
     private long successNanos;
+    private long sampledNanos;
     private boolean hasFault;
     private boolean closed;
 
@@ -109,6 +113,9 @@ public final class HangMonitor implements AutoCloseable {
             suspects.clear();
         } else if (node != null && !hasFault && event.type() != Event.Type.INVOKE) {
             var requests = new Requests(node, event.f());
+            if (event.type() != Event.Type.OK && event.timeNanos() - sampledNanos > SAMPLE_AFTER.toNanos()) {
+                sampleProcessors(event.timeNanos());
+            }
             if (!ServiceErrors.isOutage(event.error())) {
                 // A node answers these by itself, so they do not show that the others of their name work.
                 if (!failingSinceNanos.isEmpty() && !isSerializable(event)) failingSinceNanos.remove(requests);
@@ -119,6 +126,14 @@ public final class HangMonitor implements AutoCloseable {
                 if (successNanos - since > SUSPECT_AFTER.toNanos()) suspect(requests);
             }
         }
+    }
+
+    /** The judge needs to know whether an outage may be due to this machine. */
+    private void sampleProcessors(long nanos) {
+        sampledNanos = nanos;
+        if (samples.isShutdown()) return;
+        samples.execute(() -> pressure.atFailure(recorder.timeNanos())
+                .ifPresent(sample -> record(LivenessNotes.PROCESSORS, sample)));
     }
 
     private static boolean isSerializable(Event event) {
@@ -199,6 +214,7 @@ public final class HangMonitor implements AutoCloseable {
     public void close() {
         synchronized (recorder) {
             thread.shutdownNow();
+            samples.shutdown();
         }
         Waits.unlessInterrupted(() -> thread.awaitTermination(CLOSE_WITHIN.toSeconds(), TimeUnit.SECONDS));
         synchronized (recorder) {

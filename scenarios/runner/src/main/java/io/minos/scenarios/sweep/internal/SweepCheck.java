@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What a sweep adds to the result of the run that stands for it. The run's history does not show any of it. */
@@ -63,8 +64,15 @@ public final class SweepCheck {
     }
 
     static Judgement add(Judgement run, Verdict verdict, String reason, int states) {
+        return add(run, verdict, reason, states, List.of());
+    }
+
+    /** @param toConfirm the exits and hangs of its states that may be bugs */
+    static Judgement add(Judgement run, Verdict verdict, String reason, int states, List<String> toConfirm) {
+        Map<String, Object> facts = new TreeMap<>(Map.of("states", states));
+        if (!toConfirm.isEmpty()) facts.put(CheckResult.TO_CONFIRM, List.copyOf(toConfirm));
         return add(run, new CheckResult(NAME, "The cluster recovers from every state that a crash can leave.", verdict,
-                reason, List.of(), 0, Map.of("states", states), 0));
+                reason, List.of(), 0, facts, 0));
     }
 
     private static Judgement add(Judgement run, CheckResult sweep) {

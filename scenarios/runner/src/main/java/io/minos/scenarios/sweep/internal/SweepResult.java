@@ -57,6 +57,7 @@ final class SweepResult {
     private final int points;
     private final List<String> notes;
     private final List<String> doubts;
+    private final List<String> toConfirm = new ArrayList<>();
     private final List<State> states = new ArrayList<>();
     private final Baseline baseline;
     private final Map<String, List<RunFinding>> findings = new LinkedHashMap<>();
@@ -128,6 +129,11 @@ final class SweepResult {
             reason = objections.get(0).check() + ": " + objections.get(0).reason();
             undecidedBy = Optional.of(objections.get(0).check());
         }
+        if (inexact.isEmpty() && !judgement.toConfirm().isEmpty()) {
+            toConfirm.add("in crash " + name + " (" + crash.fault() + " " + crash.moment() + "), "
+                    + judgement.toConfirm().get(0));
+            kept |= toConfirm.size() <= KEPT_PER_FINDING;
+        }
         if (undecidedBy.isPresent()) {
             List<Integer> alike = undecided.computeIfAbsent(undecidedBy.get(), check -> new ArrayList<>());
             alike.add(size() + 1);
@@ -192,7 +198,8 @@ final class SweepResult {
     }
 
     private boolean isInDoubt() {
-        return states.isEmpty() || !doubts.isEmpty() || undecidedCount() * UNKNOWN_ONE_IN > size();
+        return states.isEmpty() || !doubts.isEmpty() || !toConfirm.isEmpty()
+                || undecidedCount() * UNKNOWN_ONE_IN > size();
     }
 
     String sentence() {
@@ -203,6 +210,7 @@ final class SweepResult {
                 Quantity.of(size(), "crash state"), states.stream().map(State::point).distinct().count(),
                 Quantity.of(points, "point"), seconds,
                 undecided.isEmpty() ? "" : " " + undecidedCount() + " stayed undecided.")
+                + (toConfirm.isEmpty() ? "" : " An exit or a hang may be a bug: " + toConfirm.get(0) + ".")
                 + (allowsLosses ? LOSSES_ALLOWED : "") + doubts.stream().map(" "::concat).collect(Collectors.joining());
     }
 
@@ -212,12 +220,12 @@ final class SweepResult {
      */
     Judgement addedTo(Judgement run) {
         if (findings.isEmpty()) {
-            return SweepCheck.add(run, verdict(), sentence(), size());
+            return SweepCheck.add(run, verdict(), sentence(), size(), toConfirm);
         }
         boolean showsAll = baseline.given() || triage().all().size() == RunFindings.of(run).size();
         return showsAll && !hasNewFinding() && !isInDoubt() ? run : SweepCheck.add(run, Verdict.UNKNOWN,
                 (hasNewFinding() ? "The sweep ended at this state. " : "This is one state of a sweep. ") + sentence(),
-                size());
+                size(), toConfirm);
     }
 
     List<String> lines(Path directory) {

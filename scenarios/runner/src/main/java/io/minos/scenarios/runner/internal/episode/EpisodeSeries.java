@@ -1,5 +1,6 @@
 package io.minos.scenarios.runner.internal.episode;
 
+import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.internal.Deadline;
@@ -23,7 +24,6 @@ import java.util.random.RandomGenerator;
  * when the cluster does not recover from an episode, and leaves the cluster as it is for the run's recovery phase.
  */
 public final class EpisodeSeries implements RunningFaults {
-    private static final Duration RECOVERED_WITHIN = Duration.ofSeconds(30);
     /** The load first gives the store something to lose. A store that cannot be probed also gets this to recover. */
     private static final Duration LEAD = Duration.ofSeconds(1);
     /** A cluster that a burst has overloaded would never work off its queues under the full load. */
@@ -94,7 +94,7 @@ public final class EpisodeSeries implements RunningFaults {
             stage.clients().pace(OptionalDouble.of(EASED_RATE));
             // Only the run's recovery phase starts a node that has died by itself.
             BooleanSupplier hasDeadNode = () -> stage.cluster().nodes().stream().anyMatch(stage.cluster()::isCrashed);
-            recovered = play.until(RECOVERED_WITHIN.minus(EASED_AFTER), PROBE_MILLIS,
+            recovered = play.until(RecoveryCheck.BOUND, PROBE_MILLIS,
                     () -> hasDeadNode.getAsBoolean() || serves.getAsBoolean()) && !hasDeadNode.getAsBoolean();
             stage.clients().pace(OptionalDouble.empty());
         }

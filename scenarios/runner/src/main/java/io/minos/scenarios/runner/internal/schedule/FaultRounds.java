@@ -30,8 +30,6 @@ import java.util.stream.Stream;
 final class FaultRounds {
     /** A leader comes back within seconds; a node that is dead until the end of the load does not, and the others must have their turn. */
     private static final long WAITED_FOR_MAX_NANOS = Duration.ofSeconds(30).toNanos();
-    /** An optional fault prolongs the load no more than this. The final phase then goes on waiting for the recovery. */
-    private static final Duration OPTIONAL_RECOVERY_MAX = Duration.ofSeconds(30);
 
     private record InForce(Faults.Injected fault, long healAtNanos, FaultSpec spec) {
         InForce healedEarlier(long nanos) {
@@ -233,15 +231,11 @@ final class FaultRounds {
 
     /** Whether every fault has had its turn, or else all the time that the scenario gives it. */
     boolean areThrough() {
-        if (awaitingRecovery.filter(this::hasWaitedEnough).isPresent()) {
+        if (awaitsRecovery() && recoveryNanos >= RecoveryCheck.BOUND.toNanos()) {
             return true;
         }
         boolean waits = awaitingRecovery.filter(spec -> spec.trigger().repetition().isEmpty()).isPresent();
         return clock.read().nanos() >= loadNanos || !waits && plan.allHadTheirTurn() && inForce.stream().allMatch(InForce::repeats);
-    }
-
-    private boolean hasWaitedEnough(FaultSpec spec) {
-        return recoveryNanos >= (spec.optional() ? OPTIONAL_RECOVERY_MAX : RecoveryCheck.BOUND).toNanos();
     }
 
     List<FaultSpec> neverInjected() {
