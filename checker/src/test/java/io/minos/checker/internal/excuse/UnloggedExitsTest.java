@@ -72,6 +72,22 @@ class UnloggedExitsTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = ';', textBlock = """
+            true;  partition n2, unexpected 1; cannot recover
+            true;  unexpected 0;               cannot recover
+            true;  disk-full n1, unexpected 1; cannot recover
+            false; unexpected 1;               bind: address already in use
+            """)
+    void an_undecided_exit_is_to_be_confirmed_unless_the_machine_caused_it(boolean listed, String happened, String error) {
+        run.putArray("nodes").add("n1").add("n2");
+        lastError = error;
+        CheckResult result = check(happened);
+
+        assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(result.facts().containsKey(CheckResult.TO_CONFIRM)).isEqualTo(listed);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = ';', textBlock = """
             VALID;   kill b1, kill n1, wanted 137, started, unexpected 1
             VALID;   partition b1, kill n1, wanted 137, started, unexpected 1
             VALID;   partition n1, kill n1, wanted 137, started, unexpected 1

@@ -16,6 +16,7 @@ import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.internal.assertion.AssertionCoverage;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.internal.finding.Baseline;
@@ -29,6 +30,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -311,6 +313,47 @@ class HuntTest extends HuntFixture {
         assertThat(hunt(runs(5))).isZero();
         assertThat(out.resolve("junit.xml")).content().contains("errors=\"0\"", "<skipped");
         assertThat(json().at("/unknown/watch/0").asText()).isEqualTo("runs/hunt-1");
+    }
+
+    @ParameterizedTest(name = "run {0}")
+    @CsvSource({"1", "6"})
+    void a_hunt_is_no_pass_beside_an_exit_to_confirm_even_in_its_last_run(long suspect) throws Exception {
+        runner.behaviours.put(suspect, (run, seed) -> FakeHuntRunner.judge(run, seed, Verdict.UNKNOWN, List.of(), Map.of(),
+                Map.of(CheckResult.TO_CONFIRM, List.of("n1 exited with status 1"))));
+
+        assertThat(hunt(minutes(2, 0))).isEqualTo(2);
+        assertThat(hunt(minutes(2, 0))).as("resumed").isEqualTo(2);
+
+        assertThat(printed()).contains("To confirm: seed " + suspect + ". n1 exited with status 1.",
+                "1 of 6 runs had an exit or a hang that may be a bug", "hunt-" + suspect + "/scenario.yaml --seed");
+        assertThat(json().path("toConfirm").path("runs/hunt-" + suspect)).hasSize(1);
+        assertThat(out.resolve("hunt.html")).content().contains("To confirm");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, 2", "5, 0"})
+    void a_run_that_is_cut_off_counts_only_if_it_may_have_hung(int outageSeconds, int exitCode) throws Exception {
+        runner.behaviours.put(2L, (run, seed) -> {
+            writeOutage(run, outageSeconds);
+            runner.nanos.addAndGet(Duration.ofSeconds(30).toNanos());
+            new CountDownLatch(1).await();
+        });
+
+        assertThat(hunt(minutes(1, 0))).isEqualTo(exitCode);
+        assertThat(printed().contains("To confirm: seed 2. the cluster accepted no write for 30 s")).isEqualTo(exitCode == 2);
+    }
+
+    private static void writeOutage(Path run, int seconds) throws IOException {
+        List<String> lines = new ArrayList<>(List.of("{\"index\":0,\"time\":0,\"process\":\"runner\",\"type\":\"info\","
+                + "\"f\":\"run\",\"value\":{\"historyVersion\":1,\"target\":\"etcd\",\"concurrency\":1,\"nodes\":[\"n1\"]}}"));
+        for (int second = 0; second <= seconds; second++) {
+            for (String type : List.of("\"invoke\"", "\"fail\",\"error\":\"no-leader\"")) {
+                lines.add("{\"index\":" + lines.size() + ",\"time\":" + (second * 1_000_000_000L + lines.size())
+                        + ",\"process\":\"0\",\"node\":\"n1\",\"type\":" + type
+                        + ",\"f\":\"write\",\"value\":{\"key\":\"x\",\"value\":\"1\"}}");
+            }
+        }
+        Files.write(run.resolve("history.jsonl"), lines);
     }
 
     @Test

@@ -126,7 +126,7 @@ final class FaultRoundsTest {
     }
 
     @Test
-    void each_optional_fault_waits_thirty_seconds_for_a_recovery() {
+    void each_optional_fault_waits_for_the_whole_bound_of_a_recovery() {
         recoveredMillis = 12_000;
         String first = "{kind: kill, target: a, at: 3s, when: {recovered: true}, for: 1s, optional: true}";
         FaultRounds rounds = play(13, scenario(first + "," + first.replace("3s", "5s")));
@@ -136,7 +136,7 @@ final class FaultRoundsTest {
         }
 
         assertThat(log).containsExactly("12.0 kill", "13.0 heal kill", "13.0 kill healed");
-        assertThat(millis).isBetween(44_000L, 44_100L);
+        assertThat(millis).isBetween(74_000L, 74_100L);
     }
 
     @Test
