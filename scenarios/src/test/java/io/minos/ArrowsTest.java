@@ -40,7 +40,7 @@ class ArrowsTest {
 
     /** The runner's rooms from the bottom up, with their packages. The longest name that fits a package counts. */
     private static final List<Map.Entry<String, String>> ROOMS = List.of(
-            Map.entry("support", "files logs assertion maelstrom"),
+            Map.entry("support", "files identity logs assertion maelstrom"),
             Map.entry("scenario", "scenario catalogue plan generator workload shape container etcd"),
             Map.entry("clusters", "cluster attach store.program maelstrom.network etcd.internal.attach"),
             Map.entry("one run", "runner load segment liveness composer etcd.internal.run maelstrom.workload"

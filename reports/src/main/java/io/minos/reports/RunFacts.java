@@ -46,7 +46,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
             NodeLogs.ROUTINE_TRACES, RunHeader.REMOTE, Judgement.HARNESS_FAILURES, EmptiedNodes.JOIN,
             RunHeader.CRASH_STATE, RunHeader.CRASH_POINT, StateReach.FACT, PlayedEpisode.FACT, PlanAccount.FACT,
             RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, Judge.FAIL_FAST, SegmentedJudgement.GROWTH,
-            ExcusingCheck.EXCUSED_COUNT,
+            ExcusingCheck.EXCUSED_COUNT, "targetBuild", "finalTargetBuild",
             Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS, Baseline.FACT, "skipReasons");
 
     private static final Pattern CLASS_PATH = Pattern.compile(" --classpath ([^' \\\\]++|'[^']*+'|\\\\.)++");

@@ -124,6 +124,8 @@ public final class F {
     public static final String ASSERTIONS_UNREAD = "assertions-unread";
     /** The workload whose operations are whole programs, and not requests to a node. */
     public static final String TEST_COMMANDS = "test-commands";
+    /** The files that the nodes ran; see scenarios/runner/docs/builds.md. */
+    public static final String BUILD = "build";
     public static final String RAFT_LOG = "raft-log";
     public static final String BROKEN_PROMISE = "broken-promise";
 

@@ -290,6 +290,7 @@ public final class Judge {
         if (!history.run().isObject()) return Map.of();
         Map<String, Object> run = PlainJson.map(history.run());
         run.remove(StoreProfile.FIELD);
+        run.putAll(BuildNote.facts(history));
         history.notes(F.RATE).stream().findFirst().map(Event::value).ifPresent(rate -> run.put(RATE_REACHED, rate.path("reached").asDouble()));
         List<String> weaknesses = Guarantees.of(history).weaknesses();
         if (!weaknesses.isEmpty()) run.put(WEAKER_PROMISES, String.join("; ", weaknesses));

@@ -54,6 +54,7 @@ public final class SegmentedJudgement {
     private static final Duration CLOCK_STEP_MAX = Duration.ofHours(1);
 
     private final Map<String, Object> run;
+    private final JsonNode first;
     private final int planned;
     private final long segmentMillis;
     private final List<Segment> segments = new ArrayList<>();
@@ -77,6 +78,7 @@ public final class SegmentedJudgement {
     /** @param first the run event of the first segment */
     public SegmentedJudgement(JsonNode first) {
         run = new ObjectMapper().convertValue(first, new TypeReference<LinkedHashMap<String, Object>>() {});
+        this.first = first.deepCopy();
         run.remove(SegmentEnd.SEGMENT);
         run.remove(StoreProfile.FIELD);
         planned = first.path(SegmentEnd.SEGMENTS).asInt();
@@ -101,6 +103,7 @@ public final class SegmentedJudgement {
         addFaults(number, start, judgement);
         addOperations(history, judgement);
         addFacts(number, judgement);
+        run.putAll(BuildNote.facts(history));
         if (gravest == Verdict.VALID || judgement.experiment().abort() != null) {
             experiment = judgement.experiment();
         }
@@ -122,7 +125,7 @@ public final class SegmentedJudgement {
         } else if (number > 1 && startNanos < segments.get(number - 2).startNanos() - CLOCK_STEP_MAX.toNanos()) {
             return Optional.of("it started before the segment that precedes it");
         }
-        return SHARED_FACTS.stream().filter(name -> !history.run().path(name).asText().equals(String.valueOf(run.getOrDefault(name, ""))))
+        return SHARED_FACTS.stream().filter(name -> !history.run().path(name).asText().equals(first.path(name).asText()))
                 .findFirst().map(name -> "its field " + name + " differs from the first segment's");
     }
 

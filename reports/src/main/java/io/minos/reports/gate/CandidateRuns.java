@@ -42,8 +42,8 @@ final class CandidateRuns {
         this.all = all;
         this.own = all.stream().filter(run -> isOwn(run.provenance())).toList();
         for (WeighedRun run : own) {
-            age(run.provenance(), limits, now).or(() -> length(run, limits, names))
-                    .ifPresent(why -> excluded.put(run, why));
+            run.provenance().buildDoubt().or(() -> age(run.provenance(), limits, now))
+                    .or(() -> length(run, limits, names)).ifPresent(why -> excluded.put(run, why));
         }
         own.stream().filter(this::isWaivedCrashState).forEach(run ->
                 excluded.put(run, "It is a crash state with waived violations; its sweep's recorded run counts."));
@@ -114,9 +114,17 @@ final class CandidateRuns {
             passed.remove(build.version());
         }
         boolean unidentified = build.version().isEmpty() && (build.sha256().isEmpty() || candidate.sha256().isEmpty());
-        return mayBe(build) || mayBe(run.initial()) || build.store().isEmpty()
+        return mayBe(build) || mayBe(run.initial()) || build.store().isEmpty() || sharesDeclaredFiles(run)
                 || (build.store().equals(candidate.store())
                         && (run.isMixed() || unidentified || passed.contains(candidate.version())));
+    }
+
+    /** A run that was interrupted, is older or saw only a part of its build cannot be told from the candidate's. */
+    private boolean sharesDeclaredFiles(Provenance run) {
+        boolean sawWholeBuild = run.facts().containsKey(Provenance.BUILD) && run.buildDoubt().isEmpty();
+        return !sawWholeBuild && run.fact(Provenance.NOT_CANDIDATE).isEmpty()
+                && run.candidate().name().equals(candidate.name())
+                && own.stream().anyMatch(each -> each.provenance().declaredSha256().equals(run.declaredSha256()));
     }
 
     /** Two scenario files may start the same files, and each then gives the store its own name. */

@@ -96,7 +96,8 @@ public record CandidateSummary(Candidate candidate, String files, Optional<Perio
         note(notes, runs, run -> run.started().isEmpty(), "The start time is not recorded in %s.");
         note(notes, runs, run -> run.fact("seed").isEmpty(),
                 "The seed is not recorded in %s, so repeats cannot be recognised.");
-        note(notes, runs, run -> !run.isAttached() && RunHeader.isRemote(run::fact),
+        note(notes, runs, run -> !run.isAttached() && RunHeader.isRemote(run::fact)
+                        && run.fact(Provenance.BUILD).isEmpty(),
                 "The nodes of %s ran with --hosts. The SHA-256 is that of the program on the machine of Minos.");
         return notes;
     }

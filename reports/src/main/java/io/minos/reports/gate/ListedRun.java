@@ -77,10 +77,11 @@ public record ListedRun(String directory, String build, String scenario, String 
             return "It is simulated, and counts only for the target simulator.";
         }
         if (run.isMixed()) {
-            return "Its nodes ran different builds when the load ended.";
+            return run.buildDoubt().orElse("Its nodes ran different builds when the load ended.");
         }
         String build = (run.upgradedTo().isEmpty() ? "It tested " : "It ended on ") + run.candidate().id();
-        return build + (candidates.isEmpty() ? "." : ", another build.");
+        return (build + (candidates.isEmpty() ? ". " : ", another build. ") + run.fact(Provenance.NOT_CANDIDATE))
+                .strip();
     }
 
     private static String remarks(RecordedRun run, ScenarioNames names) {

@@ -27,6 +27,8 @@ final class Selection {
     private final List<Candidate> builds;
     private final List<CandidatePattern> picks;
     private final Optional<String> severalFiles;
+    /** Why the last run that was compared with a candidate's files, or that saw its build change, is no evidence. */
+    private final Optional<String> objection;
     private final Map<Candidate, String> chosen = new LinkedHashMap<>();
     private final List<Finding> findings = new ArrayList<>();
 
@@ -43,8 +45,11 @@ final class Selection {
                 .sorted(Comparator.comparing(run -> run.started().orElse(Instant.MIN), Comparator.reverseOrder()))
                 .map(Provenance::candidate).distinct().toList();
         this.picks = picks;
-        this.severalFiles = runs.stream().map(run -> run.fact(Provenance.FILES)).filter(files -> files.contains(", "))
-                .findFirst();
+        this.severalFiles = runs.stream().filter(run -> run.fact(Provenance.BUILD).isEmpty())
+                .map(run -> run.fact(Provenance.FILES)).filter(files -> files.contains(", ")).findFirst();
+        this.objection = runs.stream().filter(run -> !objection(new Provenance(run)).isEmpty())
+                .max(Comparator.comparing(run -> new Provenance(run).started().orElse(Instant.MIN)))
+                .map(run -> " The run in " + run.directory() + " is no evidence: " + objection(new Provenance(run)));
         List<CandidatePattern> all = wanted.isEmpty() ? List.of(CandidatePattern.ANY) : wanted;
         picks.forEach(pick -> check(pick, all));
         if (findings.isEmpty()) {
@@ -82,7 +87,7 @@ final class Selection {
         List<Candidate> fitting = builds.stream().filter(target::matches).toList();
         if (fitting.isEmpty()) {
             if (target.equals(CandidatePattern.ANY)) {
-                missing(Finding.RUNS, "", whatThereIs());
+                missing(Finding.RUNS, "", whatThereIs() + objection.orElse(""));
             } else {
                 missing("targets", target.toString(), "No run is of this target. " + whatThereIs());
             }
@@ -102,9 +107,13 @@ final class Selection {
         }
     }
 
+    private static String objection(Provenance run) {
+        return run.isMixed() ? run.buildDoubt().orElse("") : run.fact(Provenance.NOT_CANDIDATE);
+    }
+
     private String remedy(CandidatePattern pick) {
-        if (!pick.hasDigest()) {
-            return "";
+        if (!pick.hasDigest() || objection.isPresent()) {
+            return objection.orElse("");
         }
         return severalFiles.filter(files -> pick.name().isEmpty())
                 .map(files -> " A digest here covers several files (" + files + "), so give --candidate the scenario "

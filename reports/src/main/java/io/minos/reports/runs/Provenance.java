@@ -2,6 +2,7 @@ package io.minos.reports.runs;
 
 import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.reports.RunFacts;
+import io.minos.reports.runs.internal.SystemPrograms;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -11,16 +12,24 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads from a run's facts what it tested, when and for how long. Older runs lack some of these facts. */
 public record Provenance(Map<String, Object> facts) {
     /** The SHA-256 of the program that the nodes started with, and the names of the files that it covers. */
     public static final String SHA256 = "targetSha256";
     public static final String FILES = "targetFiles";
+    /** The files of the build as the nodes showed them, with the two fields below. Older runs lack it. */
+    public static final String BUILD = "targetBuild";
+    public static final String DECLARED_SHA256 = "declaredSha256";
+    public static final String DOUBT = "doubt";
+    /** Why the run is not of the candidate. A gate adds this when it compares files, and no run stores it. */
+    public static final String NOT_CANDIDATE = "notCandidate";
     /** The program that all nodes of an upgrade run are running when the load ends. */
     public static final String FINAL_TARGET = "finalTarget";
     public static final String FINAL_VERSION = "finalTargetVersion";
     public static final String FINAL_SHA256 = "finalTargetSha256";
+    public static final String FINAL_BUILD = "finalTargetBuild";
     /** Present if the nodes run different programs when the load ends. */
     public static final String MIXED_VERSIONS = "mixedVersions";
     /** The SHA-256 of the scenario's content. */
@@ -61,6 +70,29 @@ public record Provenance(Map<String, Object> facts) {
     /** Returns the build that the nodes started with. */
     public Candidate initial() {
         return new Candidate(fact("target"), fact("targetVersion"), fact(SHA256));
+    }
+
+    /** Returns sentences on why the digest may not stand for the build that ran, and on what to do about that. */
+    public Optional<String> buildDoubt() {
+        if (!facts.containsKey(BUILD) && declaresNoStore()) {
+            return Optional.of("Its digest covers only " + fact(FILES) + ", and not the store. Repeat the run.");
+        }
+        return Stream.of(ofBuild(BUILD, DOUBT), ofBuild(FINAL_BUILD, DOUBT)).filter(text -> !text.isEmpty())
+                .findFirst();
+    }
+
+    /** Returns the digest of the declared files of {@link #candidate}, which is all that some runs know of it. */
+    public String declaredSha256() {
+        String build = fact(FINAL_TARGET).isEmpty() ? BUILD : FINAL_BUILD;
+        return facts.containsKey(build) ? ofBuild(build, DECLARED_SHA256) : candidate().sha256();
+    }
+
+    private boolean declaresNoStore() {
+        return !fact(FILES).isEmpty() && SystemPrograms.lackStore(List.of(fact(FILES).split(", ")));
+    }
+
+    private String ofBuild(String build, String field) {
+        return facts.get(build) instanceof Map<?, ?> fields && fields.get(field) instanceof String text ? text : "";
     }
 
     /** Returns the versions that nodes were upgraded to, whether or not they stayed on them. */

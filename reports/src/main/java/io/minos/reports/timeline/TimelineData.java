@@ -112,7 +112,7 @@ public final class TimelineData implements AutoCloseable {
     }
 
     private void note(Event event, boolean whole) {
-        if (Set.of(F.RAFT_LOG, F.PROBE, F.RUN, F.COVERAGE).contains(event.f())) return;
+        if (Set.of(F.RAFT_LOG, F.PROBE, F.RUN, F.COVERAGE, F.BUILD).contains(event.f())) return;
         if (whole && notes.size() < NOTES_BYTES_MAX) {
             notes.write(line);
             notes.append('\n');

@@ -48,6 +48,8 @@ import io.minos.scenarios.cluster.internal.RunningNode;
 import io.minos.scenarios.cluster.internal.StoreLeaders;
 import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.identity.internal.BuildObserver;
+import io.minos.scenarios.identity.internal.BuildSource;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.process.internal.ShutdownHook;
 import io.minos.scenarios.scenario.Hosts;
@@ -57,16 +59,20 @@ import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.ReplicatedProgram;
 import io.minos.scenarios.store.StoreNodes;
+import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.LeaderRedirect;
 import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.store.internal.image.ImageBuild;
 import io.minos.scenarios.workload.internal.WorkloadProbes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +101,8 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     private final ClusterSpec spec;
     /** Hashing the program takes as long as setting up the network, so it happens meanwhile. */
     private final CompletableFuture<Map<String, String>> digest;
+    private final Map<StoreProgram, BuildSource> sources = Collections.synchronizedMap(new IdentityHashMap<>());
+    private final BuildObserver build;
     private final Placement placement;
     private final Roster roster;
     private final StoreNodes store;
@@ -141,8 +149,10 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
             directAccess = placement.directAccess();
             return directAccess;
         });
-        processes = new NodeLifecycle(roster, store, placement);
-        capabilities = withStore(placement.stackOn(withProcesses()));
+        build = new BuildObserver(() -> source(spec.program(), roster.founders().get(0)), this::observedNodes);
+        processes = new NodeLifecycle(roster, store, placement, build);
+        Capabilities all = withStore(placement.stackOn(withProcesses()));
+        capabilities = spec.program() instanceof ImageBuild ? all : all.with(BuildObserver.class, build);
         atShutdown = new ShutdownHook("cluster-shutdown", this::abandon);
     }
 
@@ -166,6 +176,17 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         var start = new StartLine(place, spec.program(), flags);
         return new Member(place, start, placement.process(place, start, withheld, log,
                 (status, wanted) -> processes.exited(place.name(), status, wanted)).startedBy(start));
+    }
+
+    private BuildSource source(StoreProgram program, Member member) {
+        return sources.computeIfAbsent(program, first -> BuildSource.of(program, member.start()::lastCommand));
+    }
+
+    /** A container's image is its build. */
+    private List<BuildObserver.Node> observedNodes() {
+        return spec.program() instanceof ImageBuild ? List.of() : roster.alive().flatMap(member ->
+                member.process().pid().stream().mapToObj(pid -> new BuildObserver.Node(member.name(),
+                        placement.machine(member.name()), pid, source(member.start().started(), member)))).toList();
     }
 
     private Map<String, Long> pids() {
@@ -225,7 +246,11 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     public void start(Recorder recorder, ProcessIds ids) throws IOException {
         journal = journal(recorder, ids);
         Map<String, String> announced = store.facts();
+        if (!spec.program().files().isEmpty()) {
+            source(spec.program(), roster.founders().get(0)); // A file that a node creates is not declared.
+        }
         processes.startAll(recorder);
+        build.look();
         capabilities.find(RecordedDisks.class).ifPresent(disks -> disks.all().forEach(RecordedDisk::endSetUp));
         if (mayStartAgain && !store.facts().equals(announced)) {
             throw new BypassRestart.GatewayOnly();

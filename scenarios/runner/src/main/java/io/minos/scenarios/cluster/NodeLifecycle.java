@@ -9,6 +9,7 @@ import io.minos.checker.internal.events.ExitFacts;
 import io.minos.checker.internal.events.NodeExit;
 import io.minos.nemesis.cluster.Processes;
 import io.minos.nemesis.internal.members.StuckMembers;
+import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -43,16 +44,18 @@ final class NodeLifecycle implements Processes {
     private final Roster roster;
     private final StoreNodes store;
     private final Placement placement;
+    private final BuildObserver build;
     private final Map<String, List<Long>> crashesNanos = new ConcurrentHashMap<>();
     private final StuckMembers stuckMembers = new StuckMembers();
     private volatile @Nullable Recorder recorder;
     private volatile Consumer<String> delays = cause -> {};
     private volatile BooleanSupplier mayBeIsolated = () -> false;
 
-    NodeLifecycle(Roster roster, StoreNodes store, Placement placement) {
+    NodeLifecycle(Roster roster, StoreNodes store, Placement placement, BuildObserver build) {
         this.roster = roster;
         this.store = store;
         this.placement = placement;
+        this.build = build;
     }
 
     /** Starts all nodes and returns when each of them serves. */
@@ -153,6 +156,7 @@ final class NodeLifecycle implements Processes {
 
     void launch(Member member) throws IOException {
         if (member.process().start()) {
+            build.verify();
             recordStart(member);
         }
     }
@@ -255,6 +259,7 @@ final class NodeLifecycle implements Processes {
                 one -> givenUp.getAsBoolean() || store.answers(one, ANSWER_WITHIN));
         if (!givenUp.getAsBoolean()) {
             record(node, "ready", "");
+            build.lookAt(node);
         }
     }
 

@@ -17,6 +17,7 @@ final class StartLine {
     private final NodePlace place;
     private final Map<String, String> flags;
     private StoreProgram program;
+    private StoreProgram started;
     private boolean joins;
     private List<String> lastCommand = List.of();
 
@@ -24,6 +25,7 @@ final class StartLine {
     StartLine(NodePlace place, StoreProgram program, Map<String, String> flags) {
         this.place = place;
         this.program = program;
+        this.started = program;
         this.flags = Map.copyOf(flags);
     }
 
@@ -90,9 +92,19 @@ final class StartLine {
             words.add("env");
             variables.forEach((name, value) -> words.add(name + "=" + value));
         }
+        started = program;
         lastCommand = joins ? program.commandToJoin(place, all) : program.command(place, all);
         words.addAll(lastCommand);
         return words;
+    }
+
+    /** Returns the program of its last start. */
+    synchronized StoreProgram started() {
+        return started;
+    }
+
+    synchronized List<String> lastCommand() {
+        return lastCommand;
     }
 
     /** Returns the store's last command without passwords; empty if it is a shell script, which tells a reader little. */

@@ -8,17 +8,24 @@ import io.minos.scenarios.store.internal.image.ImageBuild;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -26,13 +33,58 @@ import java.util.stream.Collectors;
 public final class Sha256 {
     private static final long LARGE_BYTES = 8 << 20;
     private static final int SECONDS_MAX = 30;
+    private static final int ENTRIES_MAX = 200_000;
     private static final FileCache<String> OF_FILES = new FileCache<>();
 
     private Sha256() {}
 
-    /** Returns what {@code sha256sum} prints; empty if the file cannot be read. */
+    /** Returns what {@code sha256sum} prints, or the digest of a whole directory; empty if it cannot be read. */
     public static Optional<String> of(Path file) {
-        return OF_FILES.get(file, () -> bySha256sum(file).or(() -> read(file)));
+        return Files.isDirectory(file) ? ofDirectory(file, "")
+                : OF_FILES.get(file, () -> bySha256sum(file).or(() -> read(file)));
+    }
+
+    /** Returns the digest of the names and contents of {@link #filesIn}; empty if one cannot be read. */
+    public static Optional<String> ofDirectory(Path directory, String pattern) {
+        return filesIn(directory, pattern).flatMap(files -> {
+            List<String> lines = files.stream()
+                    .flatMap(file -> of(file).map(digest -> digest + " " + directory.relativize(file)).stream())
+                    .toList();
+            return lines.size() < files.size() ? Optional.empty() : Optional.of(ofText(String.join("\n", lines)));
+        });
+    }
+
+    /**
+     * Returns the files in a directory, without Git's and Python's caches; empty if it cannot be read or is too large.
+     *
+     * @param pattern a glob for the paths within the directory; empty for all
+     */
+    public static Optional<List<Path>> filesIn(Path directory, String pattern) {
+        PathMatcher matcher = directory.getFileSystem().getPathMatcher("glob:" + (pattern.isEmpty() ? "**" : pattern));
+        List<Path> files = new ArrayList<>();
+        Set<Path> visited = new HashSet<>();
+        Deque<Path> left = new ArrayDeque<>(List.of(directory));
+        try {
+            for (int entries = 0; !left.isEmpty(); entries++) {
+                Path entry = left.remove();
+                if (entries > ENTRIES_MAX) {
+                    return Optional.empty();
+                } else if (Files.isRegularFile(entry) && matcher.matches(directory.relativize(entry))) {
+                    files.add(entry);
+                } else if (isEntered(entry, directory, pattern) && visited.add(entry.toRealPath())) {
+                    left.addAll(FileTrees.entries(entry));
+                }
+            }
+        } catch (IOException | UncheckedIOException unreadable) {
+            return Optional.empty();
+        }
+        return visited.isEmpty() ? Optional.empty() : Optional.of(files.stream().sorted().toList());
+    }
+
+    private static boolean isEntered(Path entry, Path top, String pattern) {
+        boolean isDeep = pattern.isEmpty() || pattern.contains("**");
+        return Files.isDirectory(entry)
+                && (entry.equals(top) || (isDeep && !entry.endsWith(".git") && !entry.endsWith("__pycache__")));
     }
 
     /** Short runs and hunts go without the optimising compiler, and Java then takes three times as long. */
@@ -66,7 +118,8 @@ public final class Sha256 {
         return Optional.of(combined(digests));
     }
 
-    private static String combined(List<String> digests) {
+    /** Returns a single digest itself, and for several the digest of all. */
+    public static String combined(List<String> digests) {
         return digests.size() == 1 ? digests.get(0) : ofText(String.join("\n", digests) + "\n");
     }
 
@@ -83,7 +136,7 @@ public final class Sha256 {
         ofFiles(files).ifPresent(digest -> {
             facts.put(Provenance.SHA256, digest);
             facts.put(Provenance.FILES,
-                    files.stream().map(file -> file.getFileName().toString()).collect(Collectors.joining(", ")));
+                    files.stream().map(file -> String.valueOf(file.getFileName())).collect(Collectors.joining(", ")));
         });
         return facts;
     }

@@ -143,6 +143,12 @@ public final class Hunt implements AutoCloseable {
         return closed.map(why -> "The hunt in " + directory + " " + why + ", so it was moved to " + aside + ".");
     }
 
+    /** Returns whether the directory has a hunt of another subject. */
+    public static boolean isOfOther(Path directory, HuntSubject subject) {
+        return Files.exists(directory.resolve(HuntJson.FILE))
+                && !HuntJson.origin(directory).subject().sha256().equals(subject.sha256());
+    }
+
     /** Lets the time limit count from now. Call it before {@link #perform}, on the same thread. */
     public void extend() {
         limits = limits.longerBy(directory.state().spent());

@@ -22,7 +22,12 @@ public final class GateEvidence {
     private GateEvidence() {}
 
     public static Evidence in(List<Path> directories, List<RecordedRun> baseline) {
-        RecordedRuns runs = Sweeps.addedTo(RecordedRuns.asFound(directories), directories);
+        return of(RecordedRuns.asFound(directories), directories, baseline);
+    }
+
+    /** @param found the runs in the directories */
+    public static Evidence of(RecordedRuns found, List<Path> directories, List<RecordedRun> baseline) {
+        RecordedRuns runs = Sweeps.addedTo(found, directories);
         Set<String> named = runs.runs().stream().map(run -> run.scenario().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
         Map<String, BuiltInScenario> builtIn = Catalogue.names().stream().filter(named::contains)

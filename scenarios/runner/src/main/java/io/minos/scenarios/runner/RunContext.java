@@ -8,6 +8,7 @@ import io.minos.reports.Reports;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.process.internal.GracePeriod;
 import java.io.Closeable;
@@ -91,6 +92,10 @@ final class RunContext implements Closeable {
     }
 
     void closeHistory() throws IOException {
+        if (recording) {
+            cluster.capability(BuildObserver.class).flatMap(build -> build.recordIn(recorder, facts))
+                    .ifPresent(doubt -> progress.notice("A gate will not count this run. " + doubt));
+        }
         recording = false;
         phases.hangs().ifPresent(HangMonitor::close);
         try (recorder; var owned = ownsAssertions ? assertions : null) {

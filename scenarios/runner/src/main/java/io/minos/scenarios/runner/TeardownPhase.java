@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.process.internal.GracePeriod;
@@ -25,6 +26,7 @@ final class TeardownPhase {
     /** Notes that no client records anything any more. */
     static void endRequests(RunContext run) {
         run.stopProbe();
+        run.cluster.capability(BuildObserver.class).ifPresent(BuildObserver::look);
         run.cluster.requestCounter().ifPresent(requests -> requests.recordIn(run.recorder));
         run.phases.enter(Phase.DONE);
     }

@@ -69,10 +69,11 @@ public record Programs(String name, Path directory, Template start, Template ada
 
     /** The store that is described in a scenario file, as a target: this and the file. */
     public static final String TARGET = "program:";
+    private static final String BUILD = "build";
     static final List<String> FIELDS = Stream.concat(
             Stream.of("name", "start", "adapter", "ready", "leader", "speaks", "setup", "version", "timeouts", "leaderOnly", "noStackTraces",
                     "profile", "join", "roles", "operators", "accepts", "leaders", "stateless", "clientRouting",
-                    "embedded", "teardown"),
+                    "embedded", "teardown", BUILD),
             NodeLayout.FIELDS.stream()).toList();
 
     private static final Map<String, Duration> DEFAULT_TIMEOUTS = new TreeMap<>(Map.of(
@@ -156,6 +157,12 @@ public record Programs(String name, Path directory, Template start, Template ada
         return Optional.ofNullable(commands.get("leaders"));
     }
 
+    /** Returns the files and directories that the scenario declares as the store's build. */
+    public List<Path> build() {
+        return Stream.ofNullable(commands.get(BUILD)).flatMap(paths -> paths.words().stream())
+                .map(path -> directory.resolve(path).normalize()).toList();
+    }
+
     /** Returns whether a command or a file has this placeholder. */
     public boolean uses(String placeholder) {
         Stream<String> words = Stream.of(Stream.of(start, adapter), ready.stream(), leader.stream(), setup.stream(),
@@ -192,6 +199,10 @@ public record Programs(String name, Path directory, Template start, Template ada
             }
             commands.put("teardown", teardown);
         });
+        if (cluster.has(BUILD)) {
+            commands.put(BUILD, new Template(cluster.isText(BUILD) ? List.of(cluster.text(BUILD))
+                    : cluster.list(BUILD, Fields.Element::text)));
+        }
         Set<ClusterTrait> traits = Stream.of(ClusterTrait.values()).filter(trait -> cluster.truth(trait.field(), false))
                 .collect(Collectors.toSet());
         boolean embedded = traits.contains(ClusterTrait.EMBEDDED);

@@ -99,6 +99,12 @@ public final class CampaignDirectory implements AutoCloseable {
         }
     }
 
+    /** Returns the runs of the campaign in a directory, which need not have one, without opening it. */
+    public static List<CampaignRun> runsIn(Path directory) {
+        Path file = directory.resolve(CampaignState.FILE);
+        return Files.exists(file) ? CampaignState.read(file).runs() : List.of();
+    }
+
     /** Returns the campaigns at any place below a directory, in the order of their paths. */
     public static List<Path> below(Path directory) throws IOException {
         return below(directory, DEPTH_MAX);

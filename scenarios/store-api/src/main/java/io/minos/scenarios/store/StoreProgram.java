@@ -46,7 +46,10 @@ public interface StoreProgram {
         return Optional.empty();
     }
 
-    /** Returns the files that make up this build, which the run's SHA-256 covers; empty if they are not known. */
+    /**
+     * Returns files and directories of this build. The run's SHA-256 covers them, and what Minos sees the nodes run.
+     * They also stand for any code that Minos cannot see.
+     */
     default List<Path> files() {
         return file().stream().toList();
     }

@@ -8,6 +8,8 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.process.InetSocket;
+import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.identity.internal.BuildSource;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.store.AttachableStore;
 import io.minos.scenarios.store.ClusterShape;
@@ -23,6 +25,7 @@ import io.minos.scenarios.store.internal.image.ImageBuild;
 import io.minos.scenarios.store.internal.image.ImageClients;
 import java.io.IOException;
 import java.net.URL;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,6 +43,9 @@ import java.util.stream.Stream;
 /** A store whose nodes a Compose file describes. Another store lends it its clients, guarantees and profile. */
 public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Shapes.Declaring, ImageBuild {
     private static final Pattern VERSION = Pattern.compile("\\d++\\.\\d++\\.\\d++");
+    /** Images with a system or an interpreter, and no store. */
+    private static final Pattern BASE_IMAGE = Pattern.compile("(.*/)?(python|pypy|node|ruby|perl|php|golang|rust"
+            + "|openjdk|eclipse-temurin|amazoncorretto|alpine|busybox|debian|ubuntu)([:@].*)?");
 
     private final ComposeStack stack;
     private final StoreProgram described;
@@ -165,8 +172,38 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
 
     @Override
     public Map<String, String> images() {
+        Map<String, String> digests = byImage(stack::imageSha256);
+        digests.putAll(mountedCode());
+        BuildSource source = BuildSource.of(described, List::of);
+        for (Path listed : source.listed()) {
+            digests.put(source.home().relativize(listed).toString(), Sha256.of(listed).orElseThrow(
+                    () -> section().refusal("cluster.build names " + listed + ", which is missing or unreadable")));
+        }
+        return digests;
+    }
+
+    @Override
+    public Map<String, String> imageIds() {
+        Map<String, String> ids = byImage(stack::imageId);
+        boolean runsMountedCode = ids.keySet().stream().anyMatch(name -> BASE_IMAGE.matcher(name).matches())
+                && !mountedCode().isEmpty();
+        return runsMountedCode ? Map.of() : ids;
+    }
+
+    private Map<String, String> byImage(Function<ComposeService, String> digest) {
         return stack.model.services().values().stream()
-                .collect(Collectors.toMap(stack::imageName, stack::imageId, (one, same) -> one, LinkedHashMap::new));
+                .collect(Collectors.toMap(stack::imageName, digest, (one, same) -> one, LinkedHashMap::new));
+    }
+
+    /** Returns the digests by the paths in the containers. */
+    private Map<String, String> mountedCode() {
+        Map<String, String> digests = new LinkedHashMap<>();
+        for (ComposeService service : stack.model.services().values()) {
+            service.bindMounts().forEach(mount -> ImageContent
+                    .ofMounted(Path.of(ComposeService.text(mount.path("source")))).ifPresent(sha256 ->
+                            digests.put(service.name() + ":" + ComposeService.text(mount.path("target")), sha256)));
+        }
+        return digests;
     }
 
     @Override

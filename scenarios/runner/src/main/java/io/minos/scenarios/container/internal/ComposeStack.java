@@ -10,10 +10,12 @@ import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -34,6 +36,7 @@ final class ComposeStack {
     /** The image with this machine's shell and packet filter. */
     final String tools;
     private final Map<String, JsonNode> images = new HashMap<>();
+    private final Set<String> builtNames = new HashSet<>();
     private final Map<List<String>, String> outputs = new ConcurrentHashMap<>();
 
     static synchronized ComposeStack of(ComposeSection section) throws IOException {
@@ -69,6 +72,7 @@ final class ComposeStack {
 
     private void fetchImages() throws IOException {
         Map<String, String> built = build();
+        builtNames.addAll(built.keySet());
         for (ComposeService service : model.services().values()) {
             String name = imageName(service);
             if (!images.containsKey(name)) {
@@ -125,6 +129,11 @@ final class ComposeStack {
 
     String imageId(ComposeService service) {
         return image(service).path("Id").asText().replace("sha256:", "");
+    }
+
+    /** Returns the id of an image that was pulled, and the digest of the content of one that was built. */
+    String imageSha256(ComposeService service) {
+        return builtNames.contains(imageName(service)) ? ImageContent.sha256(image(service)) : imageId(service);
     }
 
     /** Returns what a program of the service's image prints for {@code --version}; empty if it has no such program. */

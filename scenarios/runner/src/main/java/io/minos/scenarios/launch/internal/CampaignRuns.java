@@ -4,6 +4,8 @@ import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.scenarios.console.internal.Interruption;
 import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignState;
@@ -31,6 +33,15 @@ public final class CampaignRuns {
                 .plan(run.source(), run.scenario()).run().with(run.seed(), new RunRequest(environment).set(run.set())
                 .target(run.target()).timeLimit(YamlText.duration(run.scenario().duration()))
                 .rate(run.scenario().rate()).command(run.source(), run.seed()));
+    }
+
+    /** @throws ScenarioException if the directory has a run that is no evidence for the build that its target has now */
+    public static void requireSameBuilds(Suite suite, Path directory, RunEnvironment environment) {
+        TargetBuilds.objection(directory, target -> suite.runs().stream().filter(run -> run.target().equals(target))
+                .limit(Endpoints.of(target).isPresent() ? 0 : 1)
+                .map(run -> TargetBuilds.of(environment, run.scenario().cluster())).toList()).ifPresent(objection -> {
+                    throw new ScenarioException(directory + " " + objection + "; give another directory");
+                });
     }
 
     /** A shard has a directory of its own in {@code --out}. */

@@ -30,6 +30,7 @@ import io.minos.scenarios.hunt.HuntRunner;
 import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
 import io.minos.scenarios.hunt.HuntSubject;
 import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
+import io.minos.scenarios.identity.internal.CandidateBuild;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
@@ -48,6 +49,7 @@ import io.minos.scenarios.shrink.Shrinking;
 import io.minos.scenarios.shrink.Symptom;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.Shard;
 import io.minos.scenarios.suite.Suite;
 import io.minos.scenarios.suite.internal.UntestedFaults;
@@ -229,7 +231,7 @@ public final class DrawnRuns implements HuntRunner {
         Path file = directory.resolve(IoPointLearning.FILE);
         // Without the files of a build, a changed store could not be told from the one that was traced.
         Optional<IoPointCache> cache = IoPointCache
-                .of(System.getenv(), Version.MINOS + store.sha256() + store.possible())
+                .of(System.getenv(), Version.MINOS + store.sha256() + builds().get(0).sha256() + store.possible())
                 .filter(entry -> !environment.program(subject.cluster().target()).files().isEmpty());
         Optional<IoPoints> kept = Files.exists(file) ? Optional.empty() : cache.flatMap(IoPointCache::read);
         if (kept.isPresent()) {
@@ -380,11 +382,30 @@ public final class DrawnRuns implements HuntRunner {
         return perform(directory, shard, seed, limits, resumption, terminal).exitCode();
     }
 
+    /** The subject's digest covers only the declared files, and the runs have recorded the rest of the build. */
+    private void requireSameBuild(Path directory, HuntSubject store, PrintWriter terminal) {
+        if (Hunt.isOfOther(directory, store)) {
+            return; // Opening the hunt names the difference.
+        }
+        TargetBuilds.objection(directory, target -> builds()).ifPresent(objection -> {
+            Path aside = previous.orElseThrow(
+                    () -> new ScenarioException(directory + " " + objection + "; give another directory"));
+            CampaignDirectory.move(directory, aside);
+            print("The hunt in " + directory + " " + objection + ", so it was moved to " + aside + ".", terminal);
+        });
+    }
+
+    private List<CandidateBuild> builds() {
+        return Stream.concat(Stream.of(TargetBuilds.of(environment, subject.cluster())),
+                otherVersions.stream().map(environment::program).map(CandidateBuild::of)).toList();
+    }
+
     private HuntResult perform(Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption,
             PrintWriter terminal) throws IOException, InterruptedException {
         Optional<HuntResult> result;
         HuntSubject store = described();
         previous.flatMap(aside -> Hunt.makeRoom(directory, store, aside)).ifPresent(line -> print(line, terminal));
+        requireSameBuild(directory, store, terminal);
         try (var hunt = Hunt.open(directory, store, shard, seed, RunRequest::freshSeed, this, limits,
                         environment.baseline(), line -> print(line, terminal));
                 var interruption = new Interruption(terminal, () -> stopped(hunt) + resumption);

@@ -22,6 +22,8 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.identity.internal.BuildObserver;
+import io.minos.scenarios.identity.internal.BuildSource;
 import io.minos.scenarios.logs.internal.LogStamper;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.maelstrom.TalkingProgram;
@@ -60,6 +62,7 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
     private final Workload workload;
     private final Path directory;
     private final Network network;
+    private final BuildObserver build;
     private final FirstFailure failure = new FirstFailure();
     private final Map<String, NodeProgram> running = new ConcurrentHashMap<>();
     /** The nodes that have answered {@code init} and the workload's first message since they were last started. */
@@ -78,6 +81,14 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
         this.directory = directory;
         network = new Network(program.names(), program.network(), random.nextLong(), traffic);
         Services.join(network, random.nextLong());
+        BuildSource source = BuildSource.of(program.title(), program.command(), program.directory());
+        build = new BuildObserver(() -> source, () -> running.entrySet().stream().map(node ->
+                new BuildObserver.Node(node.getKey(), Host.HERE, node.getValue().process().pid(), source)).toList());
+    }
+
+    @Override
+    public <T> Optional<T> capability(Class<T> type) {
+        return Optional.of(build).filter(type::isInstance).map(type::cast);
     }
 
     Capabilities capabilities() {
@@ -125,12 +136,15 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
     public void start(Recorder recorder, ProcessIds ids) throws IOException {
         this.recorder = recorder;
         launch(nodes());
+        build.look();
     }
 
     @Override
     public void start(String node) throws IOException {
         if (!running.containsKey(node)) {
+            build.verify();
             launch(List.of(node));
+            build.lookAt(node);
         }
     }
 

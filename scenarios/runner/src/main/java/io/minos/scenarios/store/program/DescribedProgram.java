@@ -4,6 +4,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.OperatorAction;
+import io.minos.scenarios.identity.internal.BuildSource;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -22,7 +23,6 @@ import java.net.MalformedURLException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 
 /** A store behind an adapter. It has no revisions, and the operations that its adapter speaks. */
 record DescribedProgram(Programs programs)
-        implements ClusterShape, ReplicatedProgram, Shapes.Declaring, RunKeys.Confinable {
+        implements ClusterShape, ReplicatedProgram, Shapes.Declaring, RunKeys.Confinable, BuildSource.Described {
     private static final Pattern VERSION_NUMBER = Pattern.compile("\\d++(\\.\\d++)++([-+][\\w.+-]*\\w)?");
 
     @Override
@@ -93,13 +93,24 @@ record DescribedProgram(Programs programs)
 
     @Override
     public List<Path> files() {
+        return Stream.concat(starts().flatMap(start -> Executables.filesOf(start, programs.directory()).stream()),
+                programs.build().stream()).distinct().toList();
+    }
+
+    private Stream<List<String>> starts() {
         Stream<Template> ofRoles = IntStream.rangeClosed(1, Scenario.NODES_MAX).boxed()
                 .flatMap(number -> Stream.of("n" + number, "b" + number))
                 .flatMap(node -> programs.ofRole(node, "start").stream());
-        List<Path> files = new ArrayList<>(Executables.filesOf(programs.start().words(), programs.directory()));
-        ofRoles.flatMap(start -> Executables.filesOf(start.words(), programs.directory()).stream()).distinct()
-                .filter(file -> !files.contains(file)).toList().forEach(files::add);
-        return files;
+        return Stream.concat(Stream.of(programs.start()), ofRoles).map(Template::words)
+                .filter(words -> !words.isEmpty()).distinct();
+    }
+
+    @Override
+    public BuildSource source() {
+        Stream<List<String>> join = Stream.ofNullable(programs.commands().get("join")).map(Template::words);
+        return new BuildSource(name(), programs.directory(), files(), programs.build(),
+                Stream.concat(starts(), join).toList(), programs.directory(),
+                "List the files and directories of the build under cluster.build.");
     }
 
     @Override

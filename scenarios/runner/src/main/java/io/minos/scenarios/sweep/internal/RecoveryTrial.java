@@ -21,6 +21,7 @@ import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.Options;
@@ -82,6 +83,7 @@ record RecoveryTrial(ManagedCluster cluster, Options options, History recorded, 
             } finally {
                 assertions.stopRecording();
                 cluster.stopRecording();
+                cluster.capability(BuildObserver.class).ifPresent(build -> build.recordIn(writer, recorded.run()));
                 copyLogs(directory); // A node may complain when it sees the others die.
                 cluster.killAll();
             }

@@ -3,6 +3,7 @@ package io.minos.scenarios.cli.internal.results;
 import io.minos.reports.gate.CandidatePattern;
 import io.minos.reports.gate.Decision;
 import io.minos.reports.gate.Draft;
+import io.minos.reports.gate.Evidence;
 import io.minos.reports.gate.Gate;
 import io.minos.reports.gate.GateReports;
 import io.minos.reports.gate.Policy;
@@ -11,6 +12,7 @@ import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.cli.internal.BaselineOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
+import io.minos.scenarios.identity.internal.BuildAttribution;
 import io.minos.scenarios.launch.internal.Destination;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.policy.GateEvidence;
@@ -22,7 +24,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -77,14 +81,15 @@ public final class GateCommand extends StoreCommand {
         }
         String yaml = ScenarioFile.text(files.get(0));
         Policy policy = PolicyFile.parse(files.get(0).toString(), yaml).accepting(accepted.read());
-        List<CandidatePattern> picks = picks();
+        CandidateOption given = CandidateOption.parse(candidates, !classpath.isEmpty());
         List<Path> directories = files.subList(1, files.size());
         directories.forEach(GateCommand::check);
         List<RecordedRun> baseline = baseline(policy.performance(), directories);
         if (out != null) {
             Destination.shared(out);
         }
-        Decision decision = Gate.decide(policy, GateEvidence.in(directories, baseline), picks, Clock.systemUTC());
+        Attributed runs = attribute(given, policy.targets().keySet(), directories, baseline);
+        Decision decision = Gate.decide(policy, runs.evidence(), runs.picks(), Clock.systemUTC());
         GateText.print(terminal(), decision);
         if (out != null) {
             GateReports.write(out, decision, finding -> PolicyFile.line(yaml, finding));
@@ -102,14 +107,24 @@ public final class GateCommand extends StoreCommand {
         }
     }
 
-    private List<CandidatePattern> picks() {
-        return candidates.stream().flatMap(text -> CandidateOption.builds(text, !classpath.isEmpty()).stream())
-                .toList();
+    private record Attributed(Evidence evidence, List<CandidatePattern> picks) {}
+
+    /** Reads the runs, and compares their builds with the candidates' files. */
+    private static Attributed attribute(CandidateOption given, Collection<String> targets, List<Path> directories,
+            List<RecordedRun> baseline) {
+        RecordedRuns found = RecordedRuns.asFound(directories);
+        var attribution = new BuildAttribution(given.builds(),
+                Stream.concat(targets.stream().map(CandidatePattern::parse), given.names().stream()).toList(),
+                found.runs());
+        return new Attributed(GateEvidence.of(attribution.applyTo(found), directories, attribution.applyTo(baseline)),
+                Stream.concat(attribution.picks().stream(), given.names().stream()).toList());
     }
 
     private int drafted() throws IOException {
         files.forEach(GateCommand::check);
-        Draft draft = Draft.of(GateEvidence.in(files, List.of()), picks());
+        Attributed runs =
+                attribute(CandidateOption.parse(candidates, !classpath.isEmpty()), List.of(), files, List.of());
+        Draft draft = Draft.of(runs.evidence(), runs.picks());
         if (draft.candidates().isEmpty()) {
             throw new ScenarioException("--init found no run that counts" + (candidates.isEmpty() ? "" : " for "
                     + String.join(", ", candidates)) + ": give it VALID or INVALID runs of a real, clean build");

@@ -61,6 +61,7 @@ public final class CampaignCommand extends StoreCommand {
         Suite read = SuiteFile.read(suite, set.values());
         Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
         var environment = new CommandLineEnvironment(baseline.read());
+        CampaignRuns.requireSameBuilds(read, CampaignRuns.directory(out, part), environment);
         return CampaignRuns.perform(read, part, CampaignRuns.directory(out, part),
                 Optional.ofNullable(timeLimit).map(Overrides::duration), environment.baseline(),
                 CampaignRuns.planner(environment), terminal());

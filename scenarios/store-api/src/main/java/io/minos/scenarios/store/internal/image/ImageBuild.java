@@ -4,6 +4,9 @@ import java.util.Map;
 
 /** A store whose build is a set of container images, and no file of this machine. */
 public interface ImageBuild {
-    /** Returns the SHA-256 that is each image's id, by the image's name. */
+    /** Returns the SHA-256 of each image, and of the code that is mounted into it, by its name. */
     Map<String, String> images();
+
+    /** Returns the images' ids, by which an older Minos named the build; none if they say nothing of the store. */
+    Map<String, String> imageIds();
 }

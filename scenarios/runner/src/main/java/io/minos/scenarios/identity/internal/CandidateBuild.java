@@ -1,0 +1,224 @@
+package io.minos.scenarios.identity.internal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.internal.image.ImageBuild;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A build as it is now. It tells whether a run has tested it, by the files that the run has recorded. */
+public final class CandidateBuild {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** How the build of a run relates to the candidate. */
+    public enum Relation { SAME, UNKNOWN, OTHER }
+
+    /** @param reason sentences on why the run is no evidence for the candidate; empty if it tested the same build */
+    public record Match(Relation relation, String reason) {
+        static final Match SAME = new Match(Relation.SAME, "");
+
+        static Match other(String reason) {
+            return new Match(Relation.OTHER, reason);
+        }
+
+        static Match unknown(String reason) {
+            return new Match(Relation.UNKNOWN, reason);
+        }
+    }
+
+    private final BuildSource source;
+    private final NamedCode named;
+    /** The digests under which a run without a record of its files has tested it. The present one comes first. */
+    private final List<String> declaredDigests;
+    private final Map<BuildFile, Optional<String>> digests = new HashMap<>();
+    private final Map<BuildFile, String> own = new LinkedHashMap<>();
+
+    private CandidateBuild(BuildSource source, List<String> declaredDigests) {
+        this.source = source;
+        this.declaredDigests = declaredDigests;
+        named = new NamedCode(source);
+        Stream.concat(source.ownDeclared().stream(), named.files().stream())
+                .forEach(file -> file.sha256().ifPresent(sha256 -> own.put(file, sha256)));
+    }
+
+    public static CandidateBuild of(BuildSource source) {
+        return new CandidateBuild(source, List.of(source.declaredSha256()));
+    }
+
+    /** Returns the build that has this program, script, jar or directory. */
+    public static CandidateBuild ofFile(Path file) {
+        return of(BuildSource.ofFile(file));
+    }
+
+    public static CandidateBuild of(StoreProgram program) {
+        if (program instanceof ImageBuild images) {
+            return new CandidateBuild(BuildSource.of(program.name(), List.of("/"), Path.of("")),
+                    List.of(Sha256.factsOfBuild(program).getOrDefault(Provenance.SHA256, ""),
+                            Sha256.combined(List.copyOf(images.imageIds().values()))));
+        }
+        return of(BuildSource.of(program, () -> command(program)));
+    }
+
+    /** Asks for the command of a node that is never started. The store may write files into its data directory. */
+    private static List<String> command(StoreProgram program) {
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+        List<InetSocketAddress> peers = Collections.nCopies(Math.max(1, program.peerPorts()), address);
+        try {
+            Path place = Files.createTempDirectory("minos-candidate-");
+            try {
+                return program.command(new NodePlace("n1", Files.createDirectory(place.resolve("n1")), peers, address,
+                        Map.of("n1", peers), OptionalLong.empty()), program.flagsWhenJudged()).stream()
+                        .filter(word -> !word.contains(place.toString())).toList();
+            } finally {
+                FileTrees.delete(place);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the store's name; an empty text if only a file of the build is known. */
+    public String store() {
+        return source.store();
+    }
+
+    /** Returns a declared file that cannot be read. */
+    public Optional<Path> unreadable() {
+        return source.declared().stream().filter(file -> Sha256.of(file).isEmpty()).findFirst();
+    }
+
+    /** Returns a digest of the files that are known without a run. */
+    public String sha256() {
+        List<String> declared = source.ownDeclared().stream().map(own::get).toList();
+        List<String> others = new ArrayList<>(own.values());
+        others.removeAll(declared);
+        String sha256 = ObservedBuild.combined(declaredDigests.get(0), others);
+        return sha256.isEmpty() ? named.commandSha256() : sha256;
+    }
+
+    /** Compares it with the build that a run began with. */
+    public Match compareInitial(Provenance run) {
+        return compare(run, run.fact(Provenance.SHA256), run.facts().get(Provenance.BUILD));
+    }
+
+    /** Compares it with the build that an upgrade ended on. */
+    public Match compareFinal(Provenance run) {
+        return compare(run, run.fact(Provenance.FINAL_SHA256), run.facts().get(Provenance.FINAL_BUILD));
+    }
+
+    private Match compare(Provenance run, String sha256, @Nullable Object record) {
+        if (record == null) {
+            return compareDigest(run, sha256);
+        }
+        JsonNode json = JSON.valueToTree(record);
+        try {
+            RecordedBuild tested = RecordedBuild.of(json);
+            boolean hasChanged = run.isMixed() && !tested.doubt().isEmpty();
+            return hasChanged || !json.has("files") ? Match.unknown(tested.doubt()) : compareFiles(tested);
+        } catch (IllegalArgumentException damaged) {
+            return Match.unknown("Its record of the build's files is damaged. Repeat the run.");
+        }
+    }
+
+    /** An older Minos hashed only the declared files. */
+    private Match compareDigest(Provenance run, String sha256) {
+        Optional<String> doubt = run.buildDoubt();
+        if (sha256.isEmpty() || doubt.isPresent()) {
+            return Match.unknown(doubt.orElse("It has no digest of its build. Repeat the run."));
+        } else if (!declaredDigests.contains(sha256)) {
+            return Match.other("");
+        }
+        List<String> declared = source.ownDeclared().stream().map(own::get).toList();
+        return own.entrySet().stream().filter(file -> !declared.contains(file.getValue())).findFirst()
+                .map(file -> Match.unknown("Its digest does not cover " + file.getKey() + ". Repeat the run."))
+                .orElse(Match.SAME);
+    }
+
+    private Match compareFiles(RecordedBuild tested) {
+        Path home = tested.home();
+        if (store().isEmpty()) {
+            Optional<BuildFile> same = tested.files().keySet().stream()
+                    .filter(file -> declaredDigests.contains(tested.files().get(file))).findFirst();
+            if (same.isEmpty()) {
+                return Match.other("");
+            }
+            home = same.get().path().resolveSibling(".").normalize();
+        }
+        List<Match> differences = new ArrayList<>();
+        for (Map.Entry<BuildFile, String> file : tested.files().entrySet()) {
+            difference(file.getKey(), file.getValue(), home).ifPresent(differences::add);
+        }
+        differences.addAll(additions(tested));
+        return differences.stream().filter(match -> match.relation() == Relation.OTHER).findFirst()
+                .or(() -> differences.stream().findFirst()).orElse(Match.SAME);
+    }
+
+    /** Looks for a file of the run among those that the candidate names, then in its home, and then where it was. */
+    private Optional<Match> difference(BuildFile file, String sha256, Path home) {
+        if (own.entrySet().stream().anyMatch(each -> each.getValue().equals(sha256)
+                && (each.getKey().name().equals(file.name()) || source.ownDeclared().contains(each.getKey())))) {
+            return Optional.empty();
+        }
+        var moved = new BuildFile(source.home().resolve(home.relativize(file.path())), file.pattern());
+        BuildFile present = Files.exists(moved.path()) ? moved : file;
+        Optional<String> now = digests.computeIfAbsent(present, BuildFile::sha256);
+        if (now.isEmpty()) {
+            return Optional.of(Match.unknown("It ran " + file + ", which cannot be read here. Restore that, or repeat "
+                    + "the run."));
+        }
+        return now.get().equals(sha256) ? Optional.empty() : Optional.of(Match.other(present + " has changed since."));
+    }
+
+    /** Returns what the candidate has and the run had not. */
+    private List<Match> additions(RecordedBuild tested) {
+        List<Match> additions = new ArrayList<>();
+        if (!store().isEmpty() && !declaredDigests.contains(tested.declaredSha256())) {
+            additions.add(tested.isVouchedFor() == source.isVouchedFor() ? Match.other("")
+                    : Match.unknown("It declared other files as its build. Repeat the run."));
+        }
+        for (BuildFile file : named.files()) {
+            if (!tested.files().containsValue(own.get(file)) && !tested.unhashed().contains(file.name())) {
+                additions.add(Match.other("It did not run " + file + "."));
+            }
+        }
+        if (!store().isEmpty() && !named.commandSha256().equals(tested.commandSha256())) {
+            Set<String> known = tested.unhashed();
+            named.directories().stream().filter(directory -> !known.contains(directory)).findFirst().ifPresent(other ->
+                    additions.add(Match.other("Its command did not name " + source.home().resolve(other) + ".")));
+        }
+        return additions;
+    }
+
+    /** Returns why a run of a campaign or hunt is no evidence for any of these builds. */
+    public static Optional<String> objection(List<CandidateBuild> builds, Provenance run) {
+        List<Match> matches = builds.stream().map(build -> build.compareInitial(run)).toList();
+        if (matches.isEmpty()) {
+            return Optional.empty();
+        } else if (matches.contains(Match.SAME)) {
+            return run.buildDoubt();
+        }
+        Match first = matches.get(0);
+        return Optional.of(first.relation() == Relation.OTHER ? ("It tested another build. " + first.reason()).strip()
+                : first.reason());
+    }
+}
