@@ -99,7 +99,7 @@ class ScenarioFileTest {
                 Arguments.of(SMALL + "cluster: {nodes: 0}\n", "f.yaml: cluster nodes must be 1 to 9, not 0"),
                 Arguments.of(SMALL + "cluster: {disk: much}\n", "f.yaml: cluster.disk must be a size such as 192MiB, not \"much\""),
                 Arguments.of(SMALL + "cluster: {flags: [a]}\n", "f.yaml: cluster.flags must be a mapping of names to values"),
-                Arguments.of(SMALL + "cluster: 3\n", "f.yaml: cluster must be a mapping with target, nodes, flags, disk, hosts, gateway, tls, name, start, adapter, ready, leader, speaks, setup, version, timeouts, leaderOnly, noStackTraces, profile, join, roles, operators, accepts, leaders, stateless, clientRouting, embedded, teardown, ports, lists, files, attach, maelstrom, compose"),
+                Arguments.of(SMALL + "cluster: 3\n", "f.yaml: cluster must be a mapping with target, nodes, flags, disk, hosts, gateway, tls, name, start, adapter, ready, leader, speaks, setup, version, timeouts, leaderOnly, noStackTraces, profile, join, roles, operators, accepts, leaders, stateless, clientRouting, embedded, teardown, build, ports, lists, files, attach, maelstrom, compose"),
                 Arguments.of(SMALL + "cluster: {attach: 10.0.0.1}\n",
                         "f.yaml: cluster.attach must be the URLs of the members, such as http://10.0.0.1:2379,http://10.0.0.2:2379, not \"10.0.0.1\""),
                 Arguments.of(SMALL + "cluster: {attach: [a:1, 'http://a:1']}\n", "f.yaml: cluster.attach names a member twice"),
