@@ -220,6 +220,13 @@ final class FaultRounds {
         return inForce.stream().mapToLong(fault -> fault.healAtNanos() - now).reduce(boundNanos, Math::min);
     }
 
+    /** Returns how long it is until the next heal or injection, or the bound if that is less. */
+    long nanosUntilDue(Duration bound) {
+        long now = clock.read().nanos();
+        long due = plan.askAgainNanos(now, bound);
+        return nanosUntilHeal(due == Long.MAX_VALUE ? bound.toNanos() : Math.min(bound.toNanos(), due - now));
+    }
+
     boolean hasCutShorterThan(Duration length) {
         return inForce.stream().map(InForce::spec).filter(spec -> spec.facts().has(FaultTrait.CUTS_LINKS))
                 .map(FaultSpec::duration).anyMatch(own -> !own.isZero() && own.compareTo(length) < 0);

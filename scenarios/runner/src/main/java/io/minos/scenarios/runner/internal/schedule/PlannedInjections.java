@@ -16,9 +16,8 @@ import java.util.TreeMap;
  */
 public final class PlannedInjections implements Faults {
 
-    /** The schedule itself looks at its faults this often, so no fault can repeat faster. */
-    private static final long STEP_NANOS = Duration.ofMillis(50).toNanos();
-    private static final long STEPS_MAX = 100_000;
+    /** A plan with more injections and heals than this is counted too low. */
+    private static final long STEPS_MAX = 1_000_000;
 
     private final Map<String, Long> counts = new TreeMap<>();
     private long nanos;
@@ -31,9 +30,9 @@ public final class PlannedInjections implements Faults {
         List<FaultSpec> repeated = specs.stream().flatMap(spec -> timed(spec).stream()).toList();
         specs.stream().filter(spec -> timed(spec).isEmpty()).forEach(ideal::inject);
         var rounds = new FaultRounds(repeated, ideal, ClusterState.UNKNOWN, load, () -> ideal.nanos, () -> 0, text -> {});
-        long step = Math.max(STEP_NANOS, load.toNanos() / STEPS_MAX);
-        for (; ideal.nanos < load.toNanos() && !repeated.isEmpty(); ideal.nanos += step) {
+        for (long steps = 0; ideal.nanos < load.toNanos() && steps < STEPS_MAX; steps++) {
             rounds.next(() -> false);
+            ideal.nanos += Math.max(1, rounds.nanosUntilDue(load));
         }
         rounds.neverInjected().forEach(ideal::inject);
         return ideal.counts;

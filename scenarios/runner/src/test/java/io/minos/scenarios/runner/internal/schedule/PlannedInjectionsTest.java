@@ -15,6 +15,7 @@ class PlannedInjectionsTest {
             repeated;     {kill=6};           {kind: kill, at: 5s, every: 10s, for: 1s}
             taking turns; {kill=4, pause=4};  {kind: kill, at: 0s, every: 10s, for: 8s}, {kind: pause, at: 0s, every: 10s, for: 8s}
             overlapping;  {kill=6, pause=6};  {kind: kill, at: 0s, every: 10s, for: 8s, overlaps: true}, {kind: pause, at: 0s, every: 10s, for: 8s, overlaps: true}
+            odd times;    {kill=60, pause=87}; {kind: kill, at: 7ms, every: 1001ms, for: 13ms, overlaps: true}, {kind: pause, at: 0s, every: 690ms, for: 31ms, overlaps: true}
             a trigger;    {kill=1};           {kind: kill, at: 0s, every: 10s, for: 1s, when: {leaderElected: 1s}}
             a recovery;   {kill=6};           {kind: kill, at: 0s, every: 10s, for: 1s, when: {recovered: true}}
             """)
