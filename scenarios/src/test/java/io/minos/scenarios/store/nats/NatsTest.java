@@ -100,7 +100,7 @@ class NatsTest {
     }
 
     @Test
-    void a_server_without_conditions_on_other_keys_is_refused() throws IOException {
+    void a_server_without_several_filters_for_a_consumer_is_refused() throws IOException {
         Path server = StoreRuns.printing(directory, "nats-server: v2.9.10");
 
         assertThatThrownBy(() -> Stores.program("nats:" + server)).hasMessageContaining("2.9.10").hasMessageContaining("too old");

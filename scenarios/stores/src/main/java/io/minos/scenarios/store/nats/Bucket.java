@@ -62,6 +62,7 @@ final class Bucket implements AutoCloseable {
     private final JetStreamOptions options;
     private final JetStreamManagement management;
     private @Nullable KeyValue keyValue;
+    private @Nullable ConfirmedReads confirmed;
 
     /** @param lost runs when the connection has ended */
     Bucket(InetSocketAddress server, Duration timeout, Runnable lost) {
@@ -75,6 +76,11 @@ final class Bucket implements AutoCloseable {
     /** Returns what the server calls itself. In a user's Compose file, that is not the node's name. */
     String serverName() {
         return connection.getServerInfo().getServerName();
+    }
+
+    /** Returns the version that the server reported when the connection was made. */
+    NatsVersion version() {
+        return new NatsVersion(connection.getServerInfo().getVersion());
     }
 
     private record LossListener(Runnable lost) implements ConnectionListener {
@@ -170,7 +176,15 @@ final class Bucket implements AutoCloseable {
         return publish(false, FENCE, new Headers(), PublishOptions.builder());
     }
 
-    /** Returns a new revision at which the key still had the given one. */
+    /** Returns this connection's confirmation of reads, which keeps what it has learned. */
+    ConfirmedReads confirmed(NatsStreams streams) {
+        if (confirmed == null) {
+            confirmed = new ConfirmedReads(this, () -> !streams.hasOldServer());
+        }
+        return confirmed;
+    }
+
+    /** Returns a new revision at which the key still had the given one, if all servers can compare other keys. */
     long fence(String key, long revision) {
         return publish(false, FENCE, new Headers(), PublishOptions.builder().expectedLastSubjectSequence(revision)
                 .expectedLastSubjectSequenceSubject(SUBJECTS + key));
@@ -192,6 +206,14 @@ final class Bucket implements AutoCloseable {
                 .configuration(ConsumerConfiguration.builder().ackPolicy(AckPolicy.None).deliverPolicy(policy)
                         .filterSubjects(keys.stream().map(SUBJECTS::concat).toList()).build()).build();
         return new Scan(send(false, () -> management.jetStream().subscribe(null, consumer)));
+    }
+
+    /** Creates a consumer of all keys' entries from this revision on, without their values. */
+    Scan follow(long revision) {
+        PushSubscribeOptions consumer = PushSubscribeOptions.builder().stream(STREAM).ordered(true)
+                .configuration(ConsumerConfiguration.builder().ackPolicy(AckPolicy.None).headersOnly(true)
+                        .deliverPolicy(DeliverPolicy.ByStartSequence).startSequence(revision).build()).build();
+        return new Scan(send(false, () -> management.jetStream().subscribe(SUBJECTS + ">", consumer)));
     }
 
     /** The entries of some keys, in the order of their revisions. */

@@ -17,9 +17,7 @@ import java.util.regex.Pattern;
 
 /** Finds the nats-server on the PATH, or the one at a path. */
 public final class NatsKind implements StoreKind, ImageClients {
-    private static final Pattern VERSION = Pattern.compile("nats-server: v((\\d+)\\.(\\d+)\\S*)");
-    /** From this minor version of NATS 2 on, a write can depend on the revision of another key, which reads need. */
-    private static final int OLDEST_MINOR = 11;
+    private static final Pattern VERSION = Pattern.compile("nats-server: v(\\d+\\.\\d+\\S*)");
     private static final String INSTALL = "\"go install github.com/nats-io/nats-server/v2@latest\","
             + " or give --target nats:PATH";
 
@@ -40,9 +38,10 @@ public final class NatsKind implements StoreKind, ImageClients {
         Matcher version = VERSION.matcher(Question.answer(List.of(server.toString()), "--version"));
         if (!version.find()) {
             throw new IOException(server + " is not a nats-server: its --version does not say so");
-        } else if (version.group(2).equals("2") && Integer.parseInt(version.group(3)) < OLDEST_MINOR) {
-            throw new IOException("NATS " + version.group(1) + " in " + server + " is too old: 2." + OLDEST_MINOR
-                    + " and newer can be tested; reinstall it with " + INSTALL);
+        }
+        Optional<String> refusal = new NatsVersion(version.group(1)).refusal();
+        if (refusal.isPresent()) {
+            throw new IOException(server + " is " + refusal.get() + "; reinstall it with " + INSTALL);
         }
         return new NatsProgram(server, version.group(1));
     }

@@ -45,6 +45,8 @@ final class NatsNodes implements StoreNodes {
     private final Map<String, NodePlace> places = new LinkedHashMap<>();
     private final Predicate<String> runs;
     private final Map<String, String> reasons = new ConcurrentHashMap<>();
+    private final Map<String, NatsVersion> versions = new ConcurrentHashMap<>();
+    private final Map<String, String> serverNames = new ConcurrentHashMap<>();
     private volatile NatsStreams streams;
 
     NatsNodes(List<NodePlace> places, Predicate<String> runs) {
@@ -80,6 +82,12 @@ final class NatsNodes implements StoreNodes {
     @Override
     public boolean serves(String node) {
         try (var bucket = new Bucket(place(node).client(), SERVES_WITHIN, () -> {})) {
+            versions.put(node, bucket.version());
+            serverNames.put(node, bucket.serverName());
+            streams.observe(bucket.version());
+            if (diagnose(node).isPresent()) {
+                return false;
+            }
             streams.create(bucket.api(), Bucket.STREAM);
             bucket.fence();
             reasons.remove(node);
@@ -88,6 +96,11 @@ final class NatsNodes implements StoreNodes {
             reasons.put(node, e.error().toString());
             return false;
         }
+    }
+
+    @Override
+    public Optional<String> diagnose(String node) {
+        return Optional.ofNullable(versions.get(node)).flatMap(NatsVersion::refusal).map("runs "::concat);
     }
 
     @Override
@@ -110,7 +123,7 @@ final class NatsNodes implements StoreNodes {
     public Optional<Leader> leader() {
         List<CompletableFuture<Optional<Leader>>> asked = places.keySet().stream().filter(runs)
                 .map(node -> page(node, "/raftz?acc=%24G", STATUS_WITHIN)
-                        .thenApply(page -> page.flatMap(groups -> leader(node, groups)))).toList();
+                        .thenApplyAsync(page -> page.flatMap(groups -> leader(node, groups)), FETCHERS)).toList();
         return asked.stream().map(CompletableFuture::join).flatMap(Optional::stream)
                 .max(Comparator.comparingLong(Leader::term));
     }
@@ -119,9 +132,21 @@ final class NatsNodes implements StoreNodes {
         if (places.size() == 1) {
             return Optional.of(new Leader(node, 0));
         }
+        if (streams.hasOldServer() && (!accounts.has("$G") || streams.bucketGroup().isEmpty())) {
+            return page(node, "/jsz?accounts=true&streams=true", STATUS_WITHIN).join()
+                    .flatMap(details -> leaderWithoutTerm(node, details));
+        }
         JsonNode group = accounts.path("$G").path(streams.bucketGroup());
         return group.path("state").asText().equals("LEADER")
                 ? Optional.of(new Leader(node, group.path("term").asLong())) : Optional.empty();
+    }
+
+    /** Early releases of 2.10 show neither the Raft group of a stream nor its term. */
+    private Optional<Leader> leaderWithoutTerm(String node, JsonNode details) {
+        boolean leads = details.findValues("stream_detail").stream().flatMap(JsonNode::valueStream)
+                .filter(stream -> stream.path("name").asText().equals(Bucket.STREAM))
+                .anyMatch(stream -> stream.at("/cluster/leader").asText().equals(serverNames.get(node)));
+        return leads ? Optional.of(new Leader(node, 0)) : Optional.empty();
     }
 
     private CompletableFuture<Optional<JsonNode>> page(String node, String path, Duration within) {

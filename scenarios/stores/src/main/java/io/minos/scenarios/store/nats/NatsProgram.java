@@ -63,7 +63,8 @@ record NatsProgram(Path server, String version) implements ReplicatedProgram {
 
     @Override
     public Set<OperatorAction> operatorActions() {
-        return NatsOperator.ACTIONS;
+        return new NatsVersion(version).hasAllOperatorActions() ? NatsOperator.ACTIONS
+                : Set.of(OperatorAction.SNAPSHOT, OperatorAction.COMPACT);
     }
 
     @Override

@@ -87,6 +87,7 @@ final class NatsStore implements Store {
         if (bucket == null || !bucket.isConnected()) {
             disconnect();
             bucket = new Bucket(server, timeout, () -> {});
+            streams.observe(bucket.version());
             connected = bucket;
         }
         return bucket;
@@ -117,12 +118,13 @@ final class NatsStore implements Store {
         if (request instanceof Action.Cas cas) {
             return cas(bucket, key, cas, seen, revision);
         } else if (request instanceof Action.Delete) {
-            return at(seen.missing() ? bucket.fence(key, revision)
+            return at(seen.missing() ? bucket.confirmed(streams).fence(key, revision)
                             : bucket.delete(key, revision, settings.deletesByPurge()),
                     new Action.Delete(request.key(), seen.missing() ? 0L : 1L, seen));
         }
         boolean fenced = !request.serializable() && settings.fencesReads();
-        return at(fenced ? bucket.fence(key, revision) : 0, new Action.Read(request.key(), request.serializable(), seen));
+        return at(fenced ? bucket.confirmed(streams).fence(key, revision) : 0,
+                new Action.Read(request.key(), request.serializable(), seen));
     }
 
     private Answer cas(Bucket bucket, String key, Action.Cas cas, Seen seen, long revision) {
@@ -138,7 +140,8 @@ final class NatsStore implements Store {
                 throw e;
             }
         }
-        return at(bucket.fence(key, revision), new Action.Cas(cas.key(), cas.expect(), cas.value(), false, seen));
+        return at(bucket.confirmed(streams).fence(key, revision),
+                new Action.Cas(cas.key(), cas.expect(), cas.value(), false, seen));
     }
 
     private static Seen seen(Optional<KeyValueEntry> entry) {
@@ -153,9 +156,11 @@ final class NatsStore implements Store {
      * Ranges are read of sets, whose keys are written once, and after the load. If a late write replaces an entry
      * before the consumer has sent it, the second fence brings the new one.
      */
-    private static Answer range(Bucket bucket, Action.Range request) {
+    private Answer range(Bucket bucket, Action.Range request) {
         List<KeyValueEntry> entries = new ArrayList<>();
-        try (Bucket.Scan scan = bucket.scan(List.of(NatsKeys.below(request.prefix()), Bucket.FENCE), DeliverPolicy.LastPerSubject)) {
+        // Early releases of 2.10 refuse the last entries of several filters.
+        DeliverPolicy policy = streams.hasOldServer() ? DeliverPolicy.All : DeliverPolicy.LastPerSubject;
+        try (Bucket.Scan scan = bucket.scan(List.of(NatsKeys.below(request.prefix()), Bucket.FENCE), policy)) {
             readThroughFence(bucket, scan, entries);
             return range(request, entries, readThroughFence(bucket, scan, entries));
         }
@@ -204,7 +209,8 @@ final class NatsStore implements Store {
         try (Bucket.Scan scan = bucket.scan(List.of(key, Bucket.FENCE), DeliverPolicy.All)) {
             readThroughFence(bucket, scan, entries);
         }
-        long revision = bucket.fence(key, entries.isEmpty() ? 0 : entries.get(entries.size() - 1).getRevision());
+        long revision = bucket.confirmed(streams)
+                .fence(key, entries.isEmpty() ? 0 : entries.get(entries.size() - 1).getRevision());
         List<Long> revisions = entries.stream().map(KeyValueEntry::getRevision).toList();
         if (request.revision() > revision || !covers(revisions, settings.guaranteedHistory(), request.revision())) {
             throw new CallFailedException(new CallError("not-in-history", true, ""));

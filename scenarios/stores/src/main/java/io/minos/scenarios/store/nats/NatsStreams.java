@@ -27,6 +27,7 @@ final class NatsStreams {
     private final Map<String, ObjectNode> created = new ConcurrentSkipListMap<>();
     private volatile String bucketGroup = "";
     private volatile boolean bucketIsLimited;
+    private volatile boolean hasOldServer;
     private final Set<String> scaled = new ConcurrentSkipListSet<>();
 
     NatsStreams(NatsSettings settings, int nodes) {
@@ -41,6 +42,18 @@ final class NatsStreams {
 
     int replicas() {
         return replicas;
+    }
+
+    /** Takes note of a server's version. Any server may come to lead, so the oldest decides. */
+    void observe(NatsVersion version) {
+        if (!version.comparesOtherKeys()) {
+            hasOldServer = true;
+        }
+    }
+
+    /** Returns whether some server has reported a version before 2.11. */
+    boolean hasOldServer() {
+        return hasOldServer;
     }
 
     /** Returns the streams that may lack replicas. The caller removes those that have them all again. */

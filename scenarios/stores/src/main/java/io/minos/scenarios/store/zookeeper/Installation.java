@@ -20,7 +20,7 @@ import java.util.zip.ZipFile;
  */
 record Installation(Path server, String classPath, Version version) {
     /** The first that reads several keys at once and, for a peer that names no address of its own, goes by its own list of servers. */
-    private static final Version OLDEST = Version.parse("3.6.1");
+    static final Version OLDEST = Version.parse("3.6.1");
     private static final String PROPERTIES = "META-INF/maven/org.apache.zookeeper/zookeeper/pom.properties";
 
     /**

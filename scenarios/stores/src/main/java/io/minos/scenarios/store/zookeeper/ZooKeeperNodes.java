@@ -10,6 +10,7 @@ import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Comparator;
@@ -31,6 +32,7 @@ final class ZooKeeperNodes implements StoreNodes {
     private static final Duration SOON = Duration.ofSeconds(1);
     /** One that hangs must not make the news of a new leader late. */
     private static final int STATUS_MILLIS = 500;
+    private static final Pattern VERSION = Pattern.compile("Zookeeper version: (\\d{1,9}\\.\\d{1,9}\\.\\d{1,9})");
     private static final Pattern LEADING = Pattern.compile("Zxid: 0x(\\p{XDigit}+)\\s+Mode: leader");
 
     private final Map<String, InetSocketAddress> servers;
@@ -64,7 +66,18 @@ final class ZooKeeperNodes implements StoreNodes {
     /** Whether a linearizable read works. */
     @Override
     public boolean serves(String node) {
-        return connect(node, servers, SOON).perform(Operation.request(new Action.Read("any/key"))).join() instanceof Outcome.Ok;
+        return diagnose(node).isEmpty() && connect(node, servers, SOON).perform(Operation.request(new Action.Read("any/key"))).join() instanceof Outcome.Ok;
+    }
+
+    /** Only the server itself knows the version in a user's image. */
+    @Override
+    public Optional<String> diagnose(String node) {
+        Matcher reported = VERSION.matcher(status(node, STATUS_MILLIS));
+        if (!reported.find() || Version.parse(reported.group(1)).compareTo(Installation.OLDEST) >= 0) {
+            return Optional.empty();
+        }
+        return Optional.of("runs ZooKeeper " + reported.group(1) + ", which is too old: " + Installation.OLDEST
+                + " and newer can be tested");
     }
 
     @Override
