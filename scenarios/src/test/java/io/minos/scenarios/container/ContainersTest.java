@@ -107,6 +107,41 @@ class ContainersTest {
     }
 
     @Test
+    void outbound_opens_the_outside_and_of_the_machine_only_what_is_named() throws IOException {
+        engine.run(0, """
+                cp -r "$ROOT/scenarios/src/test/testdata/awkward-stack" outbound
+                cd outbound
+                ip netns add outside
+                ip link add uplink type veth peer name eth0 netns outside
+                ip address add 192.0.2.1/24 dev uplink
+                ip link set uplink up
+                ip -n outside address add 192.0.2.2/24 dev eth0
+                ip -n outside link set eth0 up
+                ip route add local 198.51.100.0/24 dev lo
+                for port in 8091 8092; do busybox httpd -p $port; done
+                ip netns exec outside busybox httpd -p 8091
+                cat >try <<'END'
+                for host in host.containers.internal "$(busybox ip route | busybox awk '/default/ {print $3}')" \\
+                    192.0.2.1 198.51.100.7 192.0.2.2; do
+                  for port in 8091 8092; do busybox nc -w 20 $host $port -e busybox true && echo "open $host $port"; done
+                done 2>/dev/null
+                exec busybox httpd -f
+                END
+                echo started >starts
+                echo '{services: {web: {image: localhost/busybox, command: busybox sh /try, expose: [80],
+                  volumes: [/data, "./starts:/starts:ro", "./try:/try:ro"], stop_signal: SIGKILL}}}' >compose.yaml
+                sed -i -e '/^faults/d' -e 's/^duration.*/duration: 500ms/' \\
+                  -e 's/nodes: .web./&, outbound: true, reachable: ["host-gateway:8092"]/' minos.yaml
+                $MINOS run minos.yaml --out run
+                ip link delete uplink
+                """);
+
+        assertThat(Files.readAllLines(directory.resolve("outbound/run/nodes/n1.log")))
+                .filteredOn(line -> line.startsWith("open ")).map(line -> line.replaceFirst(" 10\\.[\\d.]+", " gateway"))
+                .containsExactly("open host.containers.internal 8092", "open gateway 8092", "open 192.0.2.2 8091");
+    }
+
+    @Test
     void a_running_stack_of_the_same_file_is_untouched_by_a_run_by_ctrl_c_and_by_sigkill() throws IOException {
         engine.run(0, """
                 cp -r "$ROOT/scenarios/src/test/testdata/awkward-stack" stack

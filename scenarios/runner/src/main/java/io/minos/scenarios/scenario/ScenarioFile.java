@@ -69,7 +69,7 @@ public final class ScenarioFile {
     private static final String MAELSTROM = "maelstrom";
     static final String COMPOSE = "compose";
     private static final List<String> OF_COMPOSE = List.of("file", "nodes", "backends", "client", "port", "user",
-            "passwordVariable", "variables", "profiles", "without", "data", "copied", "outbound");
+            "passwordVariable", "variables", "profiles", "without", "data", "copied", "outbound", "reachable");
     private static final List<String> CLUSTER = Stream.of(List.of("target", "nodes", "flags", "disk", Hosts.FIELD, Connections.GATEWAY, Connections.TLS),
             Programs.FIELDS, List.of(ATTACH, MAELSTROM, COMPOSE)).flatMap(List::stream).toList();
     private static final List<String> OF_ATTACHED_CLIENTS = List.of(ATTACH, Hosts.FIELD, "target", "flags", "name",

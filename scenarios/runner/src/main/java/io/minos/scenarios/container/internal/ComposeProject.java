@@ -33,7 +33,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -46,22 +45,9 @@ public final class ComposeProject implements Closeable {
     private static final String REMOVE = ShellScripts.read(ComposeProject.class, "remove-project.sh");
     /** An engine has each subnet once, so projects with static addresses take turns. */
     private static final Semaphore FIXED_SUBNET = new Semaphore(1, true);
-    private static final String FENCE = """
-            table inet minos-fence {
-              chain output {
-                type filter hook output priority filter;
-                oifname lo accept
-                ip daddr { PROJECT, 224.0.0.0/4 } accept
-                meta pkttype broadcast accept
-                meta l4proto { tcp, udp } th dport 53 accept
-                tcp flags & (syn | ack) == syn reject with tcp reset
-                meta l4proto udp ct state new reject
-              }
-            }
-            """;
 
     /** @param host runs commands in the service's network */
-    public record Sandbox(long pid, String address, Host host) {}
+    public record Sandbox(long pid, String address, String gateway, Host host) {}
 
     private final ComposeStack stack;
     private final String name;
@@ -137,12 +123,12 @@ public final class ComposeProject implements Closeable {
                 .sorted(Comparator.comparing(one -> one.staticAddresses().isEmpty())).toList()) {
             sandboxes.put(service.name(), startSandbox(container(service.name() + ProjectModel.SANDBOX)));
         }
-        if (!program.section().outbound()) {
-            String rules = FENCE.replace("PROJECT",
-                    sandboxes.values().stream().map(Sandbox::address).collect(Collectors.joining(", ")));
-            for (Sandbox sandbox : sandboxes.values()) {
-                sandbox.host().run("printf %s \"$1\" | nft -f -", rules);
-            }
+        var fence = new NetworkFence(program.section(), sandboxes.values().stream().map(Sandbox::address).toList());
+        for (ComposeService service : services()) {
+            Sandbox sandbox = sandbox(service.name());
+            String hostsFile = !fence.needsHostsFile() ? ""
+                    : engine().run("exec", container(service.name() + ProjectModel.SANDBOX), "cat", "/etc/hosts");
+            sandbox.host().run("printf %s \"$1\" | nft -f -", fence.rules(service, sandbox.gateway(), hostsFile));
         }
     }
 
@@ -160,8 +146,9 @@ public final class ComposeProject implements Closeable {
             throw refusal("Minos needs an engine that runs as root on this machine, and this one is rootless, remote"
                     + " or in a virtual machine; set DOCKER_HOST, or run Minos on the engine's machine");
         }
-        return new Sandbox(pid, network.path("IPAddress").asText(), new Host(NamespacePrivileges.areHeld()
-                ? List.of("nsenter", "--target=" + pid, "--net", "--") : engine().words("exec", "-i", container), false));
+        return new Sandbox(pid, network.path("IPAddress").asText(), network.path("Gateway").asText(),
+                new Host(NamespacePrivileges.areHeld() ? List.of("nsenter", "--target=" + pid, "--net", "--")
+                        : engine().words("exec", "-i", container), false));
     }
 
     public ScenarioException refusal(String what) {

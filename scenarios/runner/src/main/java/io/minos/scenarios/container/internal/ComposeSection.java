@@ -26,11 +26,13 @@ import java.util.stream.IntStream;
  * @param variables are interpolated into the files
  * @param data paths in containers that get an empty volume
  * @param copied paths in containers whose bind mounts get a private copy
- * @param outbound whether containers may connect to addresses outside the project
+ * @param outbound whether containers may connect to addresses outside the project, except those of this machine
+ * @param reachable the addresses to which containers may connect in any case
  */
 public record ComposeSection(List<Path> files, List<String> nodes, List<String> backends, String client, int port,
         String user, String passwordVariable, Map<String, String> variables, List<String> profiles,
-        List<String> without, List<String> data, List<String> copied, boolean outbound) {
+        List<String> without, List<String> data, List<String> copied, boolean outbound,
+        List<NetworkFence.Destination> reachable) {
 
     /** Returns the section of a scenario file, if it has one. */
     public static Optional<ComposeSection> in(ConfiguredFile source) {
@@ -41,7 +43,7 @@ public record ComposeSection(List<Path> files, List<String> nodes, List<String> 
     /** Returns a section that names nothing but the file. */
     static ComposeSection of(Path file) {
         return new ComposeSection(List.of(file.toAbsolutePath()), List.of(), List.of(), "", 0, "", "", Map.of(),
-                List.of(), List.of(), List.of(), List.of(), false);
+                List.of(), List.of(), List.of(), List.of(), false, List.of());
     }
 
     private static ComposeSection read(Fields fields, Path directory) {
@@ -68,7 +70,8 @@ public record ComposeSection(List<Path> files, List<String> nodes, List<String> 
         var section = new ComposeSection(files.stream().map(file -> directory.resolve(file).normalize()).toList(),
                 list.apply("nodes"), list.apply("backends"), client, port, fields.text("user", ""),
                 fields.text("passwordVariable", ""), fields.texts("variables"), list.apply("profiles"),
-                list.apply("without"), list.apply("data"), list.apply("copied"), fields.truth("outbound", false));
+                list.apply("without"), list.apply("data"), list.apply("copied"), fields.truth("outbound", false),
+                fields.list("reachable", NetworkFence.Destination::read));
         if (section.backends.size() > Scenario.NODES_MAX) {
             throw fields.complaint(fields.pathOf("backends"), "must have at most " + Scenario.NODES_MAX + " services");
         } else if (Set.copyOf(section.members().values()).size() < section.members().size()) {

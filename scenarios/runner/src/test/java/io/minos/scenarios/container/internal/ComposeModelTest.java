@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Minos makes of a resolved model. A shell that prints the model stands in for Compose. */
 class ComposeModelTest {
@@ -50,6 +51,25 @@ class ComposeModelTest {
         assertThatThrownBy(model("nodes: [a]", resolved)::requireIsolation)
                 .hasMessageStartingWith("compose.yaml: the service b has " + named);
         model("nodes: [a], without: [b]", resolved).requireIsolation();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"example.org", "10.0.0.256", "10.0.0.1:0", "host-gateway:65536", "10.0.0.1 accept"})
+    void a_reachable_destination_is_an_address_or_a_name_of_the_machine(String entry) {
+        assertThatThrownBy(() -> model("nodes: [a], reachable: ['" + entry + "']", "services: {a: {}}"))
+                .hasMessageContaining("reachable").hasMessageContaining("not " + entry);
+    }
+
+    @Test
+    void the_engines_names_for_the_machine_are_closed_wherever_they_lead() throws IOException {
+        ComposeModel model = model("nodes: [a], outbound: true, reachable: ['host.docker.internal:3128']",
+                "services: {a: {extra_hosts: [mine=host-gateway, other=192.0.2.9]}}");
+        String rules = new NetworkFence(model.section(), List.of("10.89.0.2")).rules(model.services().get("a"),
+                "10.89.0.1", "192.0.2.7\tmine\n2001:db8::7 host.docker.internal\n192.0.2.9 other\n");
+
+        assertThat(rules).containsSubsequence("192.0.2.7 meta l4proto { tcp, udp } th dport 3128 accept",
+                "ip daddr 10.89.0.1 goto closed", "ip daddr 192.0.2.7 goto closed", "ip6 daddr 2001:db8::7 goto closed")
+                .doesNotContain("192.0.2.9");
     }
 
     @Test
