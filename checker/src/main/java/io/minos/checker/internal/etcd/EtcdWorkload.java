@@ -22,6 +22,11 @@ public interface EtcdWorkload extends WorkloadDefinition {
         return false;
     }
 
+    /** Returns the same for one client that sends each request in turn, and so must never wait for another. */
+    default WorkloadDefinition forOneClient() {
+        return this;
+    }
+
     /** Returns how many clients list a resource and then watch it. */
     default int informers() {
         return 0;

@@ -18,10 +18,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Injects a kill, a partition and the operator actions, and looks whether each takes effect and the store recovers. */
 final class FaultTrials {
     private static final Duration RECOVERS_WITHIN = Duration.ofSeconds(30);
+    /** An action may need another leader than writes do, and the slowest built-in store takes 9 s to elect one. */
+    private static final Duration ELECTED_WITHIN = Duration.ofSeconds(12);
     /** An idle store may send nothing to its peers for a while, and the cut shows only in what they send. */
     private static final Duration FELT_WITHIN = Duration.ofSeconds(10);
 
@@ -89,18 +92,25 @@ final class FaultTrials {
 
     /** Injects and heals a fault that is made of operator actions. */
     Diagnosis operate(FaultKind kind) throws InterruptedException {
-        ActiveFault fault = nemesis.inject(FaultSpec.of(kind, kind.usualTarget()));
-        nemesis.healAll();
         // A node that returns from the partition may force an election seconds later, during which actions fail.
-        if (!fault.effective() && fault.healed() && clients.awaitWrite(victim, RECOVERS_WITHIN).isEmpty()) {
-            fault = nemesis.inject(FaultSpec.of(kind, kind.usualTarget()));
-            nemesis.healAll();
+        ActiveFault fault = injectAndHeal(kind);
+        long endNanos = System.nanoTime() + ELECTED_WITHIN.toNanos();
+        while (!fault.effective() && fault.healed() && System.nanoTime() - endNanos < 0
+                && clients.awaitWrite(victim, RECOVERS_WITHIN).isEmpty()) {
+            TimeUnit.SECONDS.sleep(1);
+            fault = injectAndHeal(kind);
         }
         Optional<String> failure = !fault.effective() ? Optional.of(objection(fault))
                 : !fault.healed() ? Optional.of(fault.evidence().get(fault.evidence().size() - 1).detail())
                 : clients.awaitWrite(victim, RECOVERS_WITHIN);
         return failure.map(seen -> Diagnosis.failed(kind.text(), seen, "Correct the operator action."))
                 .orElse(Diagnosis.ok(kind.text(), "it took effect, and the store accepts writes"));
+    }
+
+    private ActiveFault injectAndHeal(FaultKind kind) throws InterruptedException {
+        ActiveFault fault = nemesis.inject(FaultSpec.of(kind, kind.usualTarget()));
+        nemesis.healAll();
+        return fault;
     }
 
     /** Returns whether the nodes' own traffic has met the cut, or something speaks against it. */

@@ -5,6 +5,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.WatchStream;
 import io.minos.checker.history.WorkloadAction;
+import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;
@@ -118,10 +119,16 @@ final class MessageTrials {
     /** Sends what the workload's generator asks for; each kind of request must be answered at least once. */
     Diagnosis workload(Workload.Operating workload) {
         Map<String, Outcome<Answer>> best = new LinkedHashMap<>();
-        Generator generator = workload.generator(cluster::answers);
+        Workload.Operating alone = workload;
+        if (workload.definition() instanceof EtcdWorkload own) {
+            if (own.hasUsers()) return Diagnosis.skipped(workload.kind(), "only a run turns authentication on");
+            alone = (Workload.Operating) Workload.of(own.forOneClient());
+        }
+        Generator generator = alone.generator(cluster::answers);
         var random = new SplittableRandom(1);
         int errors = 0;
-        for (int i = 0; i < REQUESTS && errors < ERRORS_MAX; i++) {
+        // A rare kind of request may have met a timeout or a conflict, so it gets further turns.
+        for (int i = 0; i < (hasFailure(best) ? ERRORS_MAX * REQUESTS : REQUESTS) && errors < ERRORS_MAX; i++) {
             Generator.Step step = generator.next(random, 0, i % CLIENTS).orElse(null);
             if (step == null) continue;
             generator = step.next();
@@ -143,6 +150,10 @@ final class MessageTrials {
                 .map(kind -> kind.getKey() + " " + Clients.describe(kind.getValue())).toList();
         return failures.isEmpty() ? Diagnosis.ok(workload.kind(), "answered: " + String.join(", ", best.keySet()))
                 : Diagnosis.failed(workload.kind(), String.join("; ", failures), remedies.request());
+    }
+
+    private static boolean hasFailure(Map<String, Outcome<Answer>> best) {
+        return best.values().stream().anyMatch(outcome -> outcome.success().isEmpty());
     }
 
     Diagnosis watch() throws InterruptedException {

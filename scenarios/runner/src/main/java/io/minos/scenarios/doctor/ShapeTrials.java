@@ -8,6 +8,7 @@ import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Seen;
 import io.minos.checker.internal.shape.Shape;
 import io.minos.checker.internal.shape.Shapes;
+import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Tries each shape on keys of its own. It comes last, since a shape that was not declared may crash the store. */
 final class ShapeTrials {
     private static final String SUBJECT = "shapes";
+    private static final int ATTEMPTS_MAX = 8;
     private static final Duration VISIBLE_WITHIN = Duration.ofSeconds(2);
 
     private final SystemUnderTest cluster;
@@ -155,8 +157,13 @@ final class ShapeTrials {
                 told -> told instanceof Action.Range range && range.count() == 1);
     }
 
+    /** A request that definitely failed is sent again, since a SQL client rolls some transactions back on purpose. */
     private Optional<String> change(Action request) {
-        return send(request).problem().map(error -> request.says() + " failed with " + error);
+        Optional<CallError> problem = send(request).problem();
+        for (int i = 1; i < ATTEMPTS_MAX && problem.filter(CallError::definite).isPresent(); i++) {
+            problem = send(request).problem();
+        }
+        return problem.map(error -> request.says() + " failed with " + error);
     }
 
     private Optional<String> read(String key, String value) throws InterruptedException {

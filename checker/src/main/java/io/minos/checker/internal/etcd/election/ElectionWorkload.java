@@ -43,6 +43,11 @@ public record ElectionWorkload(int share, int candidates, int ttlSeconds) implem
     }
 
     @Override
+    public ElectionWorkload forOneClient() {
+        return new ElectionWorkload(share, 1, UNRENEWED_TTL_SECONDS);
+    }
+
+    @Override
     public int waitingClients() {
         return candidates;
     }

@@ -42,6 +42,11 @@ public record LockServiceWorkload(int share, int contenders, int ttlSeconds) imp
     }
 
     @Override
+    public LockServiceWorkload forOneClient() {
+        return new LockServiceWorkload(share, 1, UNRENEWED_TTL_SECONDS);
+    }
+
+    @Override
     public int waitingClients() {
         return contenders;
     }

@@ -7,6 +7,9 @@ import java.util.Set;
 
 /** A workload whose candidates wait in line at a service of etcd, each with a lease and a client of its own. */
 interface ServiceWorkload extends EtcdWorkload {
+    /** A single client does not renew its lease. */
+    int UNRENEWED_TTL_SECONDS = 60;
+
     int ttlSeconds();
 
     @Override
