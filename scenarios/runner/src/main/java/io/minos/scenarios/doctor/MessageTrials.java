@@ -11,6 +11,7 @@ import io.minos.client.Outcome;
 import io.minos.client.WatchEnd;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
+import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.WatchSink;
 import io.minos.client.operation.WatchSpec;
 import io.minos.client.operation.WatchedStream;
@@ -118,13 +119,22 @@ final class MessageTrials {
 
     /** Sends what the workload's generator asks for; each kind of request must be answered at least once. */
     Diagnosis workload(Workload.Operating workload) {
-        Map<String, Outcome<Answer>> best = new LinkedHashMap<>();
         Workload.Operating alone = workload;
         if (workload.definition() instanceof EtcdWorkload own) {
             if (own.hasUsers()) return Diagnosis.skipped(workload.kind(), "only a run turns authentication on");
             alone = (Workload.Operating) Workload.of(own.forOneClient());
         }
-        Generator generator = alone.generator(cluster::answers);
+        RecordedStore client = clients.at(first);
+        try {
+            return workload(alone, client);
+        } finally {
+            client.disconnect();
+        }
+    }
+
+    private Diagnosis workload(Workload.Operating workload, RecordedStore client) {
+        Map<String, Outcome<Answer>> best = new LinkedHashMap<>();
+        Generator generator = workload.generator(cluster::answers);
         var random = new SplittableRandom(1);
         int errors = 0;
         // A rare kind of request may have met a timeout or a conflict, so it gets further turns.
@@ -133,7 +143,7 @@ final class MessageTrials {
             if (step == null) continue;
             generator = step.next();
             if (step.operation().asked() instanceof WorkloadAction || cluster.answers(step.operation())) {
-                Outcome<Answer> outcome = clients.send(first, step.operation());
+                Outcome<Answer> outcome = client.perform(clients.nextProcess(), step.operation()).join();
                 generator = generator.observe(step.operation(), outcome);
                 best.merge(step.operation().f(), outcome, (old, next) -> old.success().isPresent() ? old : next);
                 errors += best.get(step.operation().f()).success().isPresent() ? 0 : 1;

@@ -22,9 +22,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
@@ -73,19 +73,19 @@ class OldServerTest {
     private static ServerSocket proxy(String version) throws IOException {
         var listener = new ServerSocket(0, 50, LOOPBACK);
         String header = version.startsWith("2.11") ? "Sequence-Subject" : "Sequence-Ignored";
-        THREADS.submit((Callable<Void>) () -> {
+        THREADS.execute(new FutureTask<Void>(() -> {
             while (true) {
                 Socket client = listener.accept();
                 var target = new Socket(LOOPBACK, port);
                 copy(client, target, sent -> sent.replace("Sequence-Subject", header));
                 copy(target, client, sent -> sent.replaceAll("(INFO .*?\"version\":\")[^\"]*", "$1" + version));
             }
-        });
+        }));
         return listener;
     }
 
     private static void copy(Socket from, Socket to, UnaryOperator<String> change) {
-        THREADS.submit(() -> {
+        THREADS.execute(new FutureTask<Void>(() -> {
             try (from; to) {
                 byte[] bytes = new byte[1 << 16];
                 for (int count; (count = from.getInputStream().read(bytes)) > 0; ) {
@@ -94,7 +94,7 @@ class OldServerTest {
                 }
             }
             return null;
-        });
+        }));
     }
 
     private static NatsNodes nodes(InetSocketAddress address) {
