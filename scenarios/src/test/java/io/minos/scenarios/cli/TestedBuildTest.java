@@ -140,15 +140,21 @@ class TestedBuildTest {
     }
 
     @Test
-    void a_campaign_resumes_only_on_the_build_of_its_runs() throws IOException {
+    void a_campaign_or_hunt_resumes_only_on_the_build_of_its_runs() throws IOException {
         describe("sh -c 'exec ./kv {port}'");
         write("suite.yaml", "{scenarios: [kv.yaml], seeds: 1}");
         build("", "keeps");
         assertThat(minos("campaign /suite.yaml --out /runs")).as(printed).isZero();
         assertThat(minos("campaign /suite.yaml --out /runs")).as(printed).isZero();
 
+        // A hunt of the same build gets as far as the complaint that the directory has a campaign.
+        assertThat(minos("hunt /kv.yaml --out /runs")).isEqualTo(Cli.USAGE);
+        assertThat(printed).contains("has a campaign of another suite");
+
         build("", "loses");
 
+        assertThat(minos("hunt /kv.yaml --out /runs")).isEqualTo(Cli.USAGE);
+        assertThat(printed).contains("kv has changed");
         assertThat(minos("campaign /suite.yaml --out /runs")).as(printed).isEqualTo(Cli.USAGE);
         assertThat(printed).contains("kv has changed", "give another directory").hasLineCount(1);
     }

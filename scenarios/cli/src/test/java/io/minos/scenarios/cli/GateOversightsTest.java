@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Oversights in handling runs, policies and the command line, none of which may end in a SHIP. */
@@ -352,6 +353,41 @@ class GateOversightsTest extends GateFixture {
         assertThat(gate("{}", "runs", "--candidate=absent.yaml")).isEqualTo(Main.USAGE);
         gate("{}", "runs");
         assertThat(printed).contains("note: The build may have changed");
+    }
+
+    @Test
+    void a_stored_run_whose_digest_is_of_a_shell_or_an_interpreter_does_not_ship() {
+        run("kills", 1).with("targetFiles", "sh").in("shell");
+        run("kills", 1).with("targetFiles", "java, kv.properties").in("java");
+        run("kills", 1).with("targetFiles", "java, kv.jar").in("jar");
+
+        assertThat(gate("{}", "jar")).isEqualTo(SHIP);
+        assertThat(gate("{}", "java")).isEqualTo(NOT_ENOUGH);
+        assertThat(gate("targets: [etcd@aaaaaaaa]", "shell")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("Its digest covers only sh, and not the store.");
+    }
+
+    @Test
+    void a_stored_run_whose_digest_is_of_a_wrapper_does_not_ship_the_program_behind_it() {
+        String wrapper = "#!/bin/sh\nexec python3 -m kv\n";
+        String program = "#!/usr/bin/python3\nimport kv\n";
+        run("kills", 1).of("3.6.17", Sha256.ofText(wrapper)).in("runs/a");
+        run("kills", 2).of("3.6.17", Sha256.ofText(program)).in("runs/b");
+
+        assertThat(gate("{}", "runs", "--candidate=" + write(directory.resolve("run"), wrapper))).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("Its digest covers run, and not what that script starts.");
+        assertThat(gate("{}", "runs/b", "--candidate=" + write(directory.resolve("kv"), program))).isEqualTo(SHIP);
+    }
+
+    @Test
+    void the_digest_of_the_declared_files_still_pins_a_build_and_ties_an_older_violation_to_it() {
+        run("kills", 1).of("3.6.17", REBUILD)
+                .with("targetBuild", Map.of("declaredSha256", BUILD, "declaresProgram", true)).in("observed");
+        run("kills", 2).verdict(Verdict.INVALID).in("older");
+
+        assertThat(gate("targets: [etcd@aaaaaaaa]", "observed")).isEqualTo(SHIP);
+        assertThat(gate("targets: [etcd@bbbbbbbb]", "observed")).isEqualTo(SHIP);
+        assertThat(gate("targets: [etcd@bbbbbbbb]", "observed", "older")).isEqualTo(NOT_ENOUGH);
     }
 
     @Test

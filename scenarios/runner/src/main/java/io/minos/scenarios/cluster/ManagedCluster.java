@@ -246,7 +246,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     public void start(Recorder recorder, ProcessIds ids) throws IOException {
         journal = journal(recorder, ids);
         Map<String, String> announced = store.facts();
-        if (!spec.program().files().isEmpty()) {
+        if (spec.program() instanceof BuildSource.Described) {
             source(spec.program(), roster.founders().get(0)); // A file that a node creates is not declared.
         }
         processes.startAll(recorder);

@@ -25,4 +25,16 @@ class Sha256Test {
             assertThat(Sha256.of(Files.writeString(place.resolve(name), content))).contains(digest);
         }
     }
+
+    @Test
+    void a_directory_among_the_files_counts_with_all_that_it_has(@TempDir Path directory) throws Exception {
+        Path file = Files.createDirectories(directory.resolve("classes/kv")).resolve("Kv.class");
+        Files.writeString(file, "one");
+        String before = Sha256.ofFiles(List.of(directory.resolve("classes"))).orElseThrow();
+
+        Files.writeString(file, "one");
+        assertThat(Sha256.ofFiles(List.of(directory.resolve("classes")))).contains(before);
+        Files.writeString(file, "two");
+        assertThat(Sha256.ofFiles(List.of(directory.resolve("classes"))).orElseThrow()).isNotEqualTo(before);
+    }
 }

@@ -38,15 +38,16 @@ public record BuildSource(String store, Path home, List<Path> declared, List<Pat
         commands = List.copyOf(commands);
     }
 
-    /** @param command returns a node's command; it is asked only if the store declares no files */
+    /** @param command returns a node's command; a built-in store that declares its files is not asked */
     public static BuildSource of(StoreProgram program, Supplier<List<String>> command) {
         if (program instanceof Described described) {
             return described.source();
         }
         List<Path> declared = program.files();
         Path inHome = declared.isEmpty() ? location(program.getClass()) : declared.get(0);
+        boolean isBuiltIn = program.getClass().getName().matches("io\\.minos\\.(scenarios\\.store|sql)\\..*");
         return new BuildSource(program.name(), parent(inHome), declared, declared,
-                declared.isEmpty() ? List.of(command.get()) : List.of(), Path.of(""),
+                isBuiltIn && !declared.isEmpty() ? List.of() : List.of(command.get()), Path.of(""),
                 "Return the files and directories of the build from the store's method files().");
     }
 

@@ -3,13 +3,13 @@ package io.minos.scenarios.identity.internal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.reports.runs.Provenance;
+import io.minos.reports.runs.internal.SystemPrograms;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.image.ImageBuild;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -79,7 +79,11 @@ public final class CandidateBuild {
         return of(BuildSource.of(program, () -> command(program)));
     }
 
-    /** Asks for the command of a node that is never started. The store may write files into its data directory. */
+    /**
+     * Asks for the command of a node that is never started. The store may write files into its data directory.
+     *
+     * @return no words if the store has no command for such a node
+     */
     private static List<String> command(StoreProgram program) {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
         List<InetSocketAddress> peers = Collections.nCopies(Math.max(1, program.peerPorts()), address);
@@ -92,8 +96,8 @@ public final class CandidateBuild {
             } finally {
                 FileTrees.delete(place);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        } catch (IOException | RuntimeException e) {
+            return List.of();
         }
     }
 
@@ -148,10 +152,12 @@ public final class CandidateBuild {
         } else if (!declaredDigests.contains(sha256)) {
             return Match.other("");
         }
-        List<String> declared = source.ownDeclared().stream().map(own::get).toList();
-        return own.entrySet().stream().filter(file -> !declared.contains(file.getValue())).findFirst()
-                .map(file -> Match.unknown("Its digest does not cover " + file.getKey() + ". Repeat the run."))
-                .orElse(Match.SAME);
+        List<BuildFile> declared = source.ownDeclared().stream()
+                .filter(file -> !SystemPrograms.isConfiguration(file.name())).toList();
+        boolean onlyWrappers = !declared.isEmpty() && declared.stream().allMatch(named::isShellScript);
+        return onlyWrappers && (named.startsInterpreter() || !declared.containsAll(named.files()))
+                ? Match.unknown("Its digest covers " + declared.get(0).name() + ", and not what that script starts. "
+                        + "Repeat the run.") : Match.SAME;
     }
 
     private Match compareFiles(RecordedBuild tested) {
@@ -192,6 +198,9 @@ public final class CandidateBuild {
     /** Returns what the candidate has and the run had not. */
     private List<Match> additions(RecordedBuild tested) {
         List<Match> additions = new ArrayList<>();
+        if (!source.isVouchedFor() && source.commands().contains(List.<String>of())) {
+            additions.add(Match.unknown("Minos cannot tell what the store starts now. " + source.remedy()));
+        }
         if (!store().isEmpty() && !declaredDigests.contains(tested.declaredSha256())) {
             additions.add(tested.isVouchedFor() == source.isVouchedFor() ? Match.other("")
                     : Match.unknown("It declared other files as its build. Repeat the run."));

@@ -32,6 +32,7 @@ final class NamedCode {
     private final Set<String> directories = new TreeSet<>();
     private final Set<String> links = new TreeSet<>();
     private final Set<Path> scripts = new LinkedHashSet<>();
+    private boolean startsInterpreter;
 
     NamedCode(BuildSource source) {
         this.source = source;
@@ -60,12 +61,20 @@ final class NamedCode {
         return Sha256.ofText(source.commands() + " " + links);
     }
 
+    boolean isShellScript(BuildFile file) {
+        return scripts.contains(BuildFile.real(file.path()));
+    }
+
+    boolean startsInterpreter() {
+        return startsInterpreter;
+    }
+
     static boolean isOfSystem(Path path) {
         return SYSTEM.matcher(path.toString()).matches();
     }
 
     /** Returns the name of the interpreter in a script's first line; an empty text if it has none. */
-    static String interpreter(String script) {
+    private static String interpreter(String script) {
         Matcher shebang = SHEBANG.matcher(script);
         return shebang.lookingAt() ? shebang.group(1) : "";
     }
@@ -101,6 +110,7 @@ final class NamedCode {
                 }
                 addWildcard(word, bases);
             }
+            startsInterpreter |= !word.equals("node") && SystemPrograms.isInterpreter(word.replaceFirst(".*/", ""));
             before = word;
         }
     }

@@ -19,8 +19,14 @@ import java.util.stream.Stream;
  * has read it, so the imports are taken from the text. A word that names no file is of the standard library.
  */
 final class ScriptImports {
-    private static final Pattern IMPORT = Pattern.compile("(?m)\\b(?:from|import|import_module|__import__|require"
-            + "|require_relative|require_once|include|load|dofile|use)\\b(?:\\s*\\([^()]*+\\)|[^\n;#]*+)");
+    private static final Pattern IMPORT = Pattern.compile("\\b(?:from|import|require|require_relative|require_once"
+            + "|include|load|dofile|use)\\b(?:\\s*\\([^()]*+\\)|[^\n;#]*+)");
+    private static final Pattern PYTHON_IMPORT = Pattern.compile("(?m)(?<=^|[;:])[ \t]*+(?:from|import)\\b"
+            + "(?:\\\\\n|[^\n;#]){0,500}+|\\b(?:import_module|__import__)\\([^()]*+\\)");
+    /** An import of a name that is computed, or of a file by its path. */
+    private static final Pattern COMPUTED_IMPORT = Pattern.compile("(?<![\\w$])(?:import_module|__import__|require)"
+            + "\\(\\s*+(?![\"'][^\"'\n]*+[\"']\\s*+[,)])|\\b(?:spec_from_file_location|run_path|run_module)\\("
+            + "|\\bexec\\((?:open|compile)\\(");
     private static final Pattern CHANGE_OF_PATH =
             Pattern.compile("(?:\\bsys\\.path\\b|\\buse lib\\b|\\$LOAD_PATH|@INC\\b|\\bpackage\\.path\\b).*");
     private static final Pattern NAME = Pattern.compile("[\\w@./:-]+");
@@ -41,6 +47,7 @@ final class ScriptImports {
     private final Set<Path> seen = new LinkedHashSet<>();
     private final Deque<Path> unread = new ArrayDeque<>();
     private boolean hasProgram;
+    private boolean hasComputedImport;
 
     ScriptImports(ProcessImage process, List<Path> bases) {
         this.process = process;
@@ -66,7 +73,7 @@ final class ScriptImports {
 
     /** Returns whether its program was found, and the imports of all files were followed. */
     boolean isComplete() {
-        return hasProgram && unread.isEmpty() && !suffixes.isEmpty();
+        return hasProgram && !hasComputedImport && unread.isEmpty() && !suffixes.isEmpty();
     }
 
     /** A virtual environment shows only in the name by which the interpreter was started. */
@@ -122,7 +129,9 @@ final class ScriptImports {
                     .flatMap(relative -> BuildFile.find(relative, near).stream()).filter(Files::isDirectory)
                     .forEach(roots::add));
         });
-        IMPORT.matcher(text).results().flatMap(statement -> names(statement.group()).stream().skip(1)).distinct()
+        hasComputedImport |= COMPUTED_IMPORT.matcher(text).find();
+        (language.equals("python") ? PYTHON_IMPORT : IMPORT).matcher(text).results()
+                .flatMap(statement -> names(statement.group()).stream().skip(1)).distinct()
                 .forEach(name -> resolve(name, directory));
     }
 
@@ -165,13 +174,17 @@ final class ScriptImports {
         return Optional.empty();
     }
 
-    /** A directory is a package only if it has code itself, and is not where the search began. */
+    /** Only Python and Node.js import directories, and neither imports the one where the search began. */
     private boolean isModule(Path path) {
         if (!Files.isDirectory(path)) {
             return isSource(path);
         }
-        return !path.endsWith(".") && !path.endsWith("..") && BuildFile.entries(path).stream()
-                .anyMatch(entry -> isSource(entry) || entry.endsWith("package.json"));
+        return !path.endsWith(".") && !path.endsWith("..") && language.matches("python|node")
+                && !new BuildFile(path, sources()).members().isEmpty();
+    }
+
+    private String sources() {
+        return "**.{" + String.join(",", suffixes) + "}";
     }
 
     private boolean isSource(Path file) {
@@ -181,7 +194,7 @@ final class ScriptImports {
     /** @param isOwn false for an installed package, whose own imports would lead through much of the installation */
     private void add(Path module, boolean isOwn) {
         boolean isPackage = Files.isDirectory(module) && !suffixes.isEmpty();
-        var file = new BuildFile(module, isPackage ? "**.{" + String.join(",", suffixes) + "}" : "");
+        var file = new BuildFile(module, isPackage ? sources() : "");
         if (!seen.contains(BuildFile.real(module)) && files.add(file) && isOwn) {
             file.members().stream().filter(member -> seen.add(BuildFile.real(member))).forEach(unread::add);
         }

@@ -230,9 +230,9 @@ public final class DrawnRuns implements HuntRunner {
         }
         Path file = directory.resolve(IoPointLearning.FILE);
         // Without the files of a build, a changed store could not be told from the one that was traced.
-        Optional<IoPointCache> cache = IoPointCache
-                .of(System.getenv(), Version.MINOS + store.sha256() + builds().get(0).sha256() + store.possible())
-                .filter(entry -> !environment.program(subject.cluster().target()).files().isEmpty());
+        Optional<IoPointCache> cache = environment.program(subject.cluster().target()).files().isEmpty()
+                ? Optional.empty() : IoPointCache.of(System.getenv(),
+                        Version.MINOS + store.sha256() + builds().get(0).sha256() + store.possible());
         Optional<IoPoints> kept = Files.exists(file) ? Optional.empty() : cache.flatMap(IoPointCache::read);
         if (kept.isPresent()) {
             console.accept("Using the I/O points that an earlier hunt learned from this build.");

@@ -54,8 +54,8 @@ class BuildObserverTest {
 
     @BeforeAll
     static void compile() throws IOException {
-        Path source = Files.writeString(compiled.resolve("Kv.java"), "class Kv { public static void main(String[] words)"
-                + " throws Exception { System.out.println(); System.in.read(); } }");
+        Path source = Files.writeString(compiled.resolve("Kv.java"), "class Kv { public static void main"
+                + "(String[] words) throws Exception { System.out.println(); System.in.read(); } }");
         Path manifest = Files.writeString(compiled.resolve("manifest"), "Class-Path: ../classes/\n");
         tool("javac", "-proc:none", "-d", compiled + "/classes", source.toString());
         Files.createDirectory(compiled.resolve("lib"));
@@ -196,10 +196,20 @@ class BuildObserverTest {
     }
 
     @Test
+    @Tag("programs")
+    void an_import_of_a_computed_name_needs_a_declaration() throws IOException {
+        assumeTrue(!Executables.isUnknownName("python3"), "there is no python3 here");
+        write("engine.py", "__import__('wal' + '.segment')\n");
+
+        assertThat(run(source("exec python3 kv.py")).buildDoubt().orElseThrow()).contains("which code python");
+        assertThat(run(source("exec python3 kv.py", "wal")).buildDoubt()).isEmpty();
+    }
+
+    @Test
     void a_library_outside_the_system_is_of_the_build() throws IOException {
-        String libc = Files.readAllLines(Path.of("/proc/self/maps")).stream().filter(map -> map.contains("/libm.so"))
+        String libm = Files.readAllLines(Path.of("/proc/self/maps")).stream().filter(map -> map.contains("/libm.so"))
                 .map(map -> map.substring(map.indexOf('/'))).findFirst().orElseThrow();
-        Files.copy(Path.of(libc), home.resolve("lib/libm.so.6"));
+        Files.copy(Path.of(libm), home.resolve("lib/libm.so.6"));
 
         assertCovers("LD_LIBRARY_PATH=lib exec perl kv.pl", "lib/libm.so.6");
     }
