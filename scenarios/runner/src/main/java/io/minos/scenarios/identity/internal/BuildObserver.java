@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.process.Host;
 import io.minos.reports.runs.Provenance;
-import io.minos.nemesis.internal.threads.Daemons;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,8 +64,11 @@ public final class BuildObserver {
         later(() -> builds.values().forEach(ObservedBuild::verify));
     }
 
-    private synchronized CompletableFuture<Void> later(Runnable task) {
+    private synchronized void later(Runnable task) {
         work = work.thenRunAsync(task, THREAD);
+    }
+
+    private synchronized CompletableFuture<Void> work() {
         return work;
     }
 
@@ -101,7 +104,8 @@ public final class BuildObserver {
     public Optional<String> recordIn(Recorder recorder, JsonNode header) {
         ObjectNode facts = JsonNodeFactory.instance.objectNode();
         try {
-            later(() -> describe(header, facts)).join();
+            later(() -> describe(header, facts));
+            work().join();
         } catch (RuntimeException e) { // The history must be judged all the same.
             log.info("The build could not be observed.", e);
             facts.removeAll().putObject(Provenance.BUILD)

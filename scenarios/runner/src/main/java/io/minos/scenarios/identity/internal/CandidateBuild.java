@@ -72,7 +72,8 @@ public final class CandidateBuild {
 
     public static CandidateBuild of(StoreProgram program) {
         if (program instanceof ImageBuild images) {
-            return new CandidateBuild(BuildSource.of(program.name(), List.of("/"), Path.of("")),
+            Path here = Path.of("");
+            return new CandidateBuild(new BuildSource(program.name(), here, List.of(), List.of(), List.of(), here, ""),
                     List.of(Sha256.factsOfBuild(program).getOrDefault(Provenance.SHA256, ""),
                             Sha256.combined(List.copyOf(images.imageIds().values()))));
         }

@@ -1,8 +1,8 @@
 package io.minos.scenarios.identity.internal;
 
+import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.NodeThreads;
-import io.minos.nemesis.internal.shell.ShellScripts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
