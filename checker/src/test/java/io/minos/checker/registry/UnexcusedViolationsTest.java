@@ -20,8 +20,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Violations that stand although a power cut, which the guarantees exclude, excuses others. */
@@ -235,6 +237,65 @@ final class UnexcusedViolationsTest {
         insertAndMiss("g/");
 
         assertThat(kinds("responses")).containsExactly("future-read");
+    }
+
+    @ParameterizedTest(name = "{0} read as {1}")
+    @CsvSource(delimiter = ';', textBlock = """
+            2 2 2 2; 0;       true
+            2 2 2 2; 6;       true
+            2 2 2 2; 24;      true
+            2 2 2 2; 7;       false
+            2 2 2 2; -2;      false
+            2 2 2 2; 1000008; false
+            3 5;     9;       true
+            3 5;     7;       false
+            3 -5;    1;       true
+            3 -5;    -1000;   false
+            -3;      -6;      true
+            -3;      3;       false
+            """)
+    void a_fault_excuses_only_a_counter_that_lost_or_repeated_additions_give(String additions, long value,
+            boolean excused) {
+        afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, "");
+        for (String delta : additions.split(" ", -1)) {
+            var add = new ObjectAction.CounterAdd("c", Long.parseLong(delta));
+            perform(F.COUNTER_ADD, add, add);
+        }
+        perform(F.COUNTER_READ, new ObjectAction.CounterRead("c", null), new ObjectAction.CounterRead("c", value));
+
+        assertThat(kinds("responses")).isEqualTo(excused ? List.of() : List.of("unwritten"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 10, true", "5, 10, true", "0, 20, true", "0, 0, true", "7, 10, false", "10, 10000, false",
+        "10, -5, false"})
+    void a_fault_excuses_only_balances_that_lost_or_repeated_transfers_give(long from, long to, boolean excused) {
+        afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, "");
+        List<String> accounts = List.of("a", "b");
+        var open = new ObjectAction.OpenAccounts(accounts, 10);
+        perform(F.OPEN_ACCOUNTS, open, open);
+        perform(F.TRANSFER, new ObjectAction.Transfer("a", "b", 5), new ObjectAction.Transfer("a", "b", 5, true));
+        perform(F.BALANCES, new ObjectAction.Balances(accounts), new ObjectAction.Balances(accounts,
+                List.of(new ObjectAction.Balance("a", from), new ObjectAction.Balance("b", to))));
+
+        assertThat(kinds("responses")).isEqualTo(excused ? List.of() : List.of("unwritten"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            0 w x 1 @5000 | 0 w x 2 @2;                                     true
+            0 w x 1 @5000 | 0 w x 2 @5001 | 0 r x 2~5003.5000.4 @5003;      true
+            0 w x 1 @2 | padding | padded 900 0 | 0 w x 2 @1800;            true
+            0 w x 1 @2 | 0 w x 2 @5000;                                     false
+            0 w x 1 @2 | 0 r x 1~2.2.5000 @2;                               false
+            0 grant 7 9 | 0 put 7 x 1 @2 | 0 r x 1~2.2.1 @2;                true
+            0 grant 7 9 | 0 put 7 x 1 @2 | 0 r x 1~2.2.1^8 @2;              false
+            """)
+    void a_fault_excuses_only_the_revisions_and_leases_that_the_writes_give(String line, boolean excused) {
+        afterPowerCut(ConsistencyModel.STRICT_SERIALIZABLE, " | " + line);
+
+        assertThat(Stream.of("revision", "responses").flatMap(check -> result(check).stream())
+                .noneMatch(result -> result.verdict() == Verdict.INVALID)).isEqualTo(excused);
     }
 
     @Test

@@ -3,13 +3,16 @@ package io.minos.checker.internal.custom;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
 import io.minos.checker.internal.custom.PowerSetModel.Move;
+import io.minos.checker.internal.excuse.RepeatedSums;
 import io.minos.checker.interop.Accesses;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Span;
+import io.minos.checker.model.named.Datum;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -30,23 +34,28 @@ final class UnwrittenResults {
     private static final int STATES_MAX = 100;
     /** The built-in models whose responses show the written values themselves. */
     private static final Pattern SHOWING_VALUES =
-            Pattern.compile("(cas-|rw-)?register|.*queue|(g-)?set|kafka|list-append");
+            Pattern.compile("(cas-|rw-)?register|.*queue|(g-)?set|set-full|kafka|list-append");
 
+    private static final Pattern WHOLE = Pattern.compile("-?\\d{1,18}");
     /** A search is all that judges this model, and to a search a value from nowhere looks like a lost one. */
     static final String FIFO = "fifo-queue";
 
     private UnwrittenResults() {}
 
     static void ofBuiltIn(String model, Recording recording, History history, Ruling ruling) {
+        if (model.endsWith("counter")) ofCounters(recording, history, ruling);
         if (!SHOWING_VALUES.matcher(model).matches()) return;
         Map<String, Long> firstSent = new HashMap<>();
         for (Recorded write : recording.operations()) {
             Accesses.written(write).forEach(value -> firstSent.putIfAbsent(write.key() + " " + value, write.index()));
         }
+        // A response that shows a list or a map is taken apart, so it cannot be compared with the request.
+        boolean comparable = recording.operations().stream()
+                .noneMatch(write -> write.f().equals("enqueue") && !(write.argument() instanceof Datum.Scalar));
         for (Recorded read : recording.operations()) {
             for (String value : Accesses.observed(read)) {
                 long write = firstSent.getOrDefault(read.key() + " " + value, -1L);
-                if (write < 0 && model.equals(FIFO)) {
+                if (write < 0 && comparable && !value.equals(Datum.NIL.toString())) {
                     ruling.anomaly("unwritten", "#" + read.index() + " observed " + value + ", which no request sent.",
                             read.key(), history.operation(read.index()).orElseThrow());
                 } else if (write > read.returned()) {
@@ -54,6 +63,25 @@ final class UnwrittenResults {
                             + " sent it.", read.key(), history.operation(read.index()).orElseThrow(),
                             history.operation(write).orElseThrow());
                 }
+            }
+        }
+    }
+
+    private static void ofCounters(Recording recording, History history, Ruling ruling) {
+        Map<String, RepeatedSums> byKey = new HashMap<>();
+        Function<Recorded, RepeatedSums> sums =
+                one -> byKey.computeIfAbsent(String.valueOf(one.key()), absent -> new RepeatedSums(history));
+        for (Recorded add : recording.operations()) {
+            if (add.f().equals("add") && !add.failed()) {
+                sums.apply(add).add(history.operation(add.index()).orElseThrow(), add.argument().number(0));
+            }
+        }
+        for (Recorded read : recording.operations()) {
+            if (read.ok() && read.f().equals("read") && WHOLE.matcher(read.answered().toString()).matches()) {
+                Operation operation = history.operation(read.index()).orElseThrow();
+                sums.apply(read).whyImpossible(operation, read.answered().number(0)).ifPresent(why -> ruling.anomaly(
+                        "unwritten", "#" + read.index() + " read " + read.answered() + ", " + why + ".", read.key(),
+                        operation));
             }
         }
     }

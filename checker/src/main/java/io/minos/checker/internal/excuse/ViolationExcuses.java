@@ -19,9 +19,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,13 @@ import org.jspecify.annotations.Nullable;
  * lose by then.
  */
 public final class ViolationExcuses {
+
+    /** The variant of an anomaly that is wrong in every state of the store. */
+    public static final String INEXCUSABLE = "inexcusable";
+
+    /** What no request had sent by then, and what the protocols of watches and alarms never allow. */
+    private static final Set<String> INEXCUSABLE_KINDS =
+            Set.of("future-read", "unwritten", "watch-id", "fragment", "filter", "alarm-invented");
 
     private final History history;
     private final ExcusePeriods periods;
@@ -56,9 +65,15 @@ public final class ViolationExcuses {
                 || action instanceof CustomAction ? action.effects().keys() : List.of();
     }
 
-    /** Returns whether a response shows what no request had sent by then, which no fault can cause. */
+    /** Returns whether no loss, repetition or delay explains the anomaly, so that no fault excuses it. */
     public static boolean isInexcusable(Anomaly anomaly) {
-        return anomaly.kind().equals("future-read") || anomaly.kind().equals("unwritten");
+        return INEXCUSABLE_KINDS.contains(anomaly.kind()) || INEXCUSABLE.equals(anomaly.variant());
+    }
+
+    /** Returns an anomaly that no fault excuses, although others of its kind can be excused. */
+    public static Anomaly inexcusable(String kind, String summary, Operation... operations) {
+        return new Anomaly(kind, summary, null, Stream.of(operations).map(Operation::index).distinct().sorted().toList(),
+                Stream.of(operations).map(operation -> operation.describe() + ".").toList()).ofVariant(INEXCUSABLE);
     }
 
     /** Returns the excuse by the last fault before the anomaly was observed, if it can have damaged its keys. */

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class WrittenValues {
     private final Map<Fact, List<Operation>> writers = new HashMap<>();
     private final Set<String> objects = new HashSet<>();
-    private final Map<String, Long> firstUpdates = new HashMap<>();
 
     public static WrittenValues of(History history) {
         return history.derived(WrittenValues.class, WrittenValues::new);
@@ -28,9 +27,6 @@ public final class WrittenValues {
         for (Operation operation : history.operations()) {
             Effects effects = operation.effects();
             if (effects.subject() == Effects.Subject.OBJECTS) objects.addAll(effects.keys());
-            if (effects.subject() == Effects.Subject.OBJECTS && effects.mayChange()) {
-                effects.keys().forEach(key -> firstUpdates.putIfAbsent(key, operation.index()));
-            }
             effects.writes().forEach(write -> add(write.key(), write.value(), operation));
         }
     }
@@ -55,11 +51,6 @@ public final class WrittenValues {
             if (writer.index() < index && Changes.mayMakeRevision(writer)) return true;
         }
         return false;
-    }
-
-    /** Returns whether a request to change the object was invoked before this event of the history. */
-    public boolean mayBeUpdatedBy(String key, long index) {
-        return firstUpdates.getOrDefault(key, Long.MAX_VALUE) < index;
     }
 
     /** Returns whether any request has appended the element to the list, whatever became of that request. */

@@ -8,6 +8,7 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.excuse.ViolationExcuses;
 import io.minos.checker.internal.facts.Calm;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.Leases;
@@ -86,13 +87,13 @@ final class LeaseQueries {
         List<String> keys = Objects.requireNonNull(query.keys());
         Set<String> attached = putsBefore(lease, operation).map(put -> put.action().firstKey()).collect(Collectors.toSet());
         if (query.granted() == 0 ? query.ttl() != -1 : isOnly(lease, operation) && query.granted() != lease.ttlSeconds()) {
-            wrong("wrong-ttl", operation, "has another time to live than was granted");
+            inexcusable("wrong-ttl", operation, "has another time to live than was granted");
         } else if (query.granted() != 0 && !isPossibleUnderAnyLeader(operation, query, lease)) {
-            wrong("impossible-ttl", operation, "has a remaining time that no change of leader explains");
+            inexcusable("impossible-ttl", operation, "has a remaining time that no change of leader explains");
         } else if (!keys.isEmpty() && (!query.withKeys() || query.granted() == 0)) {
-            wrong("wrong-keys", operation, "lists keys, although it should list none");
+            inexcusable("wrong-keys", operation, "lists keys, although it should list none");
         } else if (Set.copyOf(keys).size() < keys.size() || !attached.containsAll(keys)) {
-            wrong("wrong-keys", operation, "lists a key twice, or one that no request attached to the lease");
+            inexcusable("wrong-keys", operation, "lists a key twice, or one that no request attached to the lease");
         } else {
             return true;
         }
@@ -202,6 +203,11 @@ final class LeaseQueries {
 
     private Stream<Operation> putsBefore(Lease lease, Operation query) {
         return puts.getOrDefault(lease.id, List.of()).stream().filter(put -> put.index() < query.completed());
+    }
+
+    private void inexcusable(String kind, Operation operation, String what) {
+        ruling.anomaly(ViolationExcuses.inexcusable(kind,
+                "#" + operation.index() + " (" + operation.says() + ") " + what + ".", operation));
     }
 
     private void wrong(String kind, Operation operation, String what, Operation... earlier) {

@@ -8,6 +8,7 @@ import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.evidence.ShapeEvidence;
+import io.minos.checker.internal.excuse.ViolationExcuses;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.Leases;
 import io.minos.checker.internal.facts.Leases.Lease;
@@ -28,7 +29,8 @@ public final class LeaseResponses {
         for (Operation operation : history.operations(LeaseAction.class, LockAction.Try.class)) {
             long id = operation.ok() ? existingLease(operation) : 0;
             if (id != 0 && !wasRequested(leases.byId(id), operation)) {
-                ruling.anomaly("never-granted", "Lease " + id + " was never granted, but #" + operation.index() + " succeeded with it.", null, operation);
+                ruling.anomaly(ViolationExcuses.inexcusable("never-granted", "Lease " + id + " was never granted, but #"
+                        + operation.index() + " succeeded with it.", operation));
             }
             if (id != 0 && Changes.leases(operation) && Guarantees.of(history).hasLinearizableReads()) {
                 afterRevocation(operation, leases.byId(id), ruling);
@@ -88,16 +90,16 @@ public final class LeaseResponses {
         for (Operation grant : lease.grants) {
             LeaseAction.Grant action = (LeaseAction.Grant) grant.action();
             if (grant.ok() && action.granted() != 0 && action.granted() < action.ttl()) {
-                ruling.anomaly("wrong-ttl", "Lease " + lease.id + " was granted for " + action.granted() + " s, less than the " + action.ttl()
-                        + " s requested.", null, grant);
+                ruling.anomaly(ViolationExcuses.inexcusable("wrong-ttl", "Lease " + lease.id + " was granted for "
+                        + action.granted() + " s, less than the " + action.ttl() + " s requested.", grant));
             }
         }
         if (lease.grants.size() != 1 || !lease.grants.get(0).ok() || ((LeaseAction.Grant) lease.grants.get(0).action()).granted() == 0) return;
         for (Operation keepAlive : lease.keepAlives) {
             Long ttl = ((LeaseAction.KeepAlive) keepAlive.action()).ttl();
             if (keepAlive.ok() && ttl != null && ttl != 0 && ttl != lease.ttlSeconds()) {
-                ruling.anomaly("wrong-ttl", "Lease " + lease.id + " was granted for " + lease.ttlSeconds() + " s and renewed for " + ttl + " s.",
-                        null, lease.grants.get(0), keepAlive);
+                ruling.anomaly(ViolationExcuses.inexcusable("wrong-ttl", "Lease " + lease.id + " was granted for "
+                        + lease.ttlSeconds() + " s and renewed for " + ttl + " s.", lease.grants.get(0), keepAlive));
                 return;
             }
         }

@@ -194,12 +194,6 @@ final class ResponseContents {
                         "has " + Quantity.of(txn.results().size(), "result") + " for " + Quantity.of(selects, "select"));
             }
             txn.replay(row -> { }, (condition, rows) -> selected(operation, txn.group(), condition, rows));
-        } else if (action instanceof ObjectAction.CounterRead read && read.value() != null) {
-            // Any other wrong sum may come from additions that a fault has lost or repeated.
-            if (allowsExcuses && read.value() != 0
-                    && !WrittenValues.of(history).mayBeUpdatedBy(read.key(), operation.completed())) {
-                malformed(operation, "unwritten", "shows " + read.value() + " before any addition to " + read.key());
-            }
         } else if (action instanceof ObjectAction.Balances read && read.balances() != null) {
             List<String> accounts = read.balances().stream().map(ObjectAction.Balance::account).toList();
             accounts.stream().filter(account -> !read.keys().contains(account)).findFirst()
@@ -378,13 +372,25 @@ final class ResponseContents {
     private void written(Operation operation, long line, Kv kv) {
         boolean ofCalls = operation.action() instanceof Action.Watch watch && watch.binary();
         if (kv.mod() > 0 && hasRevisions && (!allowsExcuses || ofCalls)) return;
-        if (mayBeWritten(kv, line)) return;
+        if (mayBeWritten(kv, line)) {
+            attached(operation, line, kv);
+            return;
+        }
         Optional<Operation> failed = WrittenValues.of(history).failedWrite(kv);
         List<Operation> involved = Stream.concat(failed.stream(), Stream.of(operation)).toList();
         String why = failed.map(write -> "which only #" + write.index() + " wrote, and that failed").orElse("which no request had written");
         ruling.anomaly("unwritten", "The response to #" + operation.index() + " shows " + kv + ", " + why + ".", kv.key(),
                 involved.stream().map(Operation::index).toList(), involved.stream().map(one -> one.describe() + ".").toList(),
                 new Impossible(operation.index(), null, null));
+    }
+
+    private void attached(Operation operation, long line, Kv kv) {
+        if (kv.lease() == 0 || kv.mod() == 0 || !hasRevisions) return;
+        List<Operation> writers = WrittenValues.of(history).requests(kv.key(), kv.value());
+        if (!writers.isEmpty() && writers.stream().noneMatch(writer -> Changes.lease(writer) == kv.lease())) {
+            malformed(operation, line, "unwritten", "shows " + kv.key() + " with lease " + kv.lease()
+                    + ", to which no request had attached it");
+        }
     }
 
     private boolean mayBeWritten(Kv kv, long line) {

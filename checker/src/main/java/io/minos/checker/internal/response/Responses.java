@@ -57,6 +57,7 @@ public final class Responses implements Check {
             responses += stream.responses().size();
         }
         repeatRequests(history, ruling);
+        UnwrittenSums.check(history, ruling);
         ImpossibleErrors.check(history, ruling);
         RevisionErrors.check(history, ruling);
         new RefusalCauses(history, ruling).check();

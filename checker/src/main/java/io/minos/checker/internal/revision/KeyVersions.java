@@ -69,6 +69,7 @@ public final class KeyVersions implements Check {
         }
         anomalies.sort(Comparator.comparingLong(anomaly -> Objects.requireNonNull(anomaly.impossible()).operation()));
         anomalies.forEach(ruling::anomaly);
+        RevisionCeiling.checkFromHighest(history, ruling);
         ruling.fact("keys", keys);
         ruling.fact("observations", observations);
         if (observations == 0 && anomalies.isEmpty()) ruling.doubt("no response with a revision shows a key");

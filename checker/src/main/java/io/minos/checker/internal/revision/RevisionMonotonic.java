@@ -57,6 +57,7 @@ public final class RevisionMonotonic implements Check {
         contradictions(timeline, ruling);
         appliedTwice(timeline, ruling);
         RevisionGaps.check(history, budget, ruling);
+        RevisionCeiling.checkFromFirst(history, ruling);
         ruling.fact("answersWithRevision", told.size());
         if (told.isEmpty()) ruling.doubt("no response had a revision");
         return ruling.result(Quantity.of(told.size(), "answer") + ", their revisions in order");

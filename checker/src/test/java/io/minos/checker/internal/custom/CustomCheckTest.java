@@ -473,6 +473,38 @@ public class CustomCheckTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"register, write, read", "cas-register, write, read", "unordered-queue, enqueue, dequeue",
+        "total-queue, enqueue, dequeue", "counter, add, read", "pn-counter, add, read"})
+    void no_fault_excuses_a_value_that_no_loss_or_repetition_gives(String model, String write, String read) {
+        exceptKills();
+        send(write, 2, Event.Type.OK, null);
+        send(read, null, Event.Type.OK, model.endsWith("counter") ? Integer.valueOf(4) : null);
+        send(read, null, Event.Type.OK, 2);
+        send(read, null, Event.Type.OK, 2);
+        assertThat(withExcuses(new Specification.BuiltIn(model))).isEqualTo(Verdict.VALID);
+        send(read, null, Event.Type.OK, 7);
+
+        assertThat(withExcuses(new Specification.BuiltIn(model))).isEqualTo(Verdict.INVALID);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, VALID", "7, INVALID"})
+    void no_fault_excuses_an_element_or_a_message_that_nobody_sent(int shown, Verdict verdict) {
+        exceptKills();
+        send("add", 1, Event.Type.OK, null);
+        send("add", 2, Event.Type.OK, null);
+        send("read", null, Event.Type.OK, List.of(shown));
+        assertThat(List.of("set", "g-set", "set-full"))
+                .allMatch(model -> withExcuses(new Specification.BuiltIn(model)) == verdict);
+
+        events.removeIf(event -> event.type() != Event.Type.INFO);
+        send("send", 1, Event.Type.OK, 0);
+        send("send", 2, Event.Type.OK, 0);
+        send("poll", 0, Event.Type.OK, List.of(List.of(0, shown)));
+        assertThat(withExcuses(new Specification.BuiltIn("kafka"))).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
     @CsvSource({"1, VALID", "3, INVALID"})
     void no_fault_excuses_a_state_that_the_writes_so_far_cannot_reach(int read, Verdict verdict) {
         exceptKills();

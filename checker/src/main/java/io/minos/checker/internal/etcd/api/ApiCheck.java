@@ -1,6 +1,7 @@
 package io.minos.checker.internal.etcd.api;
 
 import io.minos.checker.check.Check;
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.ByteText;
@@ -11,6 +12,7 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.facts.FinalReads;
+import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.internal.facts.RunOrigin;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.model.etcd.KeySpace;
@@ -60,6 +62,9 @@ public final class ApiCheck implements Check {
         for (KeySpaces.Space space : spaces) {
             anomalies(space, history).forEach(ruling::anomaly);
             completeness(space, history, ruling);
+        }
+        if (Guarantees.of(history).allowsExcuses() && !ForeignWrites.of(history).areAlwaysPossible()) {
+            StatelessRules.check(spaces, history, ruling);
         }
         List<Operation> calls = history.operations(ApiCall.class);
         unknownErrors(calls, history, ruling);

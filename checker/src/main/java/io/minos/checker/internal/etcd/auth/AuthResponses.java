@@ -11,6 +11,7 @@ import io.minos.checker.internal.etcd.auth.AuthStore.Membership;
 import io.minos.checker.internal.etcd.auth.AuthStore.Permission;
 import io.minos.checker.internal.etcd.auth.AuthStore.Role;
 import io.minos.checker.internal.etcd.auth.AuthStore.User;
+import io.minos.checker.internal.excuse.ViolationExcuses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,7 +81,8 @@ public final class AuthResponses {
         switch (call.rpc()) {
             case "Authenticate" -> {
                 if (response.path("token").asText().isEmpty()) {
-                    ruling.anomaly("wrong-response", "The login #" + operation.index() + " succeeded without a token.", null, operation);
+                    ruling.anomaly(ViolationExcuses.inexcusable("wrong-response",
+                            "The login #" + operation.index() + " succeeded without a token.", operation));
                 }
             }
             case "UserList" -> list(operation, response.path("users"), name -> new User(name.asText()), store.all(User.class));
@@ -105,7 +107,10 @@ public final class AuthResponses {
             Fact fact = toFact.apply(element);
             Predicate<String> shown = fact instanceof Permission ? AuthStore.type(element)::equals : value -> !value.equals(AuthStore.ABSENT);
             if (listed.put(fact, element) != null) {
-                report("wrong-response", operation, fact, "lists " + words(fact) + " twice");
+                inexcusable(operation, "lists " + words(fact) + " twice");
+            } else if (values(fact, operation).noneMatch(shown)
+                    && store.of(fact).writersAt(operation.completed()).findAny().isEmpty()) {
+                inexcusable(operation, "lists " + words(fact) + ", which is not possible then");
             } else if (values(fact, operation).noneMatch(shown)) {
                 report("wrong-response", operation, fact, "lists " + words(fact)
                         + (fact instanceof Permission ? " as " + AuthStore.type(element) : "") + ", which is not possible then");
@@ -127,6 +132,11 @@ public final class AuthResponses {
             return "the role " + membership.role();
         }
         return fact instanceof User user ? "the user " + user.name() : "the role " + ((Role) fact).name();
+    }
+
+    private void inexcusable(Operation operation, String what) {
+        ruling.anomaly(ViolationExcuses.inexcusable("wrong-response",
+                "#" + operation.index() + " (" + ((AuthCall) operation.action()).rpc() + ") " + what + ".", operation));
     }
 
     private void report(String kind, Operation operation, Fact fact, String what) {

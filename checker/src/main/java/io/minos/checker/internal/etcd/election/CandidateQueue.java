@@ -8,6 +8,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
+import io.minos.checker.internal.excuse.ViolationExcuses;
 import io.minos.checker.internal.facts.Calm;
 import io.minos.checker.internal.facts.Leases;
 import io.minos.checker.internal.facts.RevisionOwners;
@@ -100,7 +101,7 @@ final class CandidateQueue {
         Operation call = candidacy.call;
         ElectionAction.Acquire acquire = (ElectionAction.Acquire) call.action();
         if (!candidacy.key.equals(acquire.key())) {
-            wrong("wrong-key", call, "does not return the key " + candidacy.key);
+            inexcusable(call, "does not return the key " + candidacy.key);
         } else if (acquire instanceof ElectionAction.Campaign campaign && campaign.rev() != call.revision()) {
             wrong("wrong-key", call, "returns another create revision than the one that it made");
         } else if (acquire instanceof ElectionAction.Lock) {
@@ -151,11 +152,16 @@ final class CandidateQueue {
     private void leader(Operation read, @Nullable Kv kv) {
         Candidacy first = kv == null ? null : byKey.get(kv.key());
         if (kv == null || first == null || first.call.index() > read.completed()) {
-            wrong("wrong-key", read, "shows no key that a candidate has requested");
+            inexcusable(read, "shows no key that a candidate has requested");
             return;
         }
-        if (kv.lease() != first.leaseId || !isCreatedAt(first, kv.create()) || !isCurrent(first, kv, read)) {
-            wrong("wrong-key", read, "shows a lease, value, version or revision that the candidate's requests do not explain", first.call);
+        if (kv.lease() != first.leaseId || (!kv.value().equals(first.firstValue())
+                && first.proclamations.stream().map(CandidateQueue::value).noneMatch(kv.value()::equals))) {
+            inexcusable(read, "shows a lease or a value that no request of the candidate has", first.call);
+            return;
+        }
+        if (!isCreatedAt(first, kv.create()) || !isCurrent(first, kv, read)) {
+            wrong("wrong-key", read, "shows a value, version or revision that the candidate's requests do not explain", first.call);
             return;
         }
         first.create = kv.create();
@@ -263,6 +269,13 @@ final class CandidateQueue {
     /** If the lease ended too early, that is the cause, and the anomaly has the kind that the check {@code lease} gives it. */
     private static String kind(String kind, Candidacy passedOver) {
         return passedOver.lostItsLeaseEarly() ? "gone" : kind;
+    }
+
+    private void inexcusable(Operation operation, String what, Operation... earlier) {
+        ruling.anomaly(ViolationExcuses.inexcusable("wrong-key",
+                "#" + operation.index() + " (" + operation.says() + ") " + what + ".",
+                Stream.concat(Stream.of(earlier), Stream.of(operation)).toArray(Operation[]::new))
+                .about(operation.action().firstKey()).with(new Impossible(operation.index(), null, null)));
     }
 
     private void wrong(String kind, Operation operation, String what, Operation... earlier) {
