@@ -13,6 +13,7 @@ public final class MutationBench {
     private final int each;
     private final long seed;
     private final Consumer<String> out;
+    private final ExcusedMutations excused = new ExcusedMutations(1);
     private MutationScore total = MutationScore.NONE;
     private int unusable;
 
@@ -35,6 +36,7 @@ public final class MutationBench {
         score.survivors().stream().limit(LISTED_MAX).forEach(line -> out.accept("  survived: " + line));
         score.unnamed().stream().limit(LISTED_MAX).forEach(line -> out.accept("  not named: " + line));
         total = total.and(score);
+        excused.add(history, seed).stream().limit(LISTED_MAX).forEach(line -> out.accept("  wrong verdict: " + line));
     }
 
     /** Reports a history that could not be had or used. */
@@ -43,12 +45,13 @@ public final class MutationBench {
         unusable++;
     }
 
-    /** Prints the total, and returns whether every mutation was INVALID and at least 95% named the changed operation. */
+    /** Prints the totals, and returns whether every verdict was right and at least 95% named the changed operation. */
     public boolean conclude() {
         out.accept("");
         out.accept(String.format(Locale.ROOT, "%,d impossible histories, changed in %d fields: %,d INVALID, %,d of them (%.1f%%) name the changed operation.%s",
                 total.mutations(), total.fields().size(), total.invalid(), total.named(), 100.0 * total.named() / Math.max(1, total.invalid()),
                 unusable == 0 ? "" : " Left out: " + unusable + " of the true histories."));
-        return total.passes();
+        if (excused.copies() > 0) out.accept(excused.summary());
+        return total.passes() && excused.wrongVerdicts().isEmpty();
     }
 }

@@ -1,11 +1,16 @@
 package io.minos.scenarios.bench.mutation;
 
+import io.minos.checker.check.Check;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.internal.response.Responses;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.registry.CheckContext;
+import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.maelstrom.run.MaelstromJudge;
@@ -14,9 +19,14 @@ import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenario;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A history that a correct store produced, with the rules that mutate it and the judge that decides about the copies as
@@ -78,6 +88,39 @@ public final class TrueHistory {
     /** @param each how many mutations of each field and edit are drawn from each half of the history */
     public List<HistoryMutation> mutations(int each, long seed) {
         return Mutator.draw(history, rules, each, new SplittableRandom(seed));
+    }
+
+    /** Returns the mutations of {@link InexcusableRules}. Maelstrom's workloads have no excuses, and so have none. */
+    List<HistoryMutation> inexcusableMutations(long seed) {
+        if (!(rules instanceof KeyValueRules)) return List.of();
+        List<HistoryMutation> all =
+                new ArrayList<>(Mutator.draw(history, new InexcusableRules(history), 1, new SplittableRandom(seed)));
+        Collections.shuffle(all, new Random(seed));
+        return all;
+    }
+
+    boolean isImpossible(HistoryMutation mutation, Allowance allowance) {
+        return InexcusableRules.isImpossible(mutation, allowance, history);
+    }
+
+    /** Returns the judgement on the unchanged history, as if its store had guaranteed less. */
+    Judgement judgement(Allowance allowance) {
+        return judge.apply(allowance.applyTo(history.events()));
+    }
+
+    /** Returns a line for each mutation that is not INVALID under the allowance. */
+    List<String> survivors(List<HistoryMutation> mutations, Allowance allowance) {
+        return mutations.parallelStream()
+                .filter(mutation -> !isInvalid(History.of(allowance.applyTo(mutation.applyTo(history.events())))))
+                .map(mutation -> mutation.describe() + " under " + allowance.name()).toList();
+    }
+
+    /** One violation decides the verdict, so the check that finds most of them runs first. */
+    private static boolean isInvalid(History copy) {
+        List<Check> checks = new ArrayList<>(CheckSelection.forRun(copy, CheckContext.NONE).checks());
+        checks.sort(Comparator.comparing(check -> !check.name().equals(Responses.NAME)));
+        return Stream.of(checks.subList(0, 1), checks)
+                .anyMatch(some -> JUDGE.judge(copy, some).verdict() == Verdict.INVALID);
     }
 
     /** Judges a copy of the history for each mutation, on all processors. */

@@ -3,6 +3,7 @@ package io.minos.scenarios.bench.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.WatchLimits;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
@@ -18,6 +19,7 @@ import io.minos.checker.history.WatchStream;
 import io.minos.checker.internal.workload.predicate.PredicateWorkload;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.OperationGenerator;
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenarioFile;
 import io.minos.scenarios.store.program.InMemoryRun;
@@ -271,6 +273,30 @@ class HistoryMutationTest {
                         .noneMatch(check -> check.verdict() == Verdict.INVALID);
             }
         }
+    }
+
+    /** The sample has each kind of mutation under about one allowance. {@code -Dminos.load=full} has all pairs. */
+    @Test
+    void what_no_loss_repetition_or_delay_explains_is_invalid_under_every_excuse() {
+        boolean full = "full".equals(System.getProperty("minos.load"));
+        var excused = new ExcusedMutations(full ? 1 : Allowance.all().size());
+
+        Stream.concat(OF_OBJECTS.stream(), Stream.of(OF_USERS, OF_CALLS, OF_WATCHES, OF_SERVICES, CALM, WITH_TIMEOUTS))
+                .forEach(history -> excused.add(history, 1));
+
+        if (full) System.out.println(excused.summary());
+        assertThat(excused.wrongVerdicts()).isEmpty();
+        assertThat(excused.copies()).isGreaterThan(400);
+    }
+
+    @Test
+    void a_copy_that_a_loss_explains_passes_under_its_excuse() {
+        List<HistoryMutation> stale = mutationsOf(CALM).stream()
+                .filter(mutation -> mutation.path().equals("read.seen") && mutation.edit().equals("stale")).toList();
+        var killed = new Allowance("except: [kill]", Guarantees.UNSTATED.without("kill"), FaultKind.KILL);
+
+        assertThat(CALM.score(stale).survivors()).isEmpty();
+        assertThat(CALM.survivors(stale, killed)).isNotEmpty();
     }
 
     @Test

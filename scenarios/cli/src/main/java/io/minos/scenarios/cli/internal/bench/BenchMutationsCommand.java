@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Tests the checkers with corrupted histories.",
             "It changes one field or element of a real history so that the history becomes impossible, and expects "
-                    + "INVALID for each such copy. Without RUN, it first records histories from the simulator, each "
+                    + "INVALID for each such copy. What no loss, repetition or delay explains must stay INVALID under "
+                    + "every excuse. Without RUN, it first records histories from the simulator, each "
                     + "installed store, an adapter and each Maelstrom workload."
         },
         footer = {"  minos bench mutations", "  minos bench mutations --etcd /opt/etcd-3.6/etcd", "  minos bench mutations runs/mine --each 3"})
