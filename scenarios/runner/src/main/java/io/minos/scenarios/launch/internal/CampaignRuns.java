@@ -35,7 +35,7 @@ public final class CampaignRuns {
                 .rate(run.scenario().rate()).command(run.source(), run.seed()));
     }
 
-    /** @throws ScenarioException if the directory has a run that is no evidence for the build that its target has now */
+    /** @throws ScenarioException if the directory has a run that is no evidence for the present build */
     public static void requireSameBuilds(Suite suite, Path directory, RunEnvironment environment) {
         TargetBuilds.objection(directory, target -> suite.runs().stream().filter(run -> run.target().equals(target))
                 .limit(Endpoints.of(target).isPresent() ? 0 : 1)
