@@ -1,6 +1,7 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.fault.Restarts;
+import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
@@ -23,13 +24,15 @@ final class PlannedRestarts implements Restarts {
     private final Roster roster;
     private final StoreNodes store;
     private final Launch launch;
+    private final BuildObserver build;
     /** The programs that each node ran before, the last first. */
     private final Map<String, Deque<StoreProgram>> before = new HashMap<>();
 
-    PlannedRestarts(Roster roster, StoreNodes store, Launch launch) {
+    PlannedRestarts(Roster roster, StoreNodes store, Launch launch, BuildObserver build) {
         this.roster = roster;
         this.store = store;
         this.launch = launch;
+        this.build = build;
     }
 
     @Override
@@ -85,6 +88,7 @@ final class PlannedRestarts implements Restarts {
         if (away.isEmpty()) {
             Member member = roster.member(node);
             if (member.process().isAlive()) {
+                build.lookBeforeStop(node);
                 member.process().stop(STOP_SECONDS);
             }
             change.run();

@@ -12,10 +12,12 @@ import io.minos.reports.runs.Provenance;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -56,7 +58,17 @@ public final class BuildObserver {
 
     /** Looks at a node that has started again, and returns at once. */
     public void lookAt(String node) {
-        later(() -> examine(sight(running.get().stream().filter(each -> each.name().equals(node)).toList())));
+        later(() -> examine(sight(named(node))));
+    }
+
+    /** Looks at a node before it returns. An upgraded node may never run its present build again. */
+    public void lookBeforeStop(String node) {
+        List<Sighting> sightings = sight(named(node));
+        later(() -> examine(sightings));
+    }
+
+    private List<Node> named(String node) {
+        return running.get().stream().filter(each -> each.name().equals(node)).toList();
     }
 
     /** Checks that the known files are unchanged, because a node is starting. It returns at once. */
@@ -122,15 +134,28 @@ public final class BuildObserver {
         if (!first.sha256().isEmpty()) {
             facts.put(Provenance.SHA256, first.sha256()).put(Provenance.FILES, first.names());
         }
-        for (ObservedBuild build : builds.values()) {
-            RecordedBuild recorded = build.recorded();
-            if (header.has(Provenance.FINAL_TARGET)
-                    && recorded.declaredSha256().equals(header.path(Provenance.FINAL_SHA256).asText())) {
-                facts.put(Provenance.FINAL_SHA256, build.sha256()).set(Provenance.FINAL_BUILD, recorded.toJson());
-            }
-            if (build.hasChanged()) {
-                facts.put(Provenance.MIXED_VERSIONS, "true");
-            }
+        if (builds.values().stream().anyMatch(ObservedBuild::hasChanged)) {
+            facts.put(Provenance.MIXED_VERSIONS, "true");
         }
+        if (header.has(Provenance.FINAL_TARGET)) {
+            describeFinal(header.path(Provenance.FINAL_SHA256).asText(), facts);
+        }
+    }
+
+    /** The plan names the build that an upgrade ends on only by the digest of its declared files. */
+    private void describeFinal(String declaredSha256, ObjectNode facts) {
+        Set<String> digests = new HashSet<>();
+        builds.forEach((source, build) -> {
+            RecordedBuild recorded = build.recorded();
+            if (recorded.declaredSha256().equals(declaredSha256)) {
+                digests.add(build.sha256());
+                ObjectNode json = recorded.toJson();
+                if (digests.size() > 1) {
+                    json.put(Provenance.DOUBT, "The builds of its upgrade declare the same files, so Minos cannot "
+                            + "tell on which it ended. " + source.remedy());
+                }
+                facts.put(Provenance.FINAL_SHA256, build.sha256()).set(Provenance.FINAL_BUILD, json);
+            }
+        });
     }
 }

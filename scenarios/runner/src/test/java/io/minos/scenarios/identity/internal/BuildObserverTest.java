@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
@@ -51,6 +52,8 @@ class BuildObserverTest {
     private Path home;
     private Host host = Host.HERE;
     private final List<Process> nodes = new ArrayList<>();
+    private final ObjectNode header = JSON.createObjectNode();
+    private List<BuildObserver.Node> running = List.of();
 
     @BeforeAll
     static void compile() throws IOException {
@@ -127,20 +130,25 @@ class BuildObserverTest {
                 Files.setLastModifiedTime(file, FileTime.from(Instant.now().minusSeconds(60)));
             }
         }
-        var observer = new BuildObserver(() -> source, () -> nodes.stream().skip(nodes.size() - 1L)
-                .map(node -> new BuildObserver.Node("n1", host, node.pid(), source)).toList());
-        var builder = new ProcessBuilder(source.commands().get(0)).directory(home.toFile());
-        builder.environment().put("WAIT", "echo; read x");
-        nodes.add(builder.start());
-        assertThat(nodes.get(nodes.size() - 1).getInputStream().read()).as("the node's line").isEqualTo('\n');
+        var observer = new BuildObserver(() -> source, () -> running);
+        launch(source);
         observer.look();
         return observer;
+    }
+
+    private void launch(BuildSource source) throws IOException {
+        var builder = new ProcessBuilder(source.commands().get(0)).directory(home.toFile());
+        builder.environment().put("WAIT", "echo; read x");
+        Process node = builder.start();
+        nodes.add(node);
+        assertThat(node.getInputStream().read()).as("the node's line").isEqualTo('\n');
+        running = List.of(new BuildObserver.Node("n1", host, node.pid(), source));
     }
 
     private Provenance recorded(BuildObserver observer) throws IOException {
         Path file = Files.createTempDirectory(temporary, "run").resolve("history.jsonl");
         try (HistoryWriter history = HistoryWriter.create(file, JSON.createObjectNode())) {
-            observer.recordIn(history, JSON.createObjectNode());
+            observer.recordIn(history, header);
         }
         JsonNode facts = HistoryReader.read(file).notes(F.BUILD).get(0).value();
         return new Provenance(JSON.convertValue(facts, new TypeReference<Map<String, Object>>() {}));
@@ -291,6 +299,27 @@ class BuildObserverTest {
     void a_shell_alone_and_a_missing_declared_file_are_doubts() throws IOException {
         assertThat(run(source("echo; read x")).buildDoubt().orElseThrow()).contains("no program", "Declare it.");
         assertThat(run(source("exec perl kv.pl", "absent")).buildDoubt().orElseThrow()).contains("absent is missing");
+    }
+
+    @Test
+    void an_upgrade_records_the_build_that_it_ends_on_if_the_declared_files_tell_which() throws IOException {
+        String old = "exec v1/kv -c \"$WAIT\"";
+        String next = "exec v2/kv -c \"$WAIT\"";
+
+        Provenance run = upgrade(source(old, "v1"), source(next, "v2"));
+
+        assertThat(run.buildDoubt()).isEmpty();
+        assertThat(CandidateBuild.of(source(next, "v2")).compareFinal(run)).isEqualTo(Match.SAME);
+        assertThat(CandidateBuild.of(source(old, "v1")).compareFinal(run).relation()).isEqualTo(OTHER);
+        assertThat(upgrade(source(old), source(next)).buildDoubt().orElseThrow()).contains("on which it ended");
+    }
+
+    private Provenance upgrade(BuildSource old, BuildSource next) throws IOException {
+        BuildObserver observer = start(old);
+        launch(next);
+        observer.lookBeforeStop("n1");
+        header.put(Provenance.FINAL_TARGET, "kv").put(Provenance.FINAL_SHA256, next.declaredSha256());
+        return recorded(observer);
     }
 
     /** The second host's sha256sum reads other bytes, as it would from another copy of the build. */
