@@ -22,7 +22,8 @@ public record Headline(Verdict verdict, String sentence) {
     public static Headline of(Judgement judgement) {
         String sentence = switch (judgement.verdict()) {
             case VALID -> valid(judgement) + Caveats.shortfalls(judgement) + Caveats.skippedFaults(judgement) + Caveats.weakerPromises(judgement) + Caveats.toleratedLosses(judgement)
-                    + Caveats.excusedViolations(judgement) + skipped(judgement) + Caveats.excusedCrashes(judgement);
+                    + Caveats.excusedViolations(judgement) + skipped(judgement) + Caveats.excusedCrashes(judgement)
+                    + searchesGaveUp(judgement);
             case INVALID -> happened(judgement) + violated(judgement) + Caveats.weakerPromises(judgement) + alsoFailed(judgement);
             case UNKNOWN -> unknown(judgement);
         };
@@ -80,6 +81,12 @@ public record Headline(Verdict verdict, String sentence) {
     /** Returns the check that says whether writes were lost or, failing that, whether reads were stale. */
     private static Optional<CheckResult> lostOrStale(List<CheckResult> broken) {
         return Stream.of(DurableWrites.NAME, FreshReads.NAME).flatMap(name -> broken.stream().filter(check -> check.check().equals(name))).findFirst();
+    }
+
+    private static String searchesGaveUp(Judgement judgement) {
+        String checks = judgement.checks().stream().filter(check -> check.whySearchGaveUp().isPresent())
+                .map(CheckResult::check).collect(Collectors.joining(", "));
+        return checks.isEmpty() ? "" : " The search gave up in " + checks + ", so this pass is no proof.";
     }
 
     private static String skipped(Judgement judgement) {

@@ -37,6 +37,13 @@ class HeadlineTest {
     }
 
     @Test
+    void valid_names_the_checks_whose_search_gave_up() {
+        var bank = new CheckResult("bank", "", Verdict.VALID, "", List.of(), 0, Map.of("search", "no time"), 1);
+
+        assertThat(line(Verdict.VALID, 2, 2, bank)).endsWith(" The search gave up in bank, so this pass is no proof.");
+    }
+
+    @Test
     void valid_counts_the_crashes_that_were_excused() {
         CheckResult logs = new CheckResult("node-logs", "", Verdict.VALID, "", List.of(), 0, Map.of("excused", List.of("n1 at 3 s", "n2 at 9 s")), 1);
 

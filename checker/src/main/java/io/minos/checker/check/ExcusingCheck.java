@@ -97,6 +97,7 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
             if (!check.concerns(part)) continue;
             CheckResult result = check.check(part, budget);
             if (result.verdict() == Verdict.INVALID) return partOf(whole, result);
+            result.whySearchGaveUp().ifPresent(ruling::searchGaveUp);
             if (result.verdict() == Verdict.VALID) passed++;
             else if (result.facts().containsKey(Ruling.UNFINISHED)) ruling.unfinished(result.reason());
         }

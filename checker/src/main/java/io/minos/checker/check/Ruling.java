@@ -151,6 +151,7 @@ public final class Ruling {
             each.included = before.containsKey(own) ? null : group.extent();
         }
         anomalyCount += part.anomalyCount() - part.anomalies().size();
+        part.whySearchGaveUp().ifPresent(this::searchGaveUp);
         if (part.facts().get(UNFINISHED) instanceof String reason) {
             unfinished(reason);
         }
@@ -184,6 +185,12 @@ public final class Ruling {
     /** States that some part was only searched for anomalies, which outweighs the proofs of other parts. */
     public void noAnomalyFound() {
         passed = NO_ANOMALY_FOUND;
+    }
+
+    /** States that a search ended without a decision, so that a pass rests on the weaker tests beside it. */
+    public void searchGaveUp(String reason) {
+        fact(CheckResult.SEARCH_GAVE_UP, reason);
+        noAnomalyFound();
     }
 
     /**

@@ -41,6 +41,7 @@ final class SegmentedCheck {
     private final AssertionCoverage assertions = new AssertionCoverage();
     private long lostWriteCount;
     private boolean allProved = true;
+    private String gaveUp = "";
     private int alike;
     private int segments;
     private long anomalyCount;
@@ -65,6 +66,7 @@ final class SegmentedCheck {
         millis += result.millis();
         assertions.add(result);
         allProved &= result.proved();
+        result.whySearchGaveUp().ifPresent(why -> gaveUp = why + " in segment " + segment);
         lostWriteCount += result.lostWriteCount();
         result.lostWrites().stream().limit(LOST_WRITES_MAX - lostWrites.size())
                 .forEach(write -> lostWrites.add("segment " + segment + ": " + write));
@@ -139,6 +141,7 @@ final class SegmentedCheck {
         }
         if (shown.verdict() == Verdict.VALID) {
             facts.put(Ruling.PASSED, allProved ? Ruling.PROVED : Ruling.NO_ANOMALY_FOUND);
+            if (!gaveUp.isEmpty()) facts.put(CheckResult.SEARCH_GAVE_UP, gaveUp);
         }
         String reason = shown.verdict() == Verdict.VALID
                 ? "held in " + Quantity.of(segments, "segment") + "; in the last: " + shown.reason()

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What one checker says.
@@ -23,6 +24,8 @@ public record CheckResult(String check, String promise, Verdict verdict, String 
     public static final String CRASHED = "crashed";
     /** The fact with a sentence for each exit or hang that may be a bug, although the history does not prove that. */
     public static final String TO_CONFIRM = "toConfirm";
+    /** The fact with the reason for which a search ended without a decision. */
+    public static final String SEARCH_GAVE_UP = "search";
 
     /** The fact of a VALID result that says how it passed: {@value #PROVED} or {@value #NO_ANOMALY_FOUND}. */
     private static final String PASSED = "passed";
@@ -57,7 +60,14 @@ public record CheckResult(String check, String promise, Verdict verdict, String 
 
     /** Returns the reason, which for a pass begins with how the check passed. */
     public String passedAndReason() {
-        return passed() + (passed().isEmpty() || reason.isEmpty() ? "" : ": ") + reason;
+        return passed() + (whySearchGaveUp().isPresent() ? ", but the search gave up" : "")
+                + (passed().isEmpty() || reason.isEmpty() ? "" : ": ") + reason;
+    }
+
+    /** Returns why the search of a VALID result ended without a decision; empty if it decided, or there was none. */
+    public Optional<String> whySearchGaveUp() {
+        return verdict == Verdict.VALID && facts.get(SEARCH_GAVE_UP) instanceof String why ? Optional.of(why)
+                : Optional.empty();
     }
 
     /** Returns the same result, whose facts say how it passed if and only if it is VALID. */

@@ -34,7 +34,7 @@ final class CoreShrinker {
     private static final long STEPS_MAX = 60_000_000;
     private static final long WORDS_MAX = 32L << 20;
 
-    private final IsolationSearch whole;
+    private final IsolationRules rules;
     private final TxnTable table;
     private final ReadSources sources;
     private final LossWindows windows;
@@ -43,17 +43,25 @@ final class CoreShrinker {
     /** A refuted part of the history, with the whole's number for each of its micro-operations. */
     record Part(IsolationSearch search, List<Integer> origins) {}
 
-    CoreShrinker(IsolationSearch whole, LossWindows windows) {
-        this.whole = whole;
-        this.table = whole.events.table;
-        this.sources = whole.events.sources;
+    CoreShrinker(TxnTable table, ReadSources sources, IsolationRules rules, LossWindows windows) {
+        this.table = table;
+        this.sources = sources;
+        this.rules = rules;
         this.windows = windows;
     }
 
-    Anomaly explain(ConsistencyModel level) {
-        IsolationRules rules = whole.events.rules;
-        Part part = refuted(microsOfCore(), rules, true);
-        if (part == null) return new ContradictionText(table, whole, micro -> micro, windows).anomaly(ContradictionText.NO_ORDER.id(), level);
+    /** Explains the refuted search of a whole history. */
+    static Anomaly explain(IsolationSearch whole, LossWindows windows, ConsistencyModel level) {
+        OrderEvents events = whole.events;
+        var shrinker = new CoreShrinker(events.table, events.sources, events.rules, windows);
+        Part part = shrinker.refuted(shrinker.microsOfCore(whole), events.rules, true);
+        return part != null ? shrinker.explain(part, level)
+                : new ContradictionText(events.table, whole, micro -> micro, windows)
+                        .anomaly(ContradictionText.NO_ORDER.id(), level);
+    }
+
+    Anomaly explain(Part refuted, ConsistencyModel level) {
+        Part part = refuted;
         part = shrink(part, groups(part, sources::owner));
         // A transaction's writes of a key go together, because an earlier one must not become the last.
         part = shrink(part, groups(part, micro -> table.kind(micro).writes()
@@ -64,7 +72,7 @@ final class CoreShrinker {
                 .anomaly(budget.lasts() ? kind : ContradictionText.NO_ORDER.id(), level);
     }
 
-    private List<Integer> microsOfCore() {
+    private List<Integer> microsOfCore(IsolationSearch whole) {
         SortedSet<Integer> txns = ContradictionText.txnsOf(whole.core(), whole.events);
         return txns.stream().flatMap(txn -> IntStream.range(table.firstMicro(txn), table.endMicro(txn)).boxed()).toList();
     }
@@ -83,7 +91,7 @@ final class CoreShrinker {
             for (int end = kept.size(); end > 0 && budget.lasts(); end -= chunk) {
                 List<List<Integer>> rest = new ArrayList<>(kept);
                 rest.subList(Math.max(0, end - chunk), end).clear();
-                Part smaller = refuted(rest.stream().flatMap(List::stream).toList(), whole.events.rules, true);
+                Part smaller = refuted(rest.stream().flatMap(List::stream).toList(), rules, true);
                 if (smaller == null) continue;
                 best = smaller;
                 kept = rest;
@@ -92,11 +100,15 @@ final class CoreShrinker {
         return best;
     }
 
-    private @Nullable Part refuted(Collection<Integer> micros, IsolationRules rules, boolean withFinalReads) {
+    private @Nullable Part refuted(Collection<Integer> micros, IsolationRules at, boolean withFinalReads) {
+        return refuted(micros, at, withFinalReads, new StepMeter(budget.share(1)));
+    }
+
+    /** Returns these micro-operations as a part if they have no order, and null if they have one or may have. */
+    @Nullable Part refuted(Collection<Integer> micros, IsolationRules at, boolean withFinalReads, StepMeter meter) {
         List<Integer> origins = new ArrayList<>();
-        var meter = new StepMeter(budget.share(1));
         try {
-            var search = new IsolationSearch(restrict(new TreeSet<>(micros), withFinalReads, origins), rules, windows, meter);
+            var search = new IsolationSearch(restrict(new TreeSet<>(micros), withFinalReads, origins), at, windows, meter);
             return search.isRefuted() ? new Part(search, origins) : null;
         } catch (StepMeter.Exhausted | ReadSources.ImpossibleRead | ReadSources.Undecidable e) {
             return null;
@@ -146,7 +158,7 @@ final class CoreShrinker {
 
     /** Returns the name of the anomaly, which is that of the weakest level that the part violates. */
     private String kind(Part part) {
-        IsolationRules level = whole.events.rules;
+        IsolationRules level = rules;
         if (part.origins().stream().anyMatch(micro -> table.isFinalRead(sources.owner(micro)))
                 && refuted(part.origins(), level, false) == null
                 // What snapshot isolation explains is no loss, even if only the final read orders the writes.

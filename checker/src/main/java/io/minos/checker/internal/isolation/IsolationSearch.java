@@ -57,9 +57,13 @@ public final class IsolationSearch {
         }
         try {
             var meter = new StepMeter(budget.share(1));
+            Neighbourhoods.interleave(meter, table, rules, windows, budget);
             var search = new IsolationSearch(table, rules, windows, meter);
-            if (search.order == null) return new Decision.Refuted(new CoreShrinker(search, windows).explain(level));
+            meter.cancelAlarm();
+            if (search.order == null) return new Decision.Refuted(CoreShrinker.explain(search, windows, level));
             return proof(table, rules, windows, search.certificate(), meter);
+        } catch (Neighbourhoods.Refuted e) {
+            return new Decision.Refuted(e.shrinker.explain(e.part, level));
         } catch (ImpossibleRead e) {
             return new Decision.Refuted(ContradictionText.of(table, e));
         } catch (Undecidable e) {

@@ -132,6 +132,7 @@ public final class LedgerJudge {
         if (finding instanceof Refuted refuted) refuted.anomalies().forEach(ruling::anomaly);
         if (finding instanceof Explained explained) lost.addAll(explained.lost());
         if (finding instanceof Explained explained && explained.proved()) ruling.proved();
+        else if (finding instanceof Undecided) ruling.searchGaveUp("the search for an order reached its limits");
         else ruling.noAnomalyFound();
     }
 

@@ -247,8 +247,7 @@ public final class TxnsCheck implements Check {
         SerializableTxn.doubt(report, ruling);
         report.undecided().stream().filter(level::forbids).findFirst().ifPresent(kind ->
                 ruling.doubt("the search for cycles of the kind " + kind + " reached its limit of steps"));
-        ruling.fact("search", reason);
-        ruling.noAnomalyFound();
+        ruling.searchGaveUp(reason);
     }
 
     private boolean forbidden(Phenomenon phenomenon) {

@@ -51,6 +51,12 @@ record CheckedFile(String file, @Nullable String format, @Nullable Verdict verdi
         return result != null && result.facts().get(ModelCheck.DISAGREEMENTS) instanceof Number number && number.longValue() > 0;
     }
 
+    Optional<String> whySearchGaveUp() {
+        Stream<CheckResult> all = checks != null ? checks.stream() : Stream.ofNullable(result);
+        return verdict != Verdict.VALID ? Optional.empty()
+                : all.map(CheckResult::whySearchGaveUp).flatMap(Optional::stream).findFirst();
+    }
+
     int exitCode() {
         boolean crashed = verdict != Verdict.INVALID
                 && (result != null ? result.crashed() : checks != null && checks.stream().anyMatch(CheckResult::crashed));
