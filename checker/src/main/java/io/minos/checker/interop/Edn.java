@@ -114,7 +114,7 @@ final class Edn implements Closeable {
             case '{' -> fields(begun);
             case '[' -> items(']', begun);
             case '(' -> items(')', begun);
-            case '"' -> Datum.of(text(begun));
+            case '"' -> new Datum.Scalar(text(begun), true);
             case '#' -> marked(begun);
             case '\\' -> Datum.of((char) read() + token());
             case ']', '}', ')' -> throw broken((char) c + " closes nothing");

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * A recording for other tools: Jepsen's events, one a line. Of an operation with a key the value is the pair of both, as with Jepsen's
- * independent keys. Whole numbers are written as numbers, other values as texts.
+ * independent keys. Whole numbers are written as numbers, unless they were strings, and other values as texts.
  */
 public final class Export {
     private static final Pattern BARE = Pattern.compile("-?(0|[1-9]\\d{0,17})|true|false");
@@ -73,7 +73,8 @@ public final class Export {
                     .collect(Collectors.joining(edn ? ", " : ",", "{", "}"));
         }
         if (value instanceof Datum.Nil) return edn ? "nil" : "null";
-        return BARE.matcher(value.toString()).matches() ? value.toString() : text(value.toString());
+        boolean quoted = value instanceof Datum.Scalar scalar && scalar.quoted();
+        return !quoted && BARE.matcher(value.toString()).matches() ? value.toString() : text(value.toString());
     }
 
     private String list(List<String> items) {

@@ -71,7 +71,9 @@ final class JsonHistory {
             while (json.nextToken() != JsonToken.END_ARRAY) items.add(datum());
             return new Datum.Items(items);
         }
-        if (json.currentToken() != JsonToken.START_OBJECT) return Datum.of(json.getText());
+        if (json.currentToken() != JsonToken.START_OBJECT) {
+            return new Datum.Scalar(json.getText(), json.currentToken() == JsonToken.VALUE_STRING);
+        }
         Map<String, Datum> fields = new TreeMap<>();
         for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
             json.nextToken();

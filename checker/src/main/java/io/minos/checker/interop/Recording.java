@@ -87,6 +87,13 @@ public record Recording(String file, Format format, List<Recorded> operations, L
         return new Recording(file, format, others, remarks, nodes, nemesis, watches);
     }
 
+    /** The same with one more remark. */
+    public Recording withRemark(String remark) {
+        List<String> more = new ArrayList<>(remarks);
+        more.add(remark);
+        return new Recording(file, format, operations, more, nodes, nemesis, watches);
+    }
+
     Recording withWatches(List<Datum> others) {
         return new Recording(file, format, operations, remarks, nodes, nemesis, others);
     }
@@ -113,9 +120,8 @@ public record Recording(String file, Format format, List<Recorded> operations, L
      */
     public Recording by(Keys keys, String model) {
         if (keys != Keys.AUTO || !CompoundValues.mayBePairs(model) || !IndependentKeys.areMissingInReads(operations)) return by(keys);
-        List<String> more = new ArrayList<>(remarks);
-        more.add("its values are pairs, but no read names a key, so each pair is one value; --keys tuples reads them as keys and values");
-        return new Recording(file, format, operations, more, nodes, nemesis);
+        return withRemark("its values are pairs, but no read names a key, so each pair is one value; "
+                + "--keys tuples reads them as keys and values");
     }
 
     /** The same with each map, vector or set that an object of this model holds as one text. */

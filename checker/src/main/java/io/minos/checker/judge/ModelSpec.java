@@ -7,8 +7,10 @@ import io.minos.checker.internal.etcd.watch.ReportedWatchCheck;
 import io.minos.checker.internal.evidence.RecordedCheck;
 import io.minos.checker.internal.weak.SequentialRegisters;
 import io.minos.checker.internal.workload.ledger.RecordedLedgerCheck;
+import io.minos.checker.interop.Format;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.Refusals;
+import io.minos.checker.interop.internal.QuotedScalars;
 import io.minos.checker.linear.Crew;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.linear.internal.check.ObjectOrders;
@@ -23,6 +25,7 @@ import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.verdict.Linearization;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -114,11 +117,25 @@ public record ModelSpec(String model, @Nullable String initial, List<Consistency
     /** Returns the operations that the model judges: with their keys, and after those that write the initial value. */
     public Recording prepare(Recording whole) {
         boolean transactions = hasConsistencyModels() || model.equals("multi-register");
-        Recording part = whole.part(transactions).withFinalReads();
-        if (!model.equals("sequential")) part = part.by(keys, model);
+        Recording part = whole.format() == Format.MINOS ? whole.part(transactions) : quotedScalars(whole).apart();
+        part = byObject(part.withFinalReads());
         if (transactions) part = part.asTransactions();
         if (initial != null && !hasSums()) part = part.beginningWith(initial, initializer().orElseThrow());
         return part.withValuesAsTexts(model);
+    }
+
+    /** Returns a text that the file has both as a string and otherwise, where {@link #prepare} tells them apart. */
+    public Optional<String> ambiguousScalar(Recording whole) {
+        return whole.format() == Format.MINOS ? Optional.empty() : quotedScalars(whole).example();
+    }
+
+    private QuotedScalars quotedScalars(Recording whole) {
+        return new QuotedScalars(whole, model, () -> byObject(whole.withFinalReads()).operations().stream().limit(1)
+                .anyMatch(first -> !Objects.equals(first.key(), whole.operations().get(0).key())));
+    }
+
+    private Recording byObject(Recording recording) {
+        return model.equals("sequential") ? recording : recording.by(keys, model);
     }
 
     /** The same as the other {@code check}, with the default engine on the caller's thread. */

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads plain EDN or JSON without making objects. A scalar becomes a code: a small whole number stands for itself, and
- * any other text gets a number above those. As in the general reader, 1, "1" and :1 are the same.
+ * any other text gets a number above those. The codes of 1, "1" and :1 are the same.
  */
 final class ByteTokens {
     static final int END = 0;

@@ -47,6 +47,9 @@ final class PlainEvents {
     }
 
     final ByteTokens tokens;
+    /** Whether there were keys without quotes, and with them. */
+    private final boolean[] keySpellings = new boolean[2];
+    private final boolean[] valueSpellings = new boolean[2];
     private final boolean lists;
     private final PairMap processes = new PairMap(0);
     private final List<PlainTxn> lastOfProcess = new ArrayList<>();
@@ -126,10 +129,19 @@ final class PlainEvents {
         }
     }
 
+    /** Only the general reader tells "1" from 1, so it gets a file with both kinds of keys, or of values. */
+    private int scalar(boolean[] spellings) {
+        int spelling = tokens.peek() == '"' ? 1 : 0;
+        int code = tokens.scalar();
+        if (code != ByteTokens.NIL) spellings[spelling] = true;
+        require(!(spellings[0] && spellings[1]));
+        return code;
+    }
+
     private void readMicro() {
         require(tokens.takes('['));
         int f = tokens.scalar();
-        int key = tokens.scalar();
+        int key = scalar(keySpellings);
         require(key != ByteTokens.NIL && (f == Word.R.code || f == (lists ? Word.APPEND : Word.W).code));
         add(f);
         add(key);
@@ -138,10 +150,10 @@ final class PlainEvents {
             add(0);
             int close = tokens.opens();
             require(close != ByteTokens.END || tokens.scalar() == ByteTokens.NIL);
-            while (close != ByteTokens.END && !tokens.takes(close)) require(add(tokens.scalar()) != ByteTokens.NIL);
+            while (close != ByteTokens.END && !tokens.takes(close)) require(add(scalar(valueSpellings)) != ByteTokens.NIL);
             micros[count] = length - count - 1;
         } else {
-            require(add(tokens.scalar()) != ByteTokens.NIL || !lists);
+            require(add(scalar(valueSpellings)) != ByteTokens.NIL || !lists);
         }
         require(tokens.takes(']'));
     }

@@ -29,8 +29,16 @@ public sealed interface Datum {
         }
     }
 
-    /** A text, a number, a boolean or a keyword, as text: 1 and "1" are the same, and so are :read and "read". */
-    record Scalar(String text) implements Datum {
+    /**
+     * A text, a number, a boolean or a keyword, as text. Scalars with the same text are equal, as :read and "read" are.
+     *
+     * @param quoted whether another tool's file has it as a string; {@code ModelSpec} then tells "1" from 1
+     */
+    record Scalar(String text, boolean quoted) implements Datum {
+        public Scalar(String text) {
+            this(text, false);
+        }
+
         // Linking a record's own methods takes longer than reading a small history.
         @Override
         public boolean equals(@Nullable Object other) {

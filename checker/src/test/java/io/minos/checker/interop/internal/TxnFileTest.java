@@ -31,7 +31,7 @@ class TxnFileTest {
             {:process 0, :type :invoke, :f :txn, :value [[:w :x 1] [:w 2 12345678901]], :time 1}
             {:value {:cut #{"n1" "}"}}, :process :nemesis, :type :info, :f :start}
             #jepsen.history.Op{:process 1, :type :invoke, :f :txn, :value [[:r :x nil] [:r 2 nil]]}
-            {:process 1, :type :ok, :f :txn, :value [[:r "x" "1"] [:r 2 12345678901]], :time 3}
+            {:process 1, :type :ok, :f :txn, :value [[:r :x 1] [:r 2 12345678901]], :time 3}
             {:process 0, :type :ok, :f :txn, :value [[:w :x 1] [:w 2 12345678901]], :index 7}
             {:process 0, :type :invoke, :f :txn, :value [[:w :x 2]]}
             {:process 0, :type :fail, :f :txn, :value nil, :error [:abort "no"]}
@@ -69,6 +69,14 @@ class TxnFileTest {
             verdicts.add(result.verdict());
         }
         assertThat(verdicts).contains(Verdict.VALID, Verdict.INVALID);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[:r \"x\" 1]", "[:r :x \"1\"]"})
+    void a_file_with_strings_beside_other_scalars_is_left_to_the_general_reader(String read) throws IOException {
+        Path file = Files.writeString(directory.resolve("h"), REGISTERS.replace("[:r :x 1]", read));
+
+        assertThat(TxnFile.read(file, Format.EDN, false)).isEmpty();
     }
 
     @Test

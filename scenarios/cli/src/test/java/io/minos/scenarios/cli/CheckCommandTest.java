@@ -9,6 +9,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +76,60 @@ class CheckCommandTest {
         assertThat(check("--output", "text", cut, "--model", "register")).isZero();
         assertThat(out.toString().lines()).containsExactly(cut + " \t true");
         assertThat(err.toString()).startsWith("minos: " + cut + ": ");
+    }
+
+    @Test
+    void a_verdict_that_depends_on_the_type_of_a_value_says_so() throws IOException {
+        String mixed = file("mixed.edn", VALID.replace(":read, :value 1", ":read, :value \"1\""));
+        assertThat(check(mixed, "--model", "register")).isEqualTo(1);
+        assertThat(out.toString()).contains("whether \"1\" equals 1: with --compare-as-text the history is VALID");
+        assertThat(check(mixed, "--model", "register", "--compare-as-text")).isZero();
+        assertThat(out.toString()).contains("without --compare-as-text the history is INVALID");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"1\"", "[\"1\" 1]"})
+    void strings_that_are_not_compared_with_numbers_need_no_note(String value) throws IOException {
+        String strings = VALID.replace(":value 1", ":value " + value)
+                .replace(":value nil", value.startsWith("[") ? ":value [\"1\" nil]" : ":value nil");
+        assertThat(check(file("strings.edn", strings), "--model", "register")).isZero();
+        assertThat(out.toString()).hasLineCount(1);
+    }
+
+    @Test
+    void a_counter_says_that_it_reads_a_string_as_a_number() throws IOException {
+        String mixed = VALID.replace(":write", ":add").replace(":read, :value 1", ":read, :value \"1\"");
+        assertThat(check(file("counter.edn", mixed), "--model", "counter")).isZero();
+        assertThat(out.toString()).contains("the model counter takes \"1\" for 1");
+    }
+
+    /** The history is a shuffled serial one, and the search may use hardly any memory. */
+    @Test
+    void a_pass_whose_search_gave_up_says_so_last_in_every_format() throws IOException {
+        var random = new Random(1);
+        int[] state = new int[5];
+        List<String> events = new ArrayList<>();
+        for (int txn = 1; txn <= 150; txn++) {
+            int read = random.nextInt(5);
+            int written = (read + 1 + random.nextInt(4)) % 5;
+            state[written] = txn;
+            events.add("{:process %d :type :ok :f :txn :value [[:r %d %s] [:w %d %d]]}%n"
+                    .formatted(txn, read, state[read] == 0 ? "nil" : state[read], written, txn));
+        }
+        Collections.shuffle(events, random);
+        String hard = file("hard.edn", String.join("", events));
+        List<String> common = List.of(hard, "--model", "rw-register", "-c", "serializable", "--memory", "1KiB");
+        Function<List<String>, String> lastLine = more -> {
+            assertThat(check(Stream.concat(common.stream(), more.stream()).toArray(String[]::new))).isZero();
+            return out.toString().lines().reduce((first, next) -> next).orElseThrow();
+        };
+
+        assertThat(lastLine.apply(List.of())).contains("this pass is no proof, because the search for an order");
+        assertThat(lastLine.apply(List.of(hard))).endsWith("the search gave up on 2 of the valid ones");
+        assertThat(lastLine.apply(List.of("--output", "text"))).endsWith("true");
+        assertThat(err.toString()).contains("this pass is no proof");
+        lastLine.apply(List.of("--json"));
+        assertThat(out.toString()).contains("\"search\" : \"the search for an order ran out");
     }
 
     @Test

@@ -99,12 +99,13 @@ public final class Bank implements Promise {
         }
     }
 
-    /** An account exists if a transfer names it, or at least half of the reads have it. */
+    /** An account exists if a transfer names it, the first read has money in it, or at least half of the reads have it. */
     private void findUnknownAccounts(Ruling ruling) {
         Map<String, Integer> readsWith = new HashMap<>();
         for (Read read : reads) for (String account : read.balances().keySet()) readsWith.merge(account, 1, Integer::sum);
         for (Read read : reads) for (String account : read.balances().keySet()) {
             if (used.contains(account) || 2 * readsWith.get(account) >= reads.size()) continue;
+            if (reads.get(0).balances().getOrDefault(account, 0L) != 0) continue;
             ruling.anomaly("unexpected-account", "#" + read.operation() + " read account " + account + ", which no transfer names and most reads do not have.", account,
                     List.of(read.operation()), List.of());
         }

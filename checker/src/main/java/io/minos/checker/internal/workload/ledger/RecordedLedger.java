@@ -34,7 +34,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Translates a counter or a bank of another tool's history into a {@link Ledger}. */
 public final class RecordedLedger {
-    private static final Pattern NO_FUNDS = Pattern.compile("(?i)\\bnegative|insufficient.(funds|balance)|overdra");
+    /** Jepsen's clients say {@code :negative} or {@code [:negative 2 -1]}. In a sentence, the word needs a balance. */
+    private static final Pattern NO_FUNDS = Pattern.compile("(?i)^\\W*negative\\W*$|\\[:?negative(\\]| [^\\]]*\\d\\])"
+            + "|(type|error) :?negative[,}]|negative.?(balance|funds)|(balance|account)\\b.{0,30}\\bnegative\\b"
+            + "|insufficient.?(funds|balance)|overdra");
     private static final int OPENINGS_MAX = 1 << 12;
 
     private final boolean isBank;
@@ -59,7 +62,8 @@ public final class RecordedLedger {
         this.isBank = isBank;
         this.overdrafts = overdrafts;
         isRefusal = one -> failuresAreRefusals ? Refusals.mayBeAnswer(one)
-                : NO_FUNDS.matcher(one.error() + " " + one.answered()).find();
+                : NO_FUNDS.matcher(one.error().toString()).find()
+                        || NO_FUNDS.matcher(one.answered().toString()).find();
         name = object.operations().get(0).key();
         if (isBank) object.each(RecordedLedger::accountsOf).forEach(named -> named.forEach(this::number));
         read = accounts.size();

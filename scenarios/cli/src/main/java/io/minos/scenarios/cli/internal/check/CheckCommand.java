@@ -13,6 +13,7 @@ import io.minos.checker.interop.Export;
 import io.minos.checker.interop.Format;
 import io.minos.checker.interop.HistoryFile;
 import io.minos.checker.interop.Recording;
+import io.minos.checker.interop.internal.QuotedScalars;
 import io.minos.checker.interop.internal.TxnFile;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.ModelSpec;
@@ -299,14 +300,35 @@ public final class CheckCommand extends StoreCommand {
             if (ofRun.isPresent()) return ofRun.get();
             Optional<CheckedFile> plain = plainTransactions(HistoryFile.in(file), model, judge);
             if (plain.isPresent()) return plain.get();
-            Recording recording = model.prepare(read(file, given()));
-            Judgement judgement =
-                    judgeAndReport(file, recording, checker.apply(recording), judge, () -> model.orders(recording));
+            Recording whole = read(file, given());
+            boolean asText = subject.comparesAsText();
+            Recording recording = model.prepare(asText ? QuotedScalars.equated(whole) : whole);
+            Judgement judgement = judge(file, recording, checker.apply(recording), judge);
+            Optional<String> text = model.ambiguousScalar(whole);
+            if (text.isPresent()) {
+                String other = verdict(file, () -> model.prepare(asText ? whole : QuotedScalars.equated(whole)),
+                        checker, judge);
+                if (!other.equals(judgement.verdict().name())) {
+                    recording = recording.withRemark(PlainText.line("the verdict depends on whether \"" + text.get()
+                            + "\" equals " + text.get() + ": " + (asText ? "without" : "with")
+                            + " --compare-as-text the history is " + other));
+                }
+            }
+            if (isReported(judgement)) report(file, recording, judgement, model.orders(recording));
             return CheckedFile.of(recording, judgement, files.size() == 1 ? SubjectOptions.hint(model, judgement) : Optional.empty());
         } catch (HarnessFailure e) {
             return CheckedFile.wrong(file.toString(), FailureLog.line(e));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private String verdict(Path file, Supplier<Recording> prepared, Function<Recording, Check> checker, Judge judge) {
+        try {
+            Recording recording = prepared.get();
+            return judge(file, recording, checker.apply(recording), judge).verdict().name();
+        } catch (HarnessFailure unreadable) {
+            return "refused";
         }
     }
 
@@ -332,10 +354,13 @@ public final class CheckCommand extends StoreCommand {
                 throw new HarnessFailure(file
                         + " is a run of Minos, which names its workloads' classes itself: omit --model");
             }
-            Recording recording = read(file, given()).by(subject.keys());
+            Recording keyed = read(file, given()).by(subject.keys());
+            Recording recording = new QuotedScalars(keyed, "", () -> false).example().map(text -> keyed.withRemark(
+                    PlainText.line("your model gets \"" + text + "\" and " + text + " as one value"))).orElse(keyed);
             Check check = CustomCheck.of(recording, model, options.time());
-            return CheckedFile.of(recording, judgeAndReport(file, recording, check, options.judge(), List::of),
-                    Optional.empty());
+            Judgement judgement = judge(file, recording, check, options.judge());
+            if (isReported(judgement)) report(file, recording, judgement, List.of());
+            return CheckedFile.of(recording, judgement, Optional.empty());
         } catch (HarnessFailure e) {
             return CheckedFile.wrong(file.toString(), FailureLog.line(e));
         } catch (IOException e) {
@@ -343,18 +368,21 @@ public final class CheckCommand extends StoreCommand {
         }
     }
 
-    private Judgement judgeAndReport(Path file, Recording recording, Check check, Judge judge,
-            Supplier<List<Linearization>> orders) throws IOException {
-        History history = recording.history(Map.of("file", file.toString(), "command", again()));
-        Judgement judgement = judge.requiringProofs(options.proofs(Optional.of(check.name())))
-                .judge(history, List.of(check));
-        if (isReported(judgement)) {
-            Path report = destination(file);
-            HistoryWriter.write(report.resolve(Reports.HISTORY), history.events());
-            Reports.write(report, judgement, new ForeignHistory(recording, orders.get()));
-            reported(report);
-        }
-        return judgement;
+    private Judgement judge(Path file, Recording recording, Check check, Judge judge) {
+        return judge.requiringProofs(options.proofs(Optional.of(check.name())))
+                .judge(history(file, recording), List.of(check));
+    }
+
+    private History history(Path file, Recording recording) {
+        return recording.history(Map.of("file", file.toString(), "command", again()));
+    }
+
+    private void report(Path file, Recording recording, Judgement judgement, List<Linearization> orders)
+            throws IOException {
+        Path report = destination(file);
+        HistoryWriter.write(report.resolve(Reports.HISTORY), history(file, recording).events());
+        Reports.write(report, judgement, new ForeignHistory(recording, orders));
+        reported(report);
     }
 
     /** A run's own checks know what a recording lacks: its lists, its final reads, and what its faults may have undone. */
@@ -403,6 +431,7 @@ public final class CheckCommand extends StoreCommand {
             terminal().println(checked.file() + " \t " + CheckText.validity(checked.exitCode()));
             Objects.requireNonNullElse(checked.remarks(), List.<String>of())
                     .forEach(note -> warn(checked.file(), note));
+            checked.whySearchGaveUp().ifPresent(why -> warn(checked.file(), CheckText.gaveUp(why)));
         } else if (printsProse()) {
             CheckText.lines(checked, files.size() == 1).forEach(terminal()::println);
         }

@@ -159,7 +159,8 @@ public final class LevelsCommand extends StoreCommand {
             throw new ScenarioException("--initial is for registers; lists begin empty");
         }
         ModelSpec chosen = new ModelSpec(name, initial, List.of(), NamedCheck.Terms.NONE, Recording.Keys.AUTO, null);
-        Recording recording = chosen.prepare(whole);
+        Recording recording = chosen.prepare(chosen.ambiguousScalar(whole).map(text -> whole.withRemark(
+                "it has both \"" + text + "\" and " + text + ", which are different values")).orElse(whole));
         if (recording.operations().isEmpty()) throw noTransactions(file);
         return new LevelsText(file.toString(), List.of(name), LevelTable.of(recording, chosen, budget),
                 recording.remarks(), Map.of());

@@ -47,6 +47,10 @@ public final class SubjectOptions {
                     + "something about the state (default: none for EDN and JSON, otherwise cas).")
     private @Nullable Set<String> refused;
 
+    @Option(names = "--compare-as-text",
+            description = "Take strings for the numbers and keywords with their text: \"3\" equals 3.")
+    private boolean asText;
+
     /** Whether nothing was said at all. */
     boolean isEmpty() {
         return model == null && initial == null && total == null && !overdrafts && keys == Recording.Keys.AUTO && refused == null;
@@ -67,6 +71,10 @@ public final class SubjectOptions {
 
     Recording.Keys keys() {
         return keys;
+    }
+
+    boolean comparesAsText() {
+        return asText;
     }
 
     boolean namesModel() {
