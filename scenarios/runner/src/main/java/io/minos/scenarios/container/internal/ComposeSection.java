@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 public record ComposeSection(List<Path> files, List<String> nodes, List<String> backends, String client, int port,
         String user, String passwordVariable, Map<String, String> variables, List<String> profiles,
         List<String> without, List<String> data, List<String> copied, boolean outbound,
-        List<NetworkFence.Destination> reachable) {
+        List<NetworkFence.Reachable> reachable) {
 
     /** Returns the section of a scenario file, if it has one. */
     public static Optional<ComposeSection> in(ConfiguredFile source) {
@@ -71,7 +71,7 @@ public record ComposeSection(List<Path> files, List<String> nodes, List<String> 
                 list.apply("nodes"), list.apply("backends"), client, port, fields.text("user", ""),
                 fields.text("passwordVariable", ""), fields.texts("variables"), list.apply("profiles"),
                 list.apply("without"), list.apply("data"), list.apply("copied"), fields.truth("outbound", false),
-                fields.list("reachable", NetworkFence.Destination::read));
+                fields.list("reachable", NetworkFence.Reachable::read));
         if (section.backends.size() > Scenario.NODES_MAX) {
             throw fields.complaint(fields.pathOf("backends"), "must have at most " + Scenario.NODES_MAX + " services");
         } else if (Set.copyOf(section.members().values()).size() < section.members().size()) {

@@ -21,7 +21,7 @@ final class NetworkFence {
             Set.of(HOST_GATEWAY, "host.docker.internal", "host.containers.internal");
     private static final String OCTET = "(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
     private static final Pattern IPV4 = Pattern.compile(OCTET + "(?:\\." + OCTET + "){3}");
-    private static final Pattern DESTINATION = Pattern.compile("([^:]+)(?::([1-9]\\d{0,4}))?");
+    private static final Pattern ENTRY = Pattern.compile("([^:]+)(?::([1-9]\\d{0,4}))?");
     private static final Pattern ADDRESS = Pattern.compile("[\\p{XDigit}.:]+(/\\d+)?");
     /** A local route also covers an interface that is down, and a range that the machine answers for. */
     private static final String LOCAL_ROUTES = "PATH=$PATH:/usr/sbin:/sbin; ip -o route show table all type local";
@@ -48,13 +48,13 @@ final class NetworkFence {
      * @param host an IPv4 address, or one of the engines' names for this machine
      * @param port 0 for all
      */
-    record Destination(String host, int port) {
-        static Destination read(Fields.Element element) {
-            Matcher parts = DESTINATION.matcher(element.text());
+    record Reachable(String host, int port) {
+        static Reachable read(Fields.Element element) {
+            Matcher parts = ENTRY.matcher(element.text());
             if (parts.matches() && (MACHINE_NAMES.contains(parts.group(1)) || IPV4.matcher(parts.group(1)).matches())) {
                 int port = parts.group(2) == null ? 0 : Integer.parseInt(parts.group(2));
                 if (port <= 0xffff) {
-                    return new Destination(parts.group(1), port);
+                    return new Reachable(parts.group(1), port);
                 }
             }
             throw element.complaint("must be host.docker.internal or an IPv4 address, with or without a :PORT, not "
@@ -88,7 +88,7 @@ final class NetworkFence {
     String rules(ComposeService service, String gateway, String hostsFile) {
         List<String> gateways = Stream.concat(Stream.of(gateway), gateways(service, hostsFile)).distinct().toList();
         List<String> rules = new ArrayList<>();
-        for (Destination named : section.reachable()) {
+        for (Reachable named : section.reachable()) {
             String port = named.port() == 0 ? "" : " meta l4proto { tcp, udp } th dport " + named.port();
             for (String address : MACHINE_NAMES.contains(named.host()) ? gateways : List.of(named.host())) {
                 rules.add(to(address) + port + " accept");
