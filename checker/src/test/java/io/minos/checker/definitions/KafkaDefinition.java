@@ -30,7 +30,7 @@ final class KafkaDefinition {
 
     static boolean allows(List<LogCall> calls) {
         List<LogCall> open = calls.stream().filter(call -> call.type.equals("info") && !call.sent().isEmpty()).toList();
-        for (int outcomes = 0; outcomes < 1 << open.size(); outcomes++) {
+        for (int outcomes = 0; outcomes < (1 << open.size()); outcomes++) {
             List<LogCall> committed = new ArrayList<>();
             for (LogCall call : calls) {
                 if (open.contains(call) ? (outcomes >> open.indexOf(call)) % 2 == 1 : call.type.equals("ok")) {

@@ -35,7 +35,7 @@ class KafkaTwinTest {
         int observable = 0;
         int undecided = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {
-            List<LogCall> calls = SimulatedBroker.history(1_000_000L * bug.ordinal() + seed, bug, true);
+            List<LogCall> calls = SimulatedBroker.history(1_000_000L * bug.name().hashCode() + seed, bug, true);
             boolean isLegal = KafkaDefinition.allows(calls);
             boolean isEmpty = calls.stream().allMatch(call -> !call.type.equals("ok") || call.polled().isEmpty());
             Verdict expected = !isLegal ? Verdict.INVALID : isEmpty ? Verdict.UNKNOWN : Verdict.VALID;

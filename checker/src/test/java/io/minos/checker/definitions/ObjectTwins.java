@@ -31,7 +31,8 @@ final class ObjectTwins {
                 twin("multi-register", ObjectTwins::transaction, ObjectTwins::multiRegister),
                 twin("kv", dice -> dice.coin() ? new Request((String) dice.oneOf("put", "append"), dice.oneOf("a", "b"))
                         : new Request("get", null, dice.oneOf("\"\"", "a", "b", "ab", "ba")), ObjectTwins::text),
-                twin("set", dice -> dice.coin() ? new Request((String) dice.oneOf("add", "add", "remove"), dice.below(2))
+                twin("set", dice -> dice.coin()
+                        ? new Request((String) dice.oneOf("add", "add", "remove"), dice.below(2))
                         : new Request("contains", dice.below(2), dice.coin()), ObjectTwins::set),
                 twin("fifo-queue", ObjectTwins::queueAccess, () -> queue(true)),
                 twin("unordered-queue", ObjectTwins::queueAccess, () -> queue(false)),

@@ -121,8 +121,8 @@ final class MessageLog {
         });
         for (Sent send : committed()) {
             if (!isSkippedByAll(send)) continue;
-            String missed = describe(send) + ", and no poll " + (polled.containsKey(send.message()) ? "that succeeded " : "")
-                    + "returned it";
+            String missed = describe(send) + ", and no poll "
+                    + (polled.containsKey(send.message()) ? "that succeeded " : "") + "returned it";
             if (hidesPolls) {
                 ruling.doubt(missed + ", unless one without a recorded result did");
             } else {

@@ -128,7 +128,7 @@ class CheckCommandTest {
         assertThat(lastLine.apply(List.of(hard))).endsWith("the search gave up on 2 of the valid ones");
         assertThat(lastLine.apply(List.of("--output", "text"))).endsWith("true");
         assertThat(err.toString()).contains("this pass is no proof");
-        lastLine.apply(List.of("--json"));
+        assertThat(lastLine.apply(List.of("--json"))).isEqualTo("}");
         assertThat(out.toString()).contains("\"search\" : \"the search for an order ran out");
     }
 
