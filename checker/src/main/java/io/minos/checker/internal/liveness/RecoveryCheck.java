@@ -172,13 +172,7 @@ public final class RecoveryCheck implements Check {
                 checkPartialOutage(Service.READS, node, requests, finalIndex, when, ruling);
             });
         }
-        if (!ruling.hasAnomalies() && RunOrigin.of(history) != RunOrigin.FOREIGN) {
-            new PartialOutages(history).check(events.header().nodes(), ruling);
-            StuckSessions.check(history, ruling);
-        }
-        if (!ruling.hasAnomalies() && RunOrigin.of(history) == RunOrigin.RUN && EmptiedNodes.of(history).isEmpty()) {
-            new UnseenRecoveries(history, ruling).check();
-        }
+        checkPassingOutages(history, ruling);
         if (EmptiedNodes.of(history).keySet().stream().anyMatch(node -> since.stream()
                 .noneMatch(one -> one.ok() && node.equals(one.node()) && Service.WRITES.includes(one)))) {
             unhealed.ifPresent(ruling::doubt);
@@ -187,6 +181,17 @@ public final class RecoveryCheck implements Check {
         List<String> unshown = CatchUpEvidence.unshownNodes(history);
         return ruling.result((healed == 0 ? passWithoutFaults(events) : "the cluster served again " + when)
                 + majorities + (unshown.isEmpty() ? "" : "; " + CatchUpEvidence.words(unshown)));
+    }
+
+    /** A permanent outage explains these, so they are looked for only if there is none. */
+    private static void checkPassingOutages(History history, Ruling ruling) {
+        if (!ruling.hasAnomalies() && RunOrigin.of(history) != RunOrigin.FOREIGN) {
+            new PartialOutages(history).check(EventIndex.of(history).header().nodes(), ruling);
+            StuckSessions.check(history, ruling);
+        }
+        if (!ruling.hasAnomalies() && RunOrigin.of(history) == RunOrigin.RUN && EmptiedNodes.of(history).isEmpty()) {
+            new UnseenRecoveries(history, ruling).check();
+        }
     }
 
     /** Returns why the cluster may be right not to serve. */
