@@ -72,7 +72,8 @@ public final class ViolationExcuses {
 
     /** Returns an anomaly that no fault excuses, although others of its kind can be excused. */
     public static Anomaly inexcusable(String kind, String summary, Operation... operations) {
-        return new Anomaly(kind, summary, null, Stream.of(operations).map(Operation::index).distinct().sorted().toList(),
+        List<Long> indices = Stream.of(operations).map(Operation::index).distinct().sorted().toList();
+        return new Anomaly(kind, summary, null, indices,
                 Stream.of(operations).map(operation -> operation.describe() + ".").toList()).ofVariant(INEXCUSABLE);
     }
 

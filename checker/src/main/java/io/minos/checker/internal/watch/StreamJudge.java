@@ -118,8 +118,8 @@ final class StreamJudge {
         if (!keys.contains(key)) anomaly("filter", "The watch on " + keys + " received " + event + ".", key, response, List.of());
         else if (!wants(key, event.delete())) anomaly("filter", "The watch's filter excludes " + event + ", which it received.", key, response, List.of());
         if (!watch.prevKv() && event.prev() != null && response.watchId() != null) {
-            ruling.anomaly(found("prev-value", null, "The event " + event + " came with a previous value, which the watch"
-                    + " did not ask for.", key, response, List.of()).ofVariant(ViolationExcuses.INEXCUSABLE));
+            ruling.anomaly(found("prev-value", null, "The event " + event + " came with a previous value, which the"
+                    + " watch did not ask for.", key, response, List.of()).ofVariant(ViolationExcuses.INEXCUSABLE));
         }
         if (first > 0 && revision < first) anomaly("resumable", Shapes.EVENT_BEFORE_START, "The watch from revision " + first + " received " + event + ".", key, response, List.of());
         if (revision <= bookmark) anomaly("bookmarkable", revision < lastRevision ? Shapes.BACK_IN_TIME : Shapes.PROGRESS_OUT_OF_STEP, "Progress had said revision " + bookmark + ", then came " + event + ".", key, response, List.of());

@@ -95,7 +95,8 @@ final class StatelessRules {
                             .flatMap(Optional::stream).findFirst());
         } else if (request instanceof Request.LeaseGrant grant && response instanceof Answer.LeaseGrant answer) {
             return when(answer.id() == 0 || (grant.id() != 0 && grant.id() != answer.id())
-                    || answer.ttlSeconds() < Math.max(1, grant.ttlSeconds()), "grants another lease than was requested");
+                    || answer.ttlSeconds() < Math.max(1, grant.ttlSeconds()),
+                    "grants another lease than was requested");
         }
         return when(!(request instanceof Request.LeaseRevoke || request instanceof Request.Nothing),
                 "answers another kind of request");

@@ -161,7 +161,8 @@ final class CandidateQueue {
             return;
         }
         if (!isCreatedAt(first, kv.create()) || !isCurrent(first, kv, read)) {
-            wrong("wrong-key", read, "shows a value, version or revision that the candidate's requests do not explain", first.call);
+            wrong("wrong-key", read, "shows a value, version or revision that the candidate's requests do not explain",
+                    first.call);
             return;
         }
         first.create = kv.create();
