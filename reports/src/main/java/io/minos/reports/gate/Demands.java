@@ -200,7 +200,8 @@ final class Demands {
                 .ifPresent(text -> places.add(run.place(text))));
         if (!places.isEmpty()) {
             findings.add(new Finding("plan", "", Verdict.VALID, Units.count(places.size(), "counted run")
-                    + " showed less than planned. The gate counts only the faults and the load that happened.", places));
+                    + " showed less than planned, and the gate counts only what happened. The first says: "
+                    + places.get(0).says(), places));
         }
     }
 

@@ -16,13 +16,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +60,7 @@ public final class CandidateBuild {
         this.source = source;
         this.declaredDigests = declaredDigests;
         named = new NamedCode(source);
-        Stream.concat(source.ownDeclared().stream(), named.files().stream())
+        Stream.concat(source.ownDeclared().stream(), named.withImports().stream())
                 .forEach(file -> file.sha256().ifPresent(sha256 -> own.put(file, sha256)));
     }
 
@@ -172,28 +175,55 @@ public final class CandidateBuild {
             home = same.get().path().resolveSibling(".").normalize();
         }
         List<Match> differences = new ArrayList<>();
+        Map<Path, Path> moves = moves(tested);
         for (Map.Entry<BuildFile, String> file : tested.files().entrySet()) {
-            difference(file.getKey(), file.getValue(), home).ifPresent(differences::add);
+            difference(file.getKey(), file.getValue(), home, moves).ifPresent(differences::add);
         }
         differences.addAll(additions(tested));
         return differences.stream().filter(match -> match.relation() == Relation.OTHER).findFirst()
                 .or(() -> differences.stream().findFirst()).orElse(Match.SAME);
     }
 
-    /** Looks for a file of the run among those that the candidate names, then in its home, and then where it was. */
-    private Optional<Match> difference(BuildFile file, String sha256, Path home) {
+    /**
+     * Returns the directories that the commands have left, each with the one to which they lead now, as when a link or
+     * the PATH has changed. A program that has moved loads the libraries beside its new place.
+     */
+    private Map<Path, Path> moves(RecordedBuild tested) {
+        Map<Path, Path> moves = new TreeMap<>(Comparator.<Path>naturalOrder().reversed());
+        named.places().forEach((name, now) -> {
+            Path from = tested.places().getOrDefault(name, now);
+            for (Path to = now; !from.equals(to) && from.getParent() != null && to.getParent() != null;) {
+                moves.put(from, to);
+                if (!Objects.equals(from.getFileName(), to.getFileName())) break;
+                from = from.getParent();
+                to = to.getParent();
+            }
+        });
+        return moves;
+    }
+
+    /**
+     * Looks for a file of the run among those that the candidate names, then beside a program that has moved, then in
+     * the candidate's home, and then where it was.
+     *
+     * @param moves has each directory before its parent
+     */
+    private Optional<Match> difference(BuildFile file, String sha256, Path home, Map<Path, Path> moves) {
         if (own.entrySet().stream().anyMatch(each -> each.getValue().equals(sha256)
                 && (each.getKey().name().equals(file.name()) || source.ownDeclared().contains(each.getKey())))) {
             return Optional.empty();
         }
         var moved = new BuildFile(source.home().resolve(home.relativize(file.path())), file.pattern());
-        BuildFile present = Files.exists(moved.path()) ? moved : file;
+        Optional<BuildFile> beside = moves.keySet().stream().filter(file.path()::startsWith).findFirst()
+                .map(from -> new BuildFile(moves.get(from).resolve(from.relativize(file.path())), file.pattern()));
+        BuildFile present = beside.orElse(Files.exists(moved.path()) ? moved : file);
         Optional<String> now = digests.computeIfAbsent(present, BuildFile::sha256);
         if (now.isEmpty()) {
-            return Optional.of(Match.unknown("It ran " + file + ", which cannot be read here. Restore that, or repeat "
-                    + "the run."));
+            return Optional.of(Match.unknown("It ran " + file + ", and " + present + " cannot be read here. Restore "
+                    + "that, or repeat the run."));
         }
-        return now.get().equals(sha256) ? Optional.empty() : Optional.of(Match.other(present + " has changed since."));
+        return now.get().equals(sha256) ? Optional.empty() : Optional.of(Match.other(beside.isPresent()
+                ? "It did not run " + present + "." : present + " has changed since."));
     }
 
     /** Returns what the candidate has and the run had not. */
@@ -206,10 +236,15 @@ public final class CandidateBuild {
             additions.add(tested.isVouchedFor() == source.isVouchedFor() ? Match.other("")
                     : Match.unknown("It declared other files as its build. Repeat the run."));
         }
-        for (BuildFile file : named.files()) {
+        for (BuildFile file : named.withImports()) {
             if (!tested.files().containsValue(own.get(file)) && !tested.unhashed().contains(file.name())) {
                 additions.add(Match.other("It did not run " + file + "."));
             }
+        }
+        if (!store().isEmpty() && !source.commands().isEmpty()) {
+            tested.places().keySet().stream().filter(name -> !named.places().containsKey(name)).findFirst()
+                    .ifPresent(name -> additions.add(Match.unknown("It ran " + name + ", which the start command does "
+                            + "not find now. Put it on the PATH, or where the command looks.")));
         }
         if (!store().isEmpty() && !named.commandSha256().equals(tested.commandSha256())) {
             Set<String> known = tested.unhashed();

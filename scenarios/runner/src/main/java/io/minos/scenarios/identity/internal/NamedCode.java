@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,6 +31,7 @@ final class NamedCode {
     private final BuildSource source;
     private final List<Path> searchPath;
     private final Set<BuildFile> files = new LinkedHashSet<>();
+    private final Set<BuildFile> imports = new LinkedHashSet<>();
     private final Set<String> directories = new TreeSet<>();
     private final Set<String> links = new TreeSet<>();
     private final Set<Path> scripts = new LinkedHashSet<>();
@@ -44,6 +47,29 @@ final class NamedCode {
             }
         }
         source.ownDeclared().forEach(file -> scanScript(file.path()));
+        files.forEach(file -> addImports(file.path()));
+    }
+
+    /** A script that has not changed may import other files now, from a new directory or a new package. */
+    private void addImports(Path script) {
+        Optional.of(interpreter(BuildFile.text(script))).filter(SystemPrograms::isInterpreter)
+                .or(() -> ScriptImports.interpreterOf(BuildFile.real(script))).ifPresent(interpreter -> imports.addAll(
+                        ScriptImports.ownModules(interpreter, List.of(script.toString()), List.of(source.directory()))));
+    }
+
+    /** Returns {@link #files}, and the modules that they import. */
+    Set<BuildFile> withImports() {
+        Set<BuildFile> all = new LinkedHashSet<>(files);
+        all.addAll(imports);
+        return all;
+    }
+
+    /** Returns, by the name of each of the {@link #files}, the directory in which it lies without symbolic links. */
+    Map<String, Path> places() {
+        Map<String, Path> places = new TreeMap<>();
+        files.forEach(file -> places.putIfAbsent(file.name(),
+                file.pattern().isEmpty() ? BuildFile.real(file.path()).resolveSibling("") : BuildFile.real(file.path())));
+        return places;
     }
 
     /** Returns the programs, scripts and jars. Some of them may be declared too. */
@@ -102,6 +128,10 @@ final class NamedCode {
             if (files.size() < FILES_MAX && !word.isEmpty()) {
                 Optional<Path> found = locate(word, bases, before.equals("-m"));
                 found.ifPresent(this::add);
+                if (before.equals("-m") && found.isPresent()) {
+                    imports.addAll(ScriptImports.ownModules("python", List.of("-m", word),
+                            bases.stream().filter(found.get()::startsWith).findFirst().map(List::of).orElse(bases)));
+                }
                 if (before.equals("cd")) {
                     found.ifPresent(directory -> bases.add(0, directory));
                 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -32,6 +33,7 @@ final class ObservedBuild {
      */
     private final Map<String, String> namesByDigest = new LinkedHashMap<>();
     private final Set<String> unhashed = new TreeSet<>();
+    private final Map<String, Path> places = new TreeMap<>();
     private final Set<ProcessImage> examined = new HashSet<>();
     private final List<String> doubts = new ArrayList<>();
     private final String declaredSha256;
@@ -56,9 +58,11 @@ final class ObservedBuild {
             var named = new NamedCode(source);
             commandSha256 = named.commandSha256();
             unhashed.addAll(named.directories());
-            for (BuildFile file : named.files()) {
+            places.putAll(named.places());
+            for (BuildFile file : named.withImports()) {
                 if (isGenerated(file)) {
                     unhashed.add(file.name());
+                    places.remove(file.name());
                 } else {
                     add(file);
                 }
@@ -191,7 +195,7 @@ final class ObservedBuild {
     RecordedBuild recorded() {
         addNamed();
         return new RecordedBuild(source.home(), declaredSha256, hasProgram(source.ownDeclared()),
-                source.isVouchedFor(), commandSha256, files, unhashed, doubt());
+                source.isVouchedFor(), commandSha256, files, places, unhashed, doubt());
     }
 
     private String doubt() {

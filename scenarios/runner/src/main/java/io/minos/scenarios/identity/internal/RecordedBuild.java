@@ -17,11 +17,13 @@ import java.util.Set;
  * @param declaredSha256 the digest of the declared files alone, which the history's first line has
  * @param declaresProgram whether a declared file is more than a shell, an interpreter or configuration
  * @param files the digest of each file
+ * @param places by the name of each file that the commands name, its directory without symbolic links
  * @param unhashed the directories and generated programs that the commands name
  * @param doubt why the files may not be the whole build, and what to declare; empty if they are
  */
 record RecordedBuild(Path home, String declaredSha256, boolean declaresProgram, boolean isVouchedFor,
-        String commandSha256, Map<BuildFile, String> files, Set<String> unhashed, String doubt) {
+        String commandSha256, Map<BuildFile, String> files, Map<String, Path> places, Set<String> unhashed,
+        String doubt) {
     static final String DECLARES_PROGRAM = "declaresProgram";
 
     ObjectNode toJson() {
@@ -35,6 +37,8 @@ record RecordedBuild(Path home, String declaredSha256, boolean declaresProgram, 
                 entry.put("pattern", file.pattern());
             }
         });
+        ObjectNode named = json.putObject("places");
+        places.forEach((name, directory) -> named.put(name, directory.toString()));
         unhashed.forEach(json.putArray("unhashed")::add);
         return doubt.isEmpty() ? json : json.put(Provenance.DOUBT, doubt);
     }
@@ -45,11 +49,13 @@ record RecordedBuild(Path home, String declaredSha256, boolean declaresProgram, 
         json.path("files").forEach(file -> files.put(
                 new BuildFile(Path.of(file.path("path").asText()), file.path("pattern").asText()),
                 file.path("sha256").asText()));
+        Map<String, Path> places = new LinkedHashMap<>();
+        json.path("places").properties().forEach(each -> places.put(each.getKey(), Path.of(each.getValue().asText())));
         Set<String> unhashed = new LinkedHashSet<>();
         json.path("unhashed").forEach(name -> unhashed.add(name.asText()));
         return new RecordedBuild(Path.of(json.path("home").asText()).toAbsolutePath(),
                 json.path(Provenance.DECLARED_SHA256).asText(), json.path(DECLARES_PROGRAM).asBoolean(),
-                json.path("vouchedFor").asBoolean(), json.path("commandSha256").asText(), files, unhashed,
+                json.path("vouchedFor").asBoolean(), json.path("commandSha256").asText(), files, places, unhashed,
                 json.path(Provenance.DOUBT).asText());
     }
 }

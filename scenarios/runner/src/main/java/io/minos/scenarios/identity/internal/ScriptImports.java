@@ -39,6 +39,7 @@ final class ScriptImports {
 
     private final ProcessImage process;
     private final List<Path> bases;
+    private final boolean hasInstalled;
     private final String language;
     private final List<String> suffixes;
     private final Set<Path> roots = new LinkedHashSet<>();
@@ -50,6 +51,30 @@ final class ScriptImports {
     private boolean hasComputedImport;
 
     ScriptImports(ProcessImage process, List<Path> bases) {
+        this(process, bases, true);
+    }
+
+    /**
+     * Returns the store's own modules that an interpreter would import now. Only a running one shows which packages it
+     * has installed.
+     *
+     * @param arguments name the script or the module
+     */
+    static Set<BuildFile> ownModules(String interpreter, List<String> arguments, List<Path> bases) {
+        List<String> command = Stream.concat(Stream.of(interpreter), arguments.stream()).toList();
+        return new ScriptImports(new ProcessImage(Path.of(interpreter), bases.get(0), command, System.getenv(), List.of()),
+                bases, false).files();
+    }
+
+    /** Returns the interpreter of a script with this name; empty if the name does not tell. */
+    static Optional<String> interpreterOf(Path script) {
+        String suffix = BuildFile.nameOf(script).replaceFirst("^[^.]*$|.*\\.", "");
+        return SUFFIXES.keySet().stream().filter(language -> !suffix.equals("so") && SUFFIXES.get(language).contains(suffix))
+                .findFirst();
+    }
+
+    private ScriptImports(ProcessImage process, List<Path> bases, boolean hasInstalled) {
+        this.hasInstalled = hasInstalled;
         this.process = process;
         this.bases = bases;
         String name = process.name().replaceFirst("[\\d.]+t?$", "");
@@ -57,7 +82,7 @@ final class ScriptImports {
         suffixes = SUFFIXES.getOrDefault(language, List.of());
         Stream.of("PYTHONPATH", "NODE_PATH", "PERL5LIB", "RUBYLIB")
                 .forEach(list -> roots.addAll(BuildFile.findAll(process.variable(list), bases)));
-        if (language.equals("python")) {
+        if (language.equals("python") && hasInstalled) {
             addSitePackages();
         }
         readArguments();
@@ -158,13 +183,17 @@ final class ScriptImports {
     }
 
     private List<Path> libraries(Path directory) {
-        return !language.equals("node") ? List.copyOf(installed)
+        return !language.equals("node") || !hasInstalled ? List.copyOf(installed)
                 : Stream.iterate(directory.normalize(), parent -> parent != null, Path::getParent)
                         .map(parent -> parent.resolve("node_modules")).toList();
     }
 
     private Optional<Path> module(String path, List<Path> places) {
         for (Path place : places) {
+            // Python prefers a package to a module of the same name, unless the package has no __init__.py.
+            if (language.equals("python") && BuildFile.find(path + "/__init__.py", List.of(place)).isPresent()) {
+                return BuildFile.find(path, List.of(place));
+            }
             Optional<Path> found = Stream.concat(suffixes.stream().map(suffix -> path + "." + suffix), Stream.of(path))
                     .flatMap(name -> BuildFile.find(name, List.of(place)).stream()).filter(this::isModule).findFirst();
             if (found.isPresent()) {

@@ -203,6 +203,48 @@ class BuildObserverTest {
         assertCovers(script, file);
     }
 
+    private void relink(String version) throws IOException {
+        Files.delete(home.resolve("current"));
+        Files.createSymbolicLink(home.resolve("current"), Path.of(version));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            exec perl -I current current/kv.pl | Log.pm
+            exec java -jar current/lib/kv.jar  | classes/Kv.class
+            """)
+    void a_program_behind_a_switched_link_loads_the_files_beside_its_new_place(String script, String file)
+            throws IOException {
+        for (String version : List.of("v1", "v2")) {
+            FileTrees.copy(compiled, home.resolve(version + "-java"));
+            Files.move(home.resolve(version + "-java/lib"), home.resolve(version + "/lib"));
+            Files.move(home.resolve(version + "-java/classes"), home.resolve(version + "/classes"));
+            write(version + "/kv.pl", "use Log;\n$| = 1; print qq(\\n); <STDIN>;\n");
+            write(version + "/Log.pm", "1;\n");
+        }
+        append("v2/" + file);
+        Provenance run = run(source(script));
+
+        relink("v2");
+        assertThat(compare(source(script), run).relation()).isEqualTo(OTHER);
+        relink("v1");
+        assertThat(compare(source(script), run)).isEqualTo(Match.SAME);
+    }
+
+    @Tag("programs")
+    @ParameterizedTest
+    @CsvSource({"exec python3 kv.py, engine/__init__.py", "exec python3 kv.py, json.py", "exec python3 -m kv, json.py"})
+    void a_new_file_that_python_prefers_makes_another_build(String script, String file) throws IOException {
+        assumeTrue(!Executables.isUnknownName("python3"), "there is no python3 here");
+        Provenance run = run(source(script));
+        write("unused.py", "");
+        assertThat(compare(source(script), run)).isEqualTo(Match.SAME);
+
+        write(file, "bug = True\n");
+
+        assertThat(compare(source(script), run).relation()).isEqualTo(OTHER);
+    }
+
     @Test
     @Tag("programs")
     void an_import_of_a_computed_name_needs_a_declaration() throws IOException {
