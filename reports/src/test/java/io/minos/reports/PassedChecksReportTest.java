@@ -39,7 +39,7 @@ class PassedChecksReportTest {
 
     @Test
     void every_report_lists_the_lost_writes() {
-        assertThat(Headline.of(PASSED).sentence()).contains("The store lost writes");
+        assertThat(Headline.of(PASSED).sentence()).contains("The store lost at least 5 writes");
         assertThat(Caveats.of(PASSED)).extracting(Caveats.Caveat::sentence)
                 .containsExactly(
                         "The check set explains the history by 5 lost writes: add 1; add 2; add 3; and 2 more.");
