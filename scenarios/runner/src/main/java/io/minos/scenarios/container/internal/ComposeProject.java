@@ -123,7 +123,8 @@ public final class ComposeProject implements Closeable {
                 .sorted(Comparator.comparing(one -> one.staticAddresses().isEmpty())).toList()) {
             sandboxes.put(service.name(), startSandbox(container(service.name() + ProjectModel.SANDBOX)));
         }
-        var fence = new NetworkFence(program.section(), sandboxes.values().stream().map(Sandbox::address).toList());
+        var fence = new NetworkFence(program.section(), sandboxes.values().stream().map(Sandbox::address).toList(),
+                program.section().outbound() ? NetworkFence.machineAddresses() : List.of());
         for (ComposeService service : services()) {
             Sandbox sandbox = sandbox(service.name());
             String hostsFile = !fence.needsHostsFile() ? ""

@@ -66,12 +66,19 @@ final class NetworkFence {
     private final Collection<String> project;
     private final List<String> machine;
 
-    /** @param project the addresses of the run's own containers */
-    NetworkFence(ComposeSection section, Collection<String> project) throws IOException {
+    /**
+     * @param project the addresses of the run's own containers
+     * @param machine the addresses of this machine, which only {@code outbound} needs
+     */
+    NetworkFence(ComposeSection section, Collection<String> project, List<String> machine) {
         this.section = section;
         this.project = project;
-        machine = !section.outbound() ? List.of() : Host.HERE.run(LOCAL_ROUTES).lines()
-                .flatMap(route -> Stream.of(route.split(" ", -1)).limit(2)).filter(ADDRESS.asMatchPredicate()).toList();
+        this.machine = machine;
+    }
+
+    static List<String> machineAddresses() throws IOException {
+        return Host.HERE.run(LOCAL_ROUTES).lines().flatMap(route -> Stream.of(route.split(" ", -1)).limit(2))
+                .filter(ADDRESS.asMatchPredicate()).toList();
     }
 
     /** Returns whether the rules depend on what the engine's names for this machine stand for. */

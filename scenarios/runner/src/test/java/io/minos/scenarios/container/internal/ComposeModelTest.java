@@ -64,11 +64,13 @@ class ComposeModelTest {
     void the_engines_names_for_the_machine_are_closed_wherever_they_lead() throws IOException {
         ComposeModel model = model("nodes: [a], outbound: true, reachable: ['host.docker.internal:3128']",
                 "services: {a: {extra_hosts: [mine=host-gateway, other=192.0.2.9]}}");
-        String rules = new NetworkFence(model.section(), List.of("10.89.0.2")).rules(model.services().get("a"),
-                "10.89.0.1", "192.0.2.7\tmine\n2001:db8::7 host.docker.internal\n192.0.2.9 other\n");
+        String rules = new NetworkFence(model.section(), List.of("10.89.0.2"), List.of("198.51.100.4"))
+                .rules(model.services().get("a"), "10.89.0.1",
+                        "192.0.2.7\tmine\n2001:db8::7 host.docker.internal\n192.0.2.9 other\n");
 
         assertThat(rules).containsSubsequence("192.0.2.7 meta l4proto { tcp, udp } th dport 3128 accept",
-                "ip daddr 10.89.0.1 goto closed", "ip daddr 192.0.2.7 goto closed", "ip6 daddr 2001:db8::7 goto closed")
+                "ip daddr 10.89.0.1 goto closed", "ip daddr 192.0.2.7 goto closed", "ip6 daddr 2001:db8::7 goto closed",
+                "ip daddr 198.51.100.4 goto closed")
                 .doesNotContain("192.0.2.9");
     }
 
