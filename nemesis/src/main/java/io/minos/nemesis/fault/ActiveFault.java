@@ -53,6 +53,12 @@ public final class ActiveFault {
         return Evidence.prove(evidence);
     }
 
+    /** Returns whether its mechanism was seen to work, even if it did not meet the store's traffic. */
+    boolean showsMechanism() {
+        return evidence.stream().anyMatch(one -> one.weight() == Evidence.Weight.FOR)
+                && evidence.stream().noneMatch(Evidence::malfunction);
+    }
+
     /** A few words for people: {@code pause of n2}. */
     public String describe() {
         return spec.kind().text() + (targets.isEmpty() ? "" : " of " + String.join(", ", targets));

@@ -9,6 +9,7 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Messages;
 import io.minos.nemesis.cluster.Processes;
 import io.minos.nemesis.disk.NodeDisks;
+import io.minos.nemesis.internal.BypassCheck;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -97,7 +99,8 @@ public final class Nemesis {
             history.tell(moments::observe);
             history.tell(lastingKeys::observe);
         }
-        Capabilities observed = cluster.with(MomentSources.class, moments).with(LastingKeys.class, lastingKeys);
+        Capabilities observed = cluster.with(MomentSources.class, moments).with(LastingKeys.class, lastingKeys)
+                .with(BypassCheck.Coverage.class, new BypassCheck.Coverage());
         this.cluster = cluster.find(MomentSources.Reporter.class).map(more -> more.stackOn(observed)).orElse(observed);
         journal = new FaultJournal(recorder);
         holds = new NodeHolds(this.cluster);
@@ -187,8 +190,9 @@ public final class Nemesis {
     /** The leader may have stepped down since {@link #hasTarget} found it: then that one is hit. */
     private List<String> leadersFor(FaultSpec spec) {
         List<String> found = Objects.requireNonNullElse(leadersToHit.remove(Thread.currentThread()), List.of());
-        // Asking the nodes takes longer than the moment of an event lasts.
-        if (spec.trigger().event().isPresent() && (!found.isEmpty() || !spec.target().needsLeader())) {
+        // Asking the nodes takes longer than the moment of an event lasts, or a brief fault.
+        boolean hurries = spec.trigger().event().isPresent() || Injection.isBrief(spec);
+        if (hurries && (!found.isEmpty() || !spec.target().needsLeader())) {
             return found;
         }
         try {
@@ -211,10 +215,13 @@ public final class Nemesis {
             } else if (!inDoubt.isEmpty()) {
                 throw new IllegalStateException("the heal of an earlier fault is not confirmed");
             }
+            if (spec.optional() && spec.trigger().repetition().isPresent() && !targets.any(spec, leaders)) {
+                throw new IllegalStateException("another fault has just taken the last free node");
+            }
             List<String> hit = targets.choose(spec, leaders, random);
             NodeHolds.Hold hold = hold(spec, hit);
-            Fault fault = create(
-                    new Injection(id, spec, hit, hold.cluster(), random, overlapOfNext(), () -> cutByOthers(id)));
+            Fault fault = create(new Injection(id, spec, hit, hold.cluster(), random, overlapOfNext(),
+                    () -> cutByOthers(id), isProbed(spec.kind(), hit)));
             active = new ActiveFault(id, spec, hit, fault, hold);
         } catch (RuntimeException e) {
             active = new ActiveFault(id, spec, List.of(), new NoFault(), holds.of(List.of()));
@@ -223,6 +230,15 @@ public final class Nemesis {
         active.lock().lock();
         faults.add(active);
         return active;
+    }
+
+    /** A store's backends are other programs than its nodes, so a probe of one says nothing about the other. */
+    private boolean isProbed(FaultKind kind, List<String> hit) {
+        List<String> backends = cluster.nodes().backends();
+        Set<Boolean> unprobed = new HashSet<>(hit.stream().map(backends::contains).toList());
+        faults.stream().filter(earlier -> earlier.spec().kind() == kind && earlier.showsMechanism())
+                .forEach(earlier -> earlier.targets().forEach(node -> unprobed.remove(backends.contains(node))));
+        return unprobed.isEmpty();
     }
 
     private NodeHolds.Hold hold(FaultSpec spec, List<String> hit) {
@@ -254,8 +270,10 @@ public final class Nemesis {
     /** To be called about every second while a fault is in force: gathers evidence, for instance that the leader changed. */
     public void observe() {
         confirmMasked();
+        List<ActiveFault> lasting = unhealed().stream().filter(active -> !Injection.isBrief(active.spec())).toList();
+        if (lasting.isEmpty() && !unhealed().isEmpty()) return;
         List<String> leaders = cluster.leaders();
-        for (ActiveFault active : unhealed()) {
+        for (ActiveFault active : lasting) {
             if (active.lock().tryLock()) { // otherwise another thread is injecting or healing it
                 try {
                     observe(active, leaders);

@@ -8,6 +8,7 @@ import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Network;
 import io.minos.nemesis.network.PacketFilter;
 import io.minos.nemesis.network.Way;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -19,13 +20,22 @@ import java.util.random.RandomGenerator;
  * @param random for what the fault leaves to chance
  * @param overlapped whether another fault has been in force at any time since this one was injected
  * @param cutByOthers the ways that other faults block at the time of asking
+ * @param probed whether the probes of an earlier fault of this kind have shown in this run that the mechanism works.
+ *     This fault then needs only the evidence that it hit the store.
  */
 public record Injection(String id, FaultSpec spec, List<String> targets, Capabilities cluster, RandomGenerator random,
-        BooleanSupplier overlapped, Supplier<List<Way>> cutByOthers) {
-    /** Describes a fault on a network that no other has cut. */
+        BooleanSupplier overlapped, Supplier<List<Way>> cutByOthers, boolean probed) {
+
+    private static final Duration BRIEF = Duration.ofSeconds(1);
+    /** Describes the first fault of a run. */
     public Injection(String id, FaultSpec spec, List<String> targets, Capabilities cluster, RandomGenerator random,
             BooleanSupplier overlapped) {
-        this(id, spec, targets, cluster, random, overlapped, List::of);
+        this(id, spec, targets, cluster, random, overlapped, List::of, false);
+    }
+
+    /** Returns whether the fault is to end so soon that looking at the cluster meanwhile would stretch it. */
+    public static boolean isBrief(FaultSpec spec) {
+        return !spec.duration().isZero() && spec.duration().compareTo(BRIEF) < 0;
     }
 
     /** Returns whether another fault cuts one of this fault's links now, so that no probe can return over it. */

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Breaks something and mends it, in turns, in a thread of its own, until it is ended. It begins with a pause: what it breaks is whole now. */
+/** Breaks something and mends it, in turns, in a thread of its own, until it is ended. */
 public final class Turns {
     private final Duration whole;
     private final Duration broken;
@@ -18,20 +18,33 @@ public final class Turns {
     private volatile int times;
     private volatile @Nullable IOException failure;
 
-    private Turns(Duration whole, Duration broken, Attempts.Step breaking, Attempts.Step mending) {
+    private Turns(Duration whole, Duration broken, Attempts.Step breaking, Attempts.Step mending, boolean isBroken) {
         this.whole = whole;
         this.broken = broken;
-        thread = Daemons.named("fault-in-turns").newThread(() -> work(breaking, mending));
+        thread = Daemons.named("fault-in-turns").newThread(() -> work(breaking, mending, isBroken));
     }
 
+    /** Begins with a pause, since what it breaks is whole now. */
     public static Turns begin(Duration whole, Duration broken, Attempts.Step breaking, Attempts.Step mending) {
-        Turns turns = new Turns(whole, broken, breaking, mending);
-        turns.thread.start();
-        return turns;
+        return new Turns(whole, broken, breaking, mending, false).started();
     }
 
-    private void work(Attempts.Step breaking, Attempts.Step mending) {
+    /** Begins in the first turn, which the caller has broken already. */
+    public static Turns beginBroken(Duration whole, Duration broken, Attempts.Step breaking, Attempts.Step mending) {
+        return new Turns(whole, broken, breaking, mending, true).started();
+    }
+
+    private Turns started() {
+        thread.start();
+        return this;
+    }
+
+    private void work(Attempts.Step breaking, Attempts.Step mending, boolean isBroken) {
         try {
+            if (isBroken) {
+                end.await(broken.toNanos(), TimeUnit.NANOSECONDS);
+                mending.run();
+            }
             while (!end.await(whole.toNanos(), TimeUnit.NANOSECONDS)) {
                 breaking.run();
                 times++;

@@ -350,6 +350,8 @@ final class NemesisTest {
         nemesis.heal(out);
         assertThat(out.effective()).isTrue();
         streamFrom1To2();
+        // Only a run's first fault of a kind sends probes.
+        nemesis = new Nemesis(fabric, disks, cluster, history, new SplittableRandom(SEED));
         ActiveFault in = nemesis.inject(spec(FaultKind.PARTITION_ONE_WAY, "n1").with("direction", "in"));
         cluster.node("n2").send("stream", "swallowed");
         cluster.node("n2").awaitQuiet("stream", 1);

@@ -58,6 +58,7 @@ public final class Clog implements Fault {
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         cut.inject(seen);
+        if (cut.ownTraffic().isProof()) return;
         waiting = CompletableFuture.supplyAsync(this::send, task -> Daemons.start("clogged-probes", task));
     }
 

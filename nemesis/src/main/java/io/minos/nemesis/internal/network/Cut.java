@@ -41,7 +41,7 @@ import java.util.function.Consumer;
 
 /**
  * A partition of any kind: nothing passes on these ways. Shown twice: probes on new connections passed before and do not pass
- * now; and on the connections of the nodes themselves bytes go in and none come out.
+ * now; and on the connections of the nodes themselves bytes go in and none come out. Only the first of a kind sends probes.
  */
 public final class Cut implements Fault {
     private static final Parameter<String> DIRECTION = Parameters.oneOf("direction", "out", "out", "in");
@@ -82,6 +82,7 @@ public final class Cut implements Fault {
     /** The length of a cut that is too short for the usual probes, whose own probes run beside the schedule. */
     private Optional<Duration> brief = Optional.empty();
     private Optional<CompletableFuture<List<Evidence>>> probing = Optional.empty();
+    private int observed;
     private boolean healed;
 
     /** @param blocking makes that nothing passes any more, by this interference */
@@ -91,7 +92,7 @@ public final class Cut implements Fault {
         sharesCutLink = it::sharesCutLink;
         this.interference = interference;
         this.blocking = blocking;
-        ownTraffic = new OwnTraffic(network, ways, true);
+        ownTraffic = new OwnTraffic(it, true);
     }
 
     OwnTraffic ownTraffic() {
@@ -129,6 +130,11 @@ public final class Cut implements Fault {
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
+        if (ownTraffic.isProof()) {
+            blocking.run();
+            ownTraffic.start();
+            return;
+        }
         List<Passage> before = network.probe(ways, patience(BEFORE));
         network.traffic(ways); // hosts begin to count when they are first asked, which must not make the cut longer
         blocking.run();
@@ -227,6 +233,9 @@ public final class Cut implements Fault {
     public void observe(Consumer<Evidence> seen) throws IOException {
         ownTraffic.observe(seen);
         look(seen);
+        if (ownTraffic.isProof() && atCut.isEmpty() && !healed && observed++ > 0) {
+            atCut.putAll(network.traffic(ways)); // Bytes in flight have had the time between two looks to arrive.
+        }
     }
 
     private Map<Way, Traffic> look(Consumer<Evidence> seen) throws IOException {
@@ -268,6 +277,7 @@ public final class Cut implements Fault {
         attempts.finish();
         healed = true;
         atCut.clear();
+        if (ownTraffic.isProof()) return;
         List<Way> blocked = network.probe(ways, patience(AFTER)).stream().filter(passage -> !passage.returned())
                 .map(passage -> new Way(passage.dialer(), passage.dialed())).toList();
         seen.accept(Evidence.note("probe", blocked.isEmpty() ? "probes pass again" : "no probe passes on links " + blocked + " after the heal"));

@@ -87,7 +87,7 @@ public final class Delay implements Fault {
         this.probeBytes = probeBytes;
         this.making = making;
         interference = fabric.interference(it.id(), ways);
-        ownTraffic = new OwnTraffic(fabric, ways, false);
+        ownTraffic = new OwnTraffic(it, false);
     }
 
     private static Duration jitter(Map<String, String> given) {
@@ -121,9 +121,10 @@ public final class Delay implements Fault {
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
-        probe(before, 1, SLACK, lane -> isCut(lane) || lateness.isEarly(sorted(before, lane)));
+        if (!ownTraffic.isProof()) probe(before, 1, SLACK, lane -> isCut(lane) || lateness.isEarly(sorted(before, lane)));
         making.late(interference);
         ownTraffic.start();
+        if (ownTraffic.isProof()) return;
         Duration roundTripMax = lateness.latency().plus(lateness.jitter()).multipliedBy(2);
         probe(during, PROBES, SLACK.plus(roundTripMax), lane -> isCut(lane) || lateness.isLate(sorted(before, lane), sorted(during, lane)));
         ownTraffic.observe(seen);

@@ -58,6 +58,10 @@ public final class Flapping implements Fault {
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         first.inject(seen);
+        if (first.ownTraffic().isProof()) {
+            turns = Optional.of(Turns.beginBroken(up, down, this::goDown, this::goUp));
+            return;
+        }
         first.lift(mended -> { });
         List<Passage> blocked = network.probe(ways, UP_WITHIN).stream().filter(passage -> !passage.returned()).toList();
         seen.accept(blocked.isEmpty() ? Evidence.note("probe", "when the links are up probes pass again")

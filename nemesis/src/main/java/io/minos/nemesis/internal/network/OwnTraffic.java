@@ -2,6 +2,7 @@ package io.minos.nemesis.internal.network;
 
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.network.Network;
 import io.minos.nemesis.network.Traffic;
 import io.minos.nemesis.network.Way;
@@ -27,16 +28,27 @@ final class OwnTraffic {
     private final Network network;
     private final List<Way> ways;
     private final boolean stopsDials;
+    private final boolean isProof;
+    private final Duration patience;
     private Optional<Count> atStart = Optional.empty();
     private Optional<String> hit = Optional.empty();
     private boolean started;
     private boolean reported;
 
     /** @param stopsDials whether the fault also hits a connection on which nothing is sent */
-    OwnTraffic(Network network, List<Way> ways, boolean stopsDials) {
-        this.network = network;
-        this.ways = List.copyOf(ways);
+    OwnTraffic(Injection it, boolean stopsDials) {
+        network = it.network();
+        ways = List.copyOf(it.ways());
         this.stopsDials = stopsDials;
+        isProof = it.probed() && !network.countsProbes(ways);
+        // An optional fault may miss, unless it is the only chance of its kind so far.
+        boolean hasOthers = isProof || it.spec().trigger().repetition().isPresent();
+        patience = it.spec().optional() && hasOthers ? Duration.ZERO : FIRST_WITHIN;
+    }
+
+    /** Returns whether this traffic is all the evidence that the fault needs, so that it sends no probes. */
+    boolean isProof() {
+        return isProof;
     }
 
     /** The fault hits whatever is sent from now on. */
@@ -73,7 +85,8 @@ final class OwnTraffic {
         if (!reported && isHit()) {
             reported = true;
             String whose = isOfClients() ? "the clients'" : "the nodes'";
-            seen.accept(Evidence.note(WHAT, "the fault has hit " + hit.orElseThrow() + " of " + whose + " own traffic"));
+            seen.accept(new Evidence(WHAT, "the fault has hit " + hit.orElseThrow() + " of " + whose + " own traffic",
+                    isProof ? Evidence.Weight.FOR : Evidence.Weight.NOTE));
         }
     }
 
@@ -83,7 +96,7 @@ final class OwnTraffic {
             return;
         }
         try {
-            long endNanos = System.nanoTime() + FIRST_WITHIN.toNanos();
+            long endNanos = System.nanoTime() + patience.toNanos();
             do {
                 observe(seen);
             } while (isPending() && System.nanoTime() - endNanos < 0 && Deadline.pause(LOOK_MILLIS));

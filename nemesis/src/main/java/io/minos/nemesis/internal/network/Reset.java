@@ -57,11 +57,16 @@ public final class Reset implements Fault {
         ways = it.ways();
         interval = INTERVAL.in(it.spec().parameters());
         interference = fabric.interference(it.id(), ways);
-        ownTraffic = new OwnTraffic(fabric, ways, false);
+        ownTraffic = new OwnTraffic(it, false);
     }
 
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
+        if (ownTraffic.isProof()) {
+            beginResets();
+            turns = Optional.of(Turns.beginBroken(interval, LASTS, this::beginResets, this::endResets));
+            return;
+        }
         List<Passage> before = fabric.probe(ways, PROBE_WITHIN);
         beginResets();
         List<Passage> during = fabric.probe(ways, PROBE_WITHIN);

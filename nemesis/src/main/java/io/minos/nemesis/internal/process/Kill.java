@@ -15,6 +15,7 @@ import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.NodeHolds;
 import io.minos.nemesis.network.Network;
 import io.minos.nemesis.process.HostProcess;
@@ -29,7 +30,7 @@ import java.util.function.Consumer;
 
 /** SIGKILL, and a start on the same data to heal. */
 public final class Kill implements Fault {
-    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new Kill(it.cluster(), it.targets()))
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, Kill::new)
             .needs(Capability.PROCESSES)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CRASHES)
             .drawn(Role.OUTAGE.of(8, LEADER, LEADER, FOLLOWER, RANDOM, ALL, ALL))
@@ -45,6 +46,13 @@ public final class Kill implements Fault {
     private final Capabilities cluster;
     private final List<String> targets;
     private final Set<String> killed = new LinkedHashSet<>();
+    /** Whether an earlier fault has shown that a killed node is silent. */
+    private boolean probed;
+
+    private Kill(Injection it) {
+        this(it.cluster(), it.targets());
+        probed = it.probed();
+    }
 
     public Kill(Capabilities cluster, List<String> targets) {
         this.network = cluster.find(Network.class);
@@ -60,7 +68,7 @@ public final class Kill implements Fault {
         }
         for (String node : killed) {
             network.ifPresent(proxies -> attempts.attempt(() -> proxies.refuseClients(node)));
-            if (cluster.nodes().answers(node, ANSWERS_WITHIN)) {
+            if (!probed && cluster.nodes().answers(node, ANSWERS_WITHIN)) {
                 seen.accept(Evidence.malfunction("answer", node + " still answers, so the process that Minos started is not the node; start the store itself, in the foreground"));
             }
         }

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 
 /** SIGSTOP, and SIGCONT to heal. */
 public final class Pause implements Fault {
-    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new Pause(it.cluster(), it.targets(), it.spec().trigger().event().isPresent()))
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new Pause(it.cluster(), it.targets(), it.spec().trigger().event().isPresent(), it.probed()))
             .needs(Capability.PROCESSES)
             .traits(FaultTrait.STALLS)
             .drawn(Role.OUTAGE.of(7, LEADER, LEADER, LEADER, FOLLOWER, RANDOM))
@@ -46,13 +46,18 @@ public final class Pause implements Fault {
     private final Capabilities cluster;
     private final List<String> targets;
     private final boolean urgent;
+    private final boolean probed;
     private final Map<String, HostProcess> stopped = new LinkedHashMap<>();
     /** Should Minos be killed, a stopped child must run again to notice the end of its parent. */
     private final List<Held> resumers = new ArrayList<>();
     private final Set<String> reported = new LinkedHashSet<>();
 
-    /** @param urgent whether there is no time to measure how fast a node answers before it is stopped */
-    Pause(Capabilities cluster, List<String> targets, boolean urgent) {
+    /**
+     * @param urgent whether there is no time to measure how fast a node answers before it is stopped
+     * @param probed whether an earlier pause has shown that a stopped node is silent
+     */
+    Pause(Capabilities cluster, List<String> targets, boolean urgent, boolean probed) {
+        this.probed = probed;
         this.urgent = urgent;
         this.cluster = cluster;
         this.targets = List.copyOf(targets);
@@ -69,7 +74,7 @@ public final class Pause implements Fault {
             seen.accept(Evidence.against("process-state", node + " was not running"));
             return;
         }
-        Duration within = urgent ? ANSWER_WITHIN_MIN : answerWithin(node);
+        Duration within = urgent || probed ? ANSWER_WITHIN_MIN : answerWithin(node);
         HostProcess process = HostProcess.of(cluster.nodes().machine(node), pid);
         stopped.put(node, process);
         Signal.STOP.send(process.host(), pid);
@@ -77,7 +82,7 @@ public final class Pause implements Fault {
         // The state of a process is that of its first thread; another may answer one more request before it stops.
         Deadline.await(STATE_WITHIN, () -> isIn(process, "[Tt]+"));
         seen.accept(stateEvidence(node, process, process.states()).hitAt(stoppedNanos));
-        seen.accept(answerEvidence(node, within));
+        if (!probed) seen.accept(answerEvidence(node, within));
         String[] all = NodeThreads.of(process.host(), pid).pids().stream().map(String::valueOf).toArray(String[]::new);
         if (all.length > 1) {
             resumers.add(Held.on(process.host(), "true", "kill -s CONT \"$@\"", all));
