@@ -52,6 +52,7 @@ final class FaultRounds {
     private Optional<FaultSpec> awaitingRecovery = Optional.empty();
     private Optional<Moment.Seen> moment = Optional.empty();
     private FaultClock.Reading lookedAt;
+    private boolean keepsRate;
     private long waitedNanos;
     /** How long the next fault that needs a recovery has waited for it. */
     private long recoveryNanos;
@@ -72,6 +73,11 @@ final class FaultRounds {
         this.loadNanos = load.toNanos();
         this.show = show;
         this.lookedAt = clock.read();
+    }
+
+    /** Lets the clock run on while a fault is injected or healed, since no other fault has to keep its distance. */
+    void keepRate() {
+        keepsRate = true;
     }
 
     /** Heals and injects what is due, in the order in which it is; to be called many times a second. */
@@ -119,7 +125,7 @@ final class FaultRounds {
         inForce.remove(over);
         show.accept("healing " + over.fault().describe());
         over.fault().heal();
-        clock.setBack(lookedAt);
+        if (!keepsRate) clock.setBack(lookedAt);
         show();
     }
 
@@ -177,7 +183,7 @@ final class FaultRounds {
         Faults.Injected fault = moment.filter(now -> !spec.trigger().awaitsRecovery())
                 .map(now -> faults.inject(spec.at(now), List.of(Evidence.note("moment", now.detail()))))
                 .orElseGet(() -> faults.inject(aimed(spec)));
-        FaultClock.Reading due = due(spec);
+        FaultClock.Reading due = keepsRate ? clock.read() : due(spec);
         clock.setBack(due);
         inForce.add(new InForce(fault, spec.duration().isZero() ? Long.MAX_VALUE : due.nanos() + spec.duration().toNanos(), spec));
         show();

@@ -1,8 +1,10 @@
 package io.minos.scenarios.runner.internal.schedule;
 
 import io.minos.nemesis.fault.ClusterState;
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.Trigger;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.liveness.internal.MajorityHeal;
 import io.minos.scenarios.runner.Faults;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries out the scenario's faults while the load goes on, and heals all at its end. The faults share the nemesis
  * thread, except those that wait for an event: each of these has its own, since it must come within milliseconds, also
- * while the fault that causes the event is still being injected.
+ * while the fault that causes the event is still being injected. If all faults are independent, each has its own
+ * thread too, so that no heal waits behind another fault's restart.
  */
 public final class FaultSchedule implements RunningFaults {
     private static final Duration POLL = Duration.ofMillis(50);
@@ -28,6 +32,7 @@ public final class FaultSchedule implements RunningFaults {
     private static final Duration BRIEF = Duration.ofMillis(400);
     /** A heal may restart every node and free a disk, and is tried three times; each step has a deadline of its own. */
     private static final Duration END_WITHIN = Duration.ofMinutes(10);
+    private static final Set<FaultKind> OF_PROCESSES = Set.of(FaultKind.KILL, FaultKind.PAUSE, FaultKind.POWER_CUT);
 
     /** The faults of one thread. */
     private final class Lane {
@@ -62,7 +67,8 @@ public final class FaultSchedule implements RunningFaults {
                     afterRound.run();
                     through = rounds.areThrough();
                     long now = clock.nanos();
-                    clock.sleepUntil(now + rounds.nanosUntilHeal(startNanos + period.toNanos() - now));
+                    long rest = startNanos + period.toNanos() - now;
+                    clock.sleepUntil(now + Math.min(rest, rounds.nanosUntilDue(period)));
                 }
             } catch (InterruptedException e) {
                 // aborted; healing is all that is left to do
@@ -77,7 +83,7 @@ public final class FaultSchedule implements RunningFaults {
     private final Consumer<String> display;
     private final Lane timed;
     private final List<Lane> lanes = new ArrayList<>();
-    private final List<Thread> eventThreads = new ArrayList<>();
+    private final List<Thread> laneThreads = new ArrayList<>();
     private final Thread thread;
     private volatile boolean ended;
     private volatile boolean callerHeals;
@@ -97,13 +103,20 @@ public final class FaultSchedule implements RunningFaults {
         this.events = events;
         this.display = display;
         List<FaultSpec> others = new ArrayList<>();
+        boolean sideBySide = specs.stream().allMatch(FaultSchedule::isIndependent);
         for (FaultSpec spec : specs) {
+            if (sideBySide) {
+                Lane lane = new Lane(List.of(spec), faults, events.state(), load);
+                lane.rounds.keepRate();
+                addLane(spec, lane, () -> lane.work(POLL, () -> {}));
+                continue;
+            }
             spec.trigger().event().flatMap(events.sensors())
                     .ifPresentOrElse(sensor -> addLane(spec, sensor, faults, load), () -> others.add(spec));
         }
         timed = new Lane(others, faults, events.state(), load);
         lanes.add(timed);
-        eventThreads.forEach(Thread::start);
+        laneThreads.forEach(Thread::start);
         thread = clock.newThread("nemesis", this::work);
         thread.start();
     }
@@ -115,15 +128,27 @@ public final class FaultSchedule implements RunningFaults {
                 return sensor.await().apply(POLL);
             }
         }, load);
-        Thread own = clock.newThread("nemesis-" + spec.kind().text(), () -> {
+        addLane(spec, lane, () -> {
             try {
                 lane.work(POLL_WITH_SENSOR, () -> {});
             } finally {
                 sensor.close().run();
             }
         });
+    }
+
+    private void addLane(FaultSpec spec, Lane lane, Runnable work) {
         lanes.add(lane);
-        eventThreads.add(own);
+        laneThreads.add(clock.newThread("nemesis-" + spec.kind().text(), work));
+    }
+
+    /**
+     * Returns whether a fault needs nothing from the others. It may miss if another takes its target, and it neither
+     * takes turns nor needs healthy peers, as a change of members does.
+     */
+    private static boolean isIndependent(FaultSpec spec) {
+        return spec.optional() && spec.trigger() instanceof Trigger.Every every && every.overlaps()
+                && (spec.kind().isBetweenNodes() || spec.kind().needsClients() || OF_PROCESSES.contains(spec.kind()));
     }
 
     /** Whether the load may end without cutting a fault short: each has had its turn, or will not have one. */
@@ -185,7 +210,7 @@ public final class FaultSchedule implements RunningFaults {
     private void work() {
         timed.work(POLL, this::observe);
         Thread.interrupted(); // an abort interrupts an injection, and must not cut the wait below short
-        eventThreads.forEach(other -> Waits.unlessInterrupted(() -> other.join(END_WITHIN.toMillis())));
+        laneThreads.forEach(other -> Waits.unlessInterrupted(() -> other.join(END_WITHIN.toMillis())));
         if (!callerHeals) {
             healAll();
         }

@@ -8,6 +8,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -18,6 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Timed faults and faults that wait for an event, each on its own thread, in virtual time. */
 @Timeout(60)
@@ -25,6 +28,7 @@ class FaultScheduleTest implements Faults {
     private final VirtualClock clock = new VirtualClock();
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private volatile boolean observed;
+    private Duration restart = Duration.ZERO;
 
     @Test
     void an_event_triggers_its_fault_while_a_timed_fault_is_in_force() throws InterruptedException {
@@ -53,6 +57,29 @@ class FaultScheduleTest implements Faults {
 
         assertThat(byThen).containsExactly("1 partition", "1 heal partition");
         assertThat(observed).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 20", "false, 6"})
+    void independent_faults_do_not_wait_for_a_slow_restart(boolean optional, int pauses) throws InterruptedException {
+        Scenario scenario = ScenarioFile.parse("test", """
+                name: test
+                duration: 20s
+                workloads: [{kind: set}]
+                faults:
+                  - {kind: kill, at: 500ms, every: 4s, for: 100ms, overlaps: true, optional: true}
+                  - {kind: pause, at: 0s, every: 1s, for: 10ms, overlaps: true, optional: %s}
+                """.formatted(optional));
+        restart = Duration.ofSeconds(8);
+        var schedule = new FaultSchedule(scenario.faults(), scenario.duration(), this, clock,
+                new ScheduleEvents(ClusterState.UNKNOWN, () -> 0, event -> Optional.empty()), text -> {});
+        while (clock.nanos() < scenario.duration().minusMillis(100).toNanos()) clock.advance(Duration.ofMillis(10));
+        List<String> byThen = List.copyOf(calls);
+        schedule.abort();
+        clock.release();
+        schedule.end();
+
+        assertThat(byThen).filteredOn(call -> call.matches("\\d+ pause")).hasSizeBetween(pauses - 1, pauses);
     }
 
     private List<FaultSpec> play(Duration eventAt) throws InterruptedException {
@@ -87,6 +114,9 @@ class FaultScheduleTest implements Faults {
             @Override
             public void heal() {
                 note("heal " + describe());
+                if (spec.kind() == FaultKind.KILL && !restart.isZero()) {
+                    Waits.unlessInterrupted(() -> clock.sleepUntil(clock.nanos() + restart.toNanos()));
+                }
             }
         };
     }
