@@ -10,7 +10,7 @@ import io.minos.checker.internal.workload.ledger.RecordedLedgerCheck;
 import io.minos.checker.interop.Format;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.Refusals;
-import io.minos.checker.interop.internal.QuotedScalars;
+import io.minos.checker.judge.internal.QuotedScalars;
 import io.minos.checker.linear.Crew;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.linear.internal.check.ObjectOrders;

@@ -1,5 +1,6 @@
-package io.minos.checker.interop.internal;
+package io.minos.checker.judge.internal;
 
+import io.minos.checker.internal.etcd.report.EtcdReport;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.model.named.Datum;
@@ -31,7 +32,8 @@ public final class QuotedScalars {
     private static final Set<String> TRANSACTIONS = Set.of("multi-register", "rw-register", "list-append", "long-fork");
     private static final Set<String> PARSING = Set.of("counter", "pn-counter", "bank", "kv");
     /** Their values are names, or follow protobuf's JSON, which quotes numbers. */
-    private static final Set<String> UNTYPED = Set.of("etcd", "sequential", "fenced-mutex", "reentrant-fenced-mutex");
+    private static final Set<String> UNTYPED =
+            Set.of(EtcdReport.MODEL, "sequential", "fenced-mutex", "reentrant-fenced-mutex");
 
     private final Recording recording;
     private final String model;
