@@ -4,6 +4,8 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.internal.facts.MemberProgress;
 import io.minos.checker.internal.facts.RunOrigin;
@@ -82,6 +84,17 @@ public final class CompactionRequests {
     public long acknowledgedBefore(long index) {
         Map.Entry<Long, Long> last = greatestAcknowledged.lowerEntry(index);
         return last == null ? 0 : last.getValue();
+    }
+
+    /**
+     * Returns whether no loss or repetition explains a compaction at this revision. A request that failed may succeed
+     * if it is repeated, and a user's command or the heal of a full disk may compact.
+     */
+    public boolean isNeverAt(long revision, long index) {
+        return !mayBeAt(revision, index) && !ForeignWrites.of(history).mayHaveWritten(-1, index)
+                && EventIndex.of(history).faults(FaultTrait.RUNS_COMMAND).isEmpty()
+                && history.operations(Action.Compact.class).stream().noneMatch(request -> request.index() < index
+                        && ((Action.Compact) request.action()).revision() == revision);
     }
 
     /** Returns whether the store may have been compacted at exactly this revision before the event. */

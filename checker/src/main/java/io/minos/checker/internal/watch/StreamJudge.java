@@ -320,7 +320,10 @@ final class StreamJudge {
 
     private void compacted(Response response) {
         if (!compactions.mayBeAt(response.compactRevision(), response.index())) {
-            anomaly("compacted", "Cancelled for compaction at revision " + response.compactRevision() + ", which no request had asked for.", null, response, List.of());
+            Anomaly unasked = found("compacted", null, "Cancelled for compaction at revision "
+                    + response.compactRevision() + ", which no request had asked for.", null, response, List.of());
+            boolean isInexcusable = compactions.isNeverAt(response.compactRevision(), response.index());
+            ruling.anomaly(isInexcusable ? unasked.ofVariant(ViolationExcuses.INEXCUSABLE) : unasked);
         }
         long next = Math.max(lastRevision + 1, first);
         if (next >= response.compactRevision() && watch.startRevision() >= 0) anomaly("compacted", "Cancelled for compaction at revision " + response.compactRevision() + ", although the next event to deliver was at revision " + next + ".", null, response, List.of());

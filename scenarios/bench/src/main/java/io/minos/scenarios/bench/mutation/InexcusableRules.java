@@ -15,6 +15,7 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.internal.revision.RevisionMonotonic;
+import io.minos.checker.txn.Phenomenon;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,9 +53,9 @@ final class InexcusableRules implements MutationRules {
             // No store guarantees these numbers, or only other responses can contradict them.
             "(Facts\\.raftTerm|Status\\.\\w+|HashKv\\.compactRevision) far (above|below)",
             "(Grant\\.granted|Message\\.watchId) far above", "LeaseGrantResponse\\.error changed");
-    /** Another writer may have made any number of revisions. */
-    private static final Pattern OF_REVISIONS =
-            any(REVISIONS + " far.*", "\\w+\\.header far", "ApiCall\\.response (create_|mod_|version).*");
+    /** Another writer may have made any number of revisions, and compacted them. */
+    private static final Pattern OF_REVISIONS = any(REVISIONS + " far.*", "\\w+\\.header far",
+            "ApiCall\\.response (create_|mod_|version).*", "Message\\.compactRevision .1");
 
     private final KeyValueRules strict;
 
@@ -115,7 +116,9 @@ final class InexcusableRules implements MutationRules {
         boolean mayHaveGaps = !guarantees.hasLinearizableReads()
                 || history.run().path(RevisionMonotonic.SPARSE).asBoolean();
         boolean maySkewClock = allowance.has(FaultTrait.SKEWS_CLOCK) || allowance.has(FaultTrait.RUNS_COMMAND);
+        boolean mayReadAborted = !guarantees.hasLinearizableReads() && !guarantees.isolation().forbids(Phenomenon.G1A);
         return !(hasOtherWriter && OF_REVISIONS.matcher(name).matches())
+                && !(mayReadAborted && kind(mutation).equals("txn Event.type ok to fail"))
                 && !(mayHaveGaps && name.matches("(Facts|Message)\\.revision far.*"))
                 && !(maySkewClock && name.startsWith("TimeToLive.ttl far"));
     }

@@ -290,6 +290,19 @@ class HistoryMutationTest {
     }
 
     @Test
+    void no_loss_explains_a_compaction_that_no_request_named() {
+        var killed = new Allowance("except: [kill]", Guarantees.UNSTATED.without("kill"), FaultKind.KILL);
+        int copies = 0;
+        for (TrueHistory history : List.of(OF_WATCHES, OF_SERVICES, CALM, WITH_TIMEOUTS)) {
+            List<HistoryMutation> moved = history.inexcusableMutations(1).stream()
+                    .filter(one -> one.field().equals("Message.compactRevision") && one.edit().equals("+1")).toList();
+            copies += moved.size();
+            assertThat(history.survivors(moved, killed)).isEmpty();
+        }
+        assertThat(copies).isPositive();
+    }
+
+    @Test
     void a_copy_that_a_loss_explains_passes_under_its_excuse() {
         List<HistoryMutation> stale = mutationsOf(CALM).stream()
                 .filter(mutation -> mutation.path().equals("read.seen") && mutation.edit().equals("stale")).toList();
