@@ -16,6 +16,7 @@ import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Ruling;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.runner.LoadDriver;
 import java.util.HashMap;
@@ -110,6 +111,11 @@ class ArrowsTest {
         assertNoUse(within("client"), within("nemesis reports scenarios node"));
         assertNoUse(within("nemesis"), within("client reports scenarios node"));
         assertNoUse(within("reports"), within("client nemesis scenarios node"));
+    }
+
+    @Test
+    void no_fault_knows_the_table_of_kinds() {
+        assertNoUse(within("nemesis.internal"), belongToAnyOf(FaultKind.class, FaultSpec.class));
     }
 
     @Test

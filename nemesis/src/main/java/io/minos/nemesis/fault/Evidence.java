@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  */
 public record Evidence(String what, String detail, Weight weight, List<Data> data, boolean malfunction,
         EvidenceFacts facts) {
+    /** The field of {@link #hitAt}. The history has another origin of time, so it gets the age in its place. */
+    static final String HIT_NANOS = "nanoTime";
+
     /** An event for the history, from which a check makes its verdict. It gets the fault's {@code id}. */
     public record Data(String f, ObjectNode value) {}
 
@@ -51,7 +54,7 @@ public record Evidence(String what, String detail, Weight weight, List<Data> dat
 
     /** Returns the same with the time at which the fault took effect, by {@link System#nanoTime}. */
     public Evidence hitAt(long nanos) {
-        return with(F.FAULT_HIT, List.of(JsonNodeFactory.instance.objectNode().put(FaultJournal.HIT_NANOS, nanos)));
+        return with(F.FAULT_HIT, List.of(JsonNodeFactory.instance.objectNode().put(HIT_NANOS, nanos)));
     }
 
     /** Leaves out the data, which may be all keys of a store. */

@@ -14,8 +14,6 @@ import java.util.List;
 
 /** A fault's events in the history, see {@link F}; the same for every world. */
 public record FaultJournal(Recorder recorder) {
-    /** The field of {@link Evidence#hitAt}. The history has another origin of time, so it gets the age in its place. */
-    static final String HIT_NANOS = "nanoTime";
 
     public void injecting(String id, FaultSpec spec, List<String> targets) {
         record(F.FAULT_INJECT, described(id, spec, targets));
@@ -76,7 +74,7 @@ public record FaultJournal(Recorder recorder) {
 
     private ObjectNode withEvidence(String id, Collection<Evidence> seen) {
         seen.forEach(one -> one.data().forEach(data -> record(data.f(), !data.f().equals(F.FAULT_HIT) ? head(id).setAll(data.value())
-                : head(id).put("agoNanos", System.nanoTime() - data.value().path(HIT_NANOS).asLong()))));
+                : head(id).put("agoNanos", System.nanoTime() - data.value().path(Evidence.HIT_NANOS).asLong()))));
         ObjectNode value = head(id);
         ArrayNode array = value.putArray("evidence");
         for (Evidence one : seen) {

@@ -97,8 +97,17 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
 
     /** Returns the other kinds whose work it does and whose needs it has, as a torn write has those of a power cut. */
     public List<FaultKind> includedKinds() {
-        List<FaultKind> kinds = new ArrayList<>(
-                kind == FaultKind.IO_POINT ? IoPointSpec.of(parameters).includedKinds() : List.of());
+        List<FaultKind> kinds = new ArrayList<>();
+        if (kind == FaultKind.IO_POINT) {
+            IoPointSpec point = IoPointSpec.of(parameters);
+            if (point.action().cutsPower()) kinds.add(FaultKind.POWER_CUT);
+            switch (point.activity()) {
+                case COMPACTION -> kinds.add(FaultKind.COMPACT);
+                case DEFRAGMENTATION -> kinds.add(FaultKind.DEFRAGMENT);
+                case SNAPSHOT -> kinds.add(FaultKind.SNAPSHOT);
+                case LOAD, START -> { }
+            }
+        }
         if (CrashParameters.needDevices(parameters)) {
             kinds.add(FaultKind.READ_ONLY_DISK);
         }
@@ -145,7 +154,10 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
 
     /** The ways that a fault of the network is about. */
     public List<Way> ways(List<String> nodes, List<String> targets) {
-        return kind.definition().reach().ways(this, nodes, targets);
+        if (!kind.needsPacketFilter() && !kind.needsClients()) {
+            throw new IllegalStateException(kind.text() + " is not of the network");
+        }
+        return kind.definition().reach().ways(parameters, nodes, targets);
     }
 
     /** @deprecated in favour of {@link #value} */

@@ -35,14 +35,16 @@ public final class MessageFault implements Fault {
     private record Kind(String fate, Function<FaultSpec, Messages.Effect> effect) {}
 
     private final Injection injection;
+    private final FaultSpec spec;
     private final Kind kind;
     /** The last one is in force; flapping has one for each time that the links were down. */
     private final List<Messages.Rule> rules = new CopyOnWriteArrayList<>();
     private Optional<Turns> flapping = Optional.empty();
 
-    MessageFault(Injection injection) {
+    MessageFault(FaultSpec spec, Injection injection) {
+        this.spec = spec;
         this.injection = injection;
-        this.kind = KINDS.get(injection.spec().kind());
+        this.kind = KINDS.get(spec.kind());
     }
 
     /** Returns whether a cluster with {@link Messages} can have faults of this kind through them. */
@@ -60,7 +62,6 @@ public final class MessageFault implements Fault {
 
     @Override
     public void inject(Consumer<Evidence> seen) {
-        FaultSpec spec = injection.spec();
         if (spec.kind() == FaultKind.FLAPPING) {
             flapping = Optional.of(Turns.begin(spec.value("up", Duration.class), spec.value("down", Duration.class),
                     this::apply, this::lift));
@@ -70,7 +71,7 @@ public final class MessageFault implements Fault {
     }
 
     private void apply() {
-        rules.add(injection.cluster().get(Messages.class).apply(kind.effect().apply(injection.spec()),
+        rules.add(injection.cluster().get(Messages.class).apply(kind.effect().apply(spec),
                 injection.ways()));
     }
 

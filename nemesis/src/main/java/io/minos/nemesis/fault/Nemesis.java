@@ -153,8 +153,7 @@ public final class Nemesis {
             targets.any(kill, leadersFor(kill));
             List<String> hit = targets.choose(kill, List.of(), new SplittableRandom(0));
             NodeHolds.Hold hold = hold(kill, hit);
-            Fault fault = create(new Injection("", kill, hit, hold.cluster(), random, overlapOfNext()));
-            new ActiveFault("", kill, hit, fault, hold).describe();
+            new ActiveFault("", kill, hit, create("", kill, hit, hold), hold).describe();
             HostProcess.of(Host.HERE, ProcessHandle.current().pid());
         } catch (IOException | RuntimeException e) {
             log.debug("the rehearsal of an injection failed", e);
@@ -191,7 +190,7 @@ public final class Nemesis {
     private List<String> leadersFor(FaultSpec spec) {
         List<String> found = Objects.requireNonNullElse(leadersToHit.remove(Thread.currentThread()), List.of());
         // Asking the nodes takes longer than the moment of an event lasts, or a brief fault.
-        boolean hurries = spec.trigger().event().isPresent() || Injection.isBrief(spec);
+        boolean hurries = spec.trigger().event().isPresent() || Injection.isBrief(spec.duration());
         if (hurries && (!found.isEmpty() || !spec.target().needsLeader())) {
             return found;
         }
@@ -220,9 +219,7 @@ public final class Nemesis {
             }
             List<String> hit = targets.choose(spec, leaders, random);
             NodeHolds.Hold hold = hold(spec, hit);
-            Fault fault = create(new Injection(id, spec, hit, hold.cluster(), random, overlapOfNext(),
-                    () -> cutByOthers(id), isProbed(spec.kind(), hit)));
-            active = new ActiveFault(id, spec, hit, fault, hold);
+            active = new ActiveFault(id, spec, hit, create(id, spec, hit, hold), hold);
         } catch (RuntimeException e) {
             active = new ActiveFault(id, spec, List.of(), new NoFault(), holds.of(List.of()));
             seen.add(Evidence.against("exception", "no target: " + message(e)));
@@ -248,9 +245,14 @@ public final class Nemesis {
         return holds.of(takesDown || spec.stopsAtOnce() ? hit : List.of());
     }
 
-    private Fault create(Injection injection) {
-        return cluster.find(Messages.class).isPresent() && MessageFault.covers(injection.spec().kind())
-                ? new MessageFault(injection) : injection.fault();
+    private Fault create(String id, FaultSpec spec, List<String> hit, NodeHolds.Hold hold) {
+        FaultKind kind = spec.kind();
+        var injection = new Injection(id, spec.parameters(), spec.trigger(), spec.duration(), spec.optional(), hit,
+                kind.definition().reach().ways(spec.parameters(), cluster.names(), hit), hold.cluster(), random,
+                overlapOfNext(), () -> cutByOthers(id), isProbed(kind, hit));
+        if (cluster.find(Messages.class).isPresent() && MessageFault.covers(kind)) return new MessageFault(spec, injection);
+        Fault fault = kind.definition().making().fault(injection);
+        return kind.isBetweenNodes() ? new BypassCheck(fault, injection) : fault;
     }
 
     private List<Way> cutByOthers(String id) {
@@ -270,7 +272,7 @@ public final class Nemesis {
     /** To be called about every second while a fault is in force: gathers evidence, for instance that the leader changed. */
     public void observe() {
         confirmMasked();
-        List<ActiveFault> lasting = unhealed().stream().filter(active -> !Injection.isBrief(active.spec())).toList();
+        List<ActiveFault> lasting = unhealed().stream().filter(active -> !Injection.isBrief(active.spec().duration())).toList();
         if (lasting.isEmpty() && !unhealed().isEmpty()) return;
         List<String> leaders = cluster.leaders();
         for (ActiveFault active : lasting) {

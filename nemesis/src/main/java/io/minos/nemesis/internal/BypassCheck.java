@@ -48,7 +48,7 @@ public final class BypassCheck implements Fault {
     public BypassCheck(Fault fault, Injection injection) {
         this.fault = fault;
         this.injection = injection;
-        isSampled = injection.probed() && Injection.isBrief(injection.spec());
+        isSampled = injection.probed() && Injection.isBrief(injection.duration());
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.minos.checker.internal.events.FaultFacts;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.Devices;
-import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.network.Way;
@@ -58,7 +57,7 @@ public final class FaultDefinition {
 
     /** The ways that a fault of the network is on. */
     public interface Reach {
-        List<Way> ways(FaultSpec spec, List<String> nodes, List<String> targets);
+        List<Way> ways(Map<String, String> parameters, List<String> nodes, List<String> targets);
     }
 
     /** How a fault is injected, as far as other faults or the cluster's set-up depend on that. */
@@ -245,10 +244,8 @@ public final class FaultDefinition {
         return deed;
     }
 
-    private static List<Way> links(FaultSpec spec, List<String> nodes, List<String> targets) {
-        if (!spec.kind().definition().parameters().contains(NamedWays.LINKS)) {
-            throw new IllegalStateException(spec.kind().text() + " is not of the network");
-        }
-        return spec.namesItsNodes() ? NamedWays.of(spec.parameters()).ways(false) : Way.between(targets, nodes);
+    private static List<Way> links(Map<String, String> given, List<String> nodes, List<String> targets) {
+        NamedWays named = NamedWays.of(given);
+        return named.isEmpty() ? Way.between(targets, nodes) : named.ways(false);
     }
 }

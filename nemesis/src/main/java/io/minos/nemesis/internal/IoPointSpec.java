@@ -1,20 +1,13 @@
 package io.minos.nemesis.internal;
 
-import io.minos.checker.internal.events.FaultFacts;
-import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.disk.IoRule;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.IoAction;
 import io.minos.nemesis.fault.IoActivity;
 import io.minos.nemesis.fault.Parameter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -122,41 +115,6 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
                     name + " must be at most " + WAIT_MAX.toSeconds() + "s, not: " + given.get(name));
         }
         return duration;
-    }
-
-    /** Returns the kinds of faults whose work this one does, and whose needs it therefore has. */
-    public List<FaultKind> includedKinds() {
-        List<FaultKind> kinds = new ArrayList<>();
-        if (action.cutsPower()) {
-            kinds.add(FaultKind.POWER_CUT);
-        }
-        switch (activity) {
-            case COMPACTION -> kinds.add(FaultKind.COMPACT);
-            case DEFRAGMENTATION -> kinds.add(FaultKind.DEFRAGMENT);
-            case SNAPSHOT -> kinds.add(FaultKind.SNAPSHOT);
-            case LOAD, START -> { }
-        }
-        return kinds;
-    }
-
-    /** Returns the kinds that this fault amounts to, with their traits. */
-    public FaultFacts facts() {
-        Set<FaultKind> kinds = new LinkedHashSet<>(switch (action) {
-            case KILL -> List.of(FaultKind.KILL);
-            case POWER_CUT, TORN_WRITE -> List.of(FaultKind.POWER_CUT);
-            case EIO -> List.of(FaultKind.DISK_ERROR);
-            case ENOSPC -> List.of(FaultKind.DISK_FULL);
-            case DELAY -> calls.stream()
-                    .map(call -> SOCKET_CALLS.contains(call) ? FaultKind.STALL_THREAD : FaultKind.SLOW_DISK).toList();
-            case RECORD -> List.<FaultKind>of();
-        });
-        if (activity == IoActivity.START || action.failsCall()) {
-            kinds.add(FaultKind.KILL); // The node is killed for its start, and to heal a failed call.
-        }
-        Set<FaultTrait> traits = EnumSet.noneOf(FaultTrait.class);
-        kinds.forEach(kind -> traits.addAll(kind.definition().facts(Map.of()).traits()));
-        traits.remove(FaultTrait.CRASHES); // It takes effect at its call, which need not be the first exit.
-        return new FaultFacts(traits, kinds.stream().map(FaultKind::text).toList());
     }
 
     /** @param share how much of a torn write reaches the disk */

@@ -31,13 +31,13 @@ import java.util.function.Consumer;
 public final class FalseClock implements Fault {
     private static final Parameter<Duration> BY = Parameters.signedDuration("by", "5s");
     private static final Parameter<Long> GAINING = Parameters.percent("by", "10%", -90, 900);
-    public static final FaultDefinition JUMP = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), BY.in(it.spec().parameters()), 0), BY)
+    public static final FaultDefinition JUMP = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), BY.in(it.parameters()), 0), BY)
             .needs(Capability.CLOCKS).needing(ProcessClocks::missing)
             .traits(FaultTrait.SKEWS_CLOCK)
             .drawn(Role.CONDITION.of(0.7, LEADER, LEADER, RANDOM).with(dice ->
                     Map.of("by", dice.oneOf("", "-") + dice.scaled(3, 3_000, "s"))))
             .says("The targets' wall clocks jump, and are then corrected.");
-    public static final FaultDefinition DRIFT = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), Duration.ZERO, GAINING.in(it.spec().parameters())), GAINING)
+    public static final FaultDefinition DRIFT = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), Duration.ZERO, GAINING.in(it.parameters())), GAINING)
             .needs(Capability.CLOCKS).needing(ProcessClocks::missing)
             .traits(FaultTrait.SKEWS_CLOCK)
             .drawn(Role.CONDITION.of(0.2, LEADER, RANDOM).with("by", "-50%", "100%"))

@@ -7,7 +7,6 @@ import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.fault.Evidence;
-import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
@@ -54,7 +53,7 @@ public final class ByCommand implements Fault {
             given -> Stream.of(given.getOrDefault("containers", "").split("[\\s,]+")).filter(name -> !name.isEmpty()).toList());
 
     public static final FaultDefinition DEFINITION =
-            FaultDefinition.breaking(Part.COMMANDS, it -> new ByCommand(it.id(), it.spec(), it.targets(), it.cluster(), it.overlapped()),
+            FaultDefinition.breaking(Part.COMMANDS, it -> new ByCommand(it.id(), it.parameters(), it.targets(), it.cluster(), it.overlapped()),
                     INJECT, HEAL, EVIDENCE, TIMEOUT, Parameters.WHERE, Parameters.REHEARSAL, CONTAINERS)
             .needs(Capability.COMMANDS).traits(FaultTrait.RUNS_COMMAND)
             .notDrawn("needs commands of yours, in a scenario file")
@@ -96,9 +95,9 @@ public final class ByCommand implements Fault {
     private boolean ending;
     private final Thread atShutdown = new Thread(this::healAtShutdown, "heal-at-shutdown");
 
-    ByCommand(String id, FaultSpec spec, List<String> targets, Capabilities cluster, BooleanSupplier overlapped) {
+    ByCommand(String id, Map<String, String> parameters, List<String> targets, Capabilities cluster, BooleanSupplier overlapped) {
         this.id = id;
-        this.parameters = spec.parameters();
+        this.parameters = parameters;
         this.targets = List.copyOf(targets);
         this.cluster = cluster;
         this.overlapped = overlapped;

@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 public final class BadSyncs implements Fault {
     private static final Parameter<Integer> FACTOR = Parameters.whole("factor", "20", 2, 10_000);
     private static final Parameter<Boolean> RESTART = Parameters.flag("restart", "false");
-    public static final FaultDefinition SLOW = FaultDefinition.breaking(Part.DISK, it -> new BadSyncs(it, FACTOR.in(it.spec().parameters())), FACTOR)
+    public static final FaultDefinition SLOW = FaultDefinition.breaking(Part.DISK, it -> new BadSyncs(it, FACTOR.in(it.parameters())), FACTOR)
             .needing(IoTracer::missing)
             .needs(Capability.DISKS)
             .traits(FaultTrait.STALLS).by(Mechanism.TRACER)
@@ -82,7 +82,7 @@ public final class BadSyncs implements Fault {
         cluster = it.cluster();
         targets = it.targets();
         this.factor = factor;
-        restarts = RESTART.in(it.spec().parameters());
+        restarts = RESTART.in(it.parameters());
     }
 
     @Override

@@ -76,11 +76,11 @@ public final class DiskFull implements Fault {
     }
 
     private static Fault fault(Injection it) {
-        if (it.spec().fillsQuota() && it.cluster().writes().hasSmallQuota()) {
+        if (Parameters.QUOTA.in(it.parameters()) && it.cluster().writes().hasSmallQuota()) {
             return new QuotaFull(it.cluster(), it.targets(), it.disks().bytesEach(), Optional.of(new Kill(it.cluster(), it.targets())));
         }
         return it.disks().bounded()
-                ? new DiskFull(it.disks(), it.cluster(), it.targets(), LEAVE.in(it.spec().parameters()), it.overlapped())
+                ? new DiskFull(it.disks(), it.cluster(), it.targets(), LEAVE.in(it.parameters()), it.overlapped())
                 : new QuotaFull(it.cluster(), it.targets(), it.disks().bytesEach(), Optional.empty());
     }
 

@@ -1,9 +1,11 @@
 package io.minos.nemesis.internal.disk;
 
+import io.minos.checker.internal.events.FaultFacts;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.IoTracer;
 import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.IoActivity;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
@@ -11,22 +13,50 @@ import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.IoPointSpec;
+import io.minos.nemesis.internal.process.Kill;
+import io.minos.nemesis.internal.process.ThreadStall;
 import java.io.IOException;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** A crash, an error or a delay at one system call of each target, one target after the other. */
 public final class IoPointFault implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, IoPointFault::new, IoPointSpec.parameters())
             .needing(IoTracer::missing).needs(Capability.PROCESSES, Capability.DISKS)
-            .traits(FaultTrait.CONDITIONAL).traitsBy(given -> IoPointSpec.of(given).facts()).by(Mechanism.TRACER)
+            .traits(FaultTrait.CONDITIONAL).traitsBy(IoPointFault::facts).by(Mechanism.TRACER)
             .says("At one system call a node is killed or loses power, or the call is torn, fails or is delayed.");
 
     private final List<IoTrap> traps;
 
     private IoPointFault(Injection it) {
-        IoPointSpec spec = IoPointSpec.of(it.spec().parameters());
+        IoPointSpec spec = IoPointSpec.of(it.parameters());
         traps = it.targets().stream().map(node -> new IoTrap(it, spec, node)).toList();
+    }
+
+    /** Returns the kinds that this fault amounts to, with their traits. */
+    private static FaultFacts facts(Map<String, String> parameters) {
+        IoPointSpec spec = IoPointSpec.of(parameters);
+        Map<String, FaultDefinition> kinds = new LinkedHashMap<>();
+        spec.calls().forEach(call -> kinds.putAll(switch (spec.action()) {
+            case KILL -> Map.of("kill", Kill.DEFINITION);
+            case POWER_CUT, TORN_WRITE -> Map.of("power-cut", PowerCut.DEFINITION);
+            case EIO -> Map.of("disk-error", BadSyncs.FAILING);
+            case ENOSPC -> Map.of("disk-full", DiskFull.DEFINITION);
+            case DELAY -> IoPointSpec.SOCKET_CALLS.contains(call) ? Map.of("stall-thread", ThreadStall.DEFINITION)
+                    : Map.of("slow-disk", BadSyncs.SLOW);
+            case RECORD -> Map.<String, FaultDefinition>of();
+        }));
+        if (spec.activity() == IoActivity.START || spec.action().failsCall()) {
+            kinds.put("kill", Kill.DEFINITION); // The node is killed for its start, and to heal a failed call.
+        }
+        Set<FaultTrait> traits = EnumSet.noneOf(FaultTrait.class);
+        kinds.values().forEach(kind -> traits.addAll(kind.facts(Map.of()).traits()));
+        traits.remove(FaultTrait.CRASHES); // It takes effect at its call, which need not be the first exit.
+        return new FaultFacts(traits, List.copyOf(kinds.keySet()));
     }
 
     @Override

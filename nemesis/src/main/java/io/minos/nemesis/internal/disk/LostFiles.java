@@ -12,7 +12,6 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.disk.StoppedFiles;
 import io.minos.nemesis.fault.Evidence;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
@@ -68,7 +67,7 @@ public final class LostFiles implements Fault {
             .traits(FaultTrait.CORRUPTS_FILES)
             .drawn(Role.EXCLUSIVE.of(1.5, LEADER, FOLLOWER).ifNodeCanBeLost())
             .says("The targets restart with a flipped bit in an old log record, and are later replaced.");
-    public static final FaultDefinition WIPE = kind((it, files) -> pattern(it.spec().parameters()).isEmpty() ? files.wipe() : files.deleteMatching(),
+    public static final FaultDefinition WIPE = kind((it, files) -> pattern(it.parameters()).isEmpty() ? files.wipe() : files.deleteMatching(),
             FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find"))
             .needs(Capability.PROCESSES, Capability.FILES)
@@ -97,18 +96,21 @@ public final class LostFiles implements Fault {
 
     private final Injection it;
     private final Change change;
+    private final boolean ages;
     private final Capabilities cluster;
     private final Map<String, Kill> kills = new LinkedHashMap<>();
     private final Set<String> lost = new LinkedHashSet<>();
 
-    private LostFiles(Injection it, Change change) {
+    private LostFiles(Injection it, Change change, boolean ages) {
+        this.ages = ages;
         this.it = it;
         this.change = change;
         this.cluster = it.cluster();
     }
 
     private static FaultDefinition.Builder kind(Change change, Parameter<?>... parameters) {
-        return FaultDefinition.breaking(Part.PROCESS, it -> new LostFiles(it, change), parameters)
+        boolean ages = List.of(parameters).contains(BY);
+        return FaultDefinition.breaking(Part.PROCESS, it -> new LostFiles(it, change, ages), parameters)
                 .traits(FaultTrait.ENDS_PROCESS, FaultTrait.DAMAGES_FILES).traitsBy(LostFiles::facts);
     }
 
@@ -136,14 +138,14 @@ public final class LostFiles implements Fault {
     }
 
     private static Optional<String> cut(Injection it, StoppedFiles files) throws IOException {
-        Optional<Long> remains = REMAINS.in(it.spec().parameters());
-        return remains.isPresent() ? files.cutTo(remains.get()) : files.cutEnd(BYTES.in(it.spec().parameters()));
+        Optional<Long> remains = REMAINS.in(it.parameters());
+        return remains.isPresent() ? files.cutTo(remains.get()) : files.cutEnd(BYTES.in(it.parameters()));
     }
 
     /** Most bytes of a log belong to values that were overwritten since, and no response shows damage to those. */
     private static Optional<String> flipBit(Injection it, StoppedFiles files) throws IOException {
         int where = it.random().nextInt(OLD_RECORDS);
-        Optional<String> inKey = STAYS.in(it.spec().parameters())
+        Optional<String> inKey = STAYS.in(it.parameters())
                 ? files.flipBitOfKey(it.cluster().find(LastingKeys.class).map(LastingKeys::newest).orElse(List.of()), where)
                 : Optional.empty();
         return inKey.isPresent() ? inKey : files.flipBit(where);
@@ -164,7 +166,7 @@ public final class LostFiles implements Fault {
         for (String node : it.targets()) {
             Kill kill = new Kill(cluster, List.of(node));
             kills.put(node, kill);
-            if (it.spec().kind() == FaultKind.ROLL_BACK) {
+            if (ages) {
                 age(node, kill);
             }
             kill.inject(one -> Stream.of(one).filter(against -> against.weight() == Evidence.Weight.AGAINST).forEach(seen));
@@ -182,7 +184,7 @@ public final class LostFiles implements Fault {
         kill.inject(ignored -> { });
         cluster.get(DataFiles.class).files(node).save();
         kill.heal(ignored -> { });
-        Deadline.pause(BY.in(it.spec().parameters()).toMillis());
+        Deadline.pause(BY.in(it.parameters()).toMillis());
     }
 
     /** Whether the others take a write without it. They may have to elect a leader first. */
@@ -193,7 +195,7 @@ public final class LostFiles implements Fault {
 
     private void damage(String node, Consumer<Evidence> seen) throws IOException {
         lost.add(node);
-        String pattern = pattern(it.spec().parameters());
+        String pattern = pattern(it.parameters());
         StoppedFiles files = cluster.get(DataFiles.class).files(node);
         Optional<String> changed = change.of(it, pattern.isEmpty() ? files : files.matching(pattern, it.random().nextInt(CHOICES)));
         if (changed.isEmpty()) {
@@ -220,7 +222,7 @@ public final class LostFiles implements Fault {
     }
 
     private void heal(String node, Kill kill, Consumer<Evidence> seen) throws IOException {
-        if (lost.contains(node) && STAYS.in(it.spec().parameters()) && cluster.pid(node).isPresent()
+        if (lost.contains(node) && STAYS.in(it.parameters()) && cluster.pid(node).isPresent()
                 && cluster.nodes().answers(node, STAYING_ANSWERS_WITHIN)) {
             Kill.acceptClients(it.network(), node);
             lost.remove(node);
@@ -230,7 +232,7 @@ public final class LostFiles implements Fault {
             seen.accept(Evidence.note("process", node + (cluster.pid(node).isPresent() ? " runs on what is left" : " does not run on what is left")));
             Succession succession = new Succession(cluster);
             succession.leave(node);
-            succession.join(node, MemberChange.LEARNER.in(it.spec().parameters()));
+            succession.join(node, MemberChange.LEARNER.in(it.parameters()));
             lost.remove(node);
             seen.accept(Evidence.note("members", node + " was replaced"));
         } else {

@@ -14,7 +14,6 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.disk.Devices;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.fault.Evidence;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.CrashParameters;
@@ -69,9 +68,11 @@ public final class PowerCut implements Fault {
     private final Kill kill;
     private final Set<String> dark = new LinkedHashSet<>();
     private List<String> synced = List.of();
+    private boolean isAimed = true;
 
     PowerCut(Injection it) {
         this(it, it.targets());
+        isAimed = !it.trigger().moment().stream().allMatch(new Moment.InEpisode("")::equals);
     }
 
     PowerCut(Injection it, List<String> nodes) {
@@ -109,12 +110,12 @@ public final class PowerCut implements Fault {
         List<Evidence> ended = new ArrayList<>();
         attempts.attempt(() -> kill.inject(ended::add));
         // One file that the first start left unsynced would otherwise end most runs at their first power cut.
-        if (!CrashParameters.needRecorder(injection.spec().parameters())
+        if (!CrashParameters.needRecorder(injection.parameters())
                 && injection.random().nextInt(SET_UP_AT_RISK_ONE_IN) > 0) {
             recorded.ifPresent(all -> all.all().forEach(RecordedDisk::writeBackSetUp));
         }
         // Nodes that lose power together must all lack a write before the cluster loses it.
-        CrashState state = CrashParameters.state(injection.spec().parameters())
+        CrashState state = CrashParameters.state(injection.parameters())
                 .orElseGet(() -> CrashState.draw(injection.random()));
         for (String node : targets) {
             attempts.attempt(() ->
@@ -130,10 +131,7 @@ public final class PowerCut implements Fault {
      */
     private void holdSyncs(RecordedDisks recorded) {
         targets.forEach(node -> recorded.of(node).holdSyncs());
-        if (injection.spec().kind() == FaultKind.POWER_CUT && injection.spec().trigger().moment().stream()
-                .allMatch(new Moment.InEpisode("")::equals)) {
-            Deadline.pause(LAST_SYNC_MILLIS);
-        }
+        if (!isAimed) Deadline.pause(LAST_SYNC_MILLIS);
     }
 
     private void shutDown(Devices devices, Attempts attempts) {
@@ -148,7 +146,7 @@ public final class PowerCut implements Fault {
         if (cluster.pid(node).isPresent()) {
             return Evidence.malfunction("disk", node + " still runs, so its files were left as they are");
         }
-        CrashedDisk crashed = disk.cutPower(state, CrashParameters.POSIX.in(injection.spec().parameters()), synced,
+        CrashedDisk crashed = disk.cutPower(state, CrashParameters.POSIX.in(injection.parameters()), synced,
                 injection.random());
         String lost = crashed.describe(injection.id(), node, cluster.nodes().commandOutputs());
         if (!disk.wasUsed()) {
@@ -186,7 +184,7 @@ public final class PowerCut implements Fault {
         disks.failing().mountAgain(node);
         dark.remove(node);
         Path disk = disks.diskFromHere(node);
-        if (CrashParameters.needRecorder(injection.spec().parameters())) {
+        if (CrashParameters.needRecorder(injection.parameters())) {
             return Evidence.malfunction("disk", node + " is on ext4, which chooses the crash state itself, because "
                     + DiskRecorder.missing().map("the recorder "::concat).orElse("another fault needs ext4"));
         }

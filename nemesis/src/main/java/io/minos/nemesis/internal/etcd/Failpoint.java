@@ -34,7 +34,7 @@ public final class Failpoint implements Fault {
     private static final Parameter<String> NAME = required("name", "\\*|[A-Za-z_]\\w*", "a failpoint of the store's", "raftBeforeSave");
     private static final Parameter<String> TERM = required("term", ".+", "what happens there", "sleep(\"300ms\")");
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS,
-            it -> new Failpoint(it.cluster(), it.targets(), NAME.in(it.spec().parameters()), TERM.in(it.spec().parameters()), it.random()), NAME, TERM)
+            it -> new Failpoint(it.cluster(), it.targets(), NAME.in(it.parameters()), TERM.in(it.parameters()), it.random()), NAME, TERM)
             .needs(Capability.FAILPOINTS)
             .traits(FaultTrait.SETS_FAILPOINT, FaultTrait.STALLS)
             .drawn(Role.OUTAGE.of(8, LEADER, FOLLOWER).with(dice ->

@@ -37,7 +37,7 @@ public final class ExtraMember implements Fault {
     private ExtraMember(Injection it) {
         cluster = it.cluster();
         succession = new Succession(cluster);
-        promote = PROMOTE.in(it.spec().parameters());
+        promote = PROMOTE.in(it.parameters());
     }
 
     @Override

@@ -27,7 +27,7 @@ import java.util.function.Function;
 public final class Housekeeping implements Fault {
     private static final int KEPT_MAX = 1_000_000;
     private static final Parameter<Integer> KEEP = Parameters.whole("keep", "200", 0, KEPT_MAX);
-    public static final FaultDefinition COMPACT = of(it -> (operators, node) -> operators.compact(node, KEEP.in(it.spec().parameters())), KEEP)
+    public static final FaultDefinition COMPACT = of(it -> (operators, node) -> operators.compact(node, KEEP.in(it.parameters())), KEEP)
             .needs(Capability.OPERATORS).performs(OperatorAction.COMPACT)
             .drawn(Role.OPERATION.of(2, RANDOM).scaled("keep", 1, 500, ""))
             .says("The store compacts all but its latest revisions.");

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 public final class MemberChange implements Fault {
     /** Whether the new member learns first, and votes when it has caught up. */
     public static final Parameter<Boolean> LEARNER = Parameters.flag("learner", "false");
-    public static final FaultDefinition REPLACE = FaultDefinition.breaking(Part.PROCESS, it -> new MemberChange(it, true, LEARNER.in(it.spec().parameters())), LEARNER)
+    public static final FaultDefinition REPLACE = FaultDefinition.breaking(Part.PROCESS, it -> new MemberChange(it, true, LEARNER.in(it.parameters())), LEARNER)
             .needs(Capability.FILES, Capability.MEMBERS).performs(OperatorAction.REMOVE_MEMBER)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
             .drawn(Role.EXCLUSIVE.of(3, LEADER, FOLLOWER).with("learner", "true", "false").ifNodeCanBeLost())

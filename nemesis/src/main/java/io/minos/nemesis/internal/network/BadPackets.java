@@ -54,7 +54,7 @@ public final class BadPackets implements Fault {
     public static final FaultDefinition DNS_FAILURE = FaultDefinition.breaking(Part.NAMES, making("lookups-refused", "DNS queries were refused", (packets, it) -> {
         packets.refuseLookups(it.targets());
         return packets::hit;
-    })).on((spec, nodes, targets) -> List.of())
+    })).on((given, nodes, targets) -> List.of())
             .needs(Capability.PACKETS, Capability.NAMES)
             .traits(FaultTrait.CUTS_LINKS)
             .notDrawn("is not drawn, since it hits only a node that dials at that moment")
@@ -100,7 +100,7 @@ public final class BadPackets implements Fault {
     }
 
     private static double rate(Injection it) {
-        return RATE.in(it.spec().parameters());
+        return RATE.in(it.parameters());
     }
 
     @Override

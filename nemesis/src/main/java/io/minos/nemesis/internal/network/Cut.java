@@ -8,7 +8,6 @@ import static io.minos.nemesis.internal.Aim.RANDOM;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
-import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.Deadline;
@@ -55,7 +54,7 @@ public final class Cut implements Fault {
             .traits(FaultTrait.CUTS_LINKS).by(Mechanism.BLOCKED_LINKS)
             .drawn(Role.OUTAGE.of(2.5, LEADER, LEADER, FOLLOWER).with("direction", "in", "out"))
             .says("Traffic from the targets, or to them, is dropped in one direction.");
-    public static final FaultDefinition FROM_CLIENTS = FaultDefinition.breaking(Part.CLIENTS, Cut::fault).on((spec, nodes, targets) -> Way.between(List.of(Way.CLIENTS), targets))
+    public static final FaultDefinition FROM_CLIENTS = FaultDefinition.breaking(Part.CLIENTS, Cut::fault).on((given, nodes, targets) -> Way.between(List.of(Way.CLIENTS), targets))
             .needs(Capability.CLIENT_LINKS)
             .drawn(Role.CONDITION.of(3, FOLLOWERS, FOLLOWERS, FOLLOWER, LEADER).fromNodes(2))
             .says("Clients cannot reach the targets; the nodes reach each other.");
@@ -102,26 +101,26 @@ public final class Cut implements Fault {
     private static Fault fault(Injection it) {
         Disturbance interference = it.network().interference(it.id(), it.ways());
         var cut = new Cut(it, interference, interference::blackhole);
-        cut.brief = Optional.of(it.spec().duration())
+        cut.brief = Optional.of(it.duration())
                 .filter(length -> !length.isZero() && length.compareTo(DURING_MIN) < 0);
         return cut;
     }
 
     /** The targets are one side, the others the other; when all are targets each is alone. */
-    private static List<Way> betweenSides(FaultSpec spec, List<String> nodes, List<String> targets) {
-        if (spec.namesItsNodes()) {
-            return NamedWays.of(spec.parameters()).ways(false);
+    private static List<Way> betweenSides(Map<String, String> given, List<String> nodes, List<String> targets) {
+        if (!NamedWays.of(given).isEmpty()) {
+            return NamedWays.of(given).ways(false);
         }
         return targets.containsAll(nodes) ? Way.fromTo(nodes, nodes) : Way.between(targets, others(nodes, targets));
     }
 
     /** {@code out}: nothing that the targets send arrives; {@code in}: nothing arrives at them. */
-    private static List<Way> oneWay(FaultSpec spec, List<String> nodes, List<String> targets) {
-        if (spec.namesItsNodes()) {
-            return NamedWays.of(spec.parameters()).ways(true);
+    private static List<Way> oneWay(Map<String, String> given, List<String> nodes, List<String> targets) {
+        if (!NamedWays.of(given).isEmpty()) {
+            return NamedWays.of(given).ways(true);
         }
         List<String> others = others(nodes, targets);
-        return DIRECTION.in(spec.parameters()).equals("out") ? Way.fromTo(targets, others) : Way.fromTo(others, targets);
+        return DIRECTION.in(given).equals("out") ? Way.fromTo(targets, others) : Way.fromTo(others, targets);
     }
 
     private static List<String> others(List<String> nodes, List<String> targets) {

@@ -49,7 +49,7 @@ public final class DataLimit implements Fault {
     private DataLimit(Injection it) {
         fabric = it.fabric();
         ways = it.ways();
-        bytes = BYTES.in(it.spec().parameters());
+        bytes = BYTES.in(it.parameters());
         interference = fabric.interference(it.id(), ways);
     }
 

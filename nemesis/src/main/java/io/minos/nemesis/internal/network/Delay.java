@@ -99,7 +99,7 @@ public final class Delay implements Fault {
     }
 
     private static Fault fault(Injection it) {
-        Map<String, String> given = it.spec().parameters();
+        Map<String, String> given = it.parameters();
         Duration latency = LATENCY.in(given);
         Duration jitter = JITTER.in(given);
         return new Delay(it, new Lateness(latency, jitter), 1, interference -> interference.delay(latency.toMillis(), jitter.toMillis()));
@@ -114,7 +114,7 @@ public final class Delay implements Fault {
     }
 
     private static Fault byRate(Injection it) {
-        long rate = RATE.in(it.spec().parameters());
+        long rate = RATE.in(it.parameters());
         Duration least = Duration.ofNanos(Math.round(PROBE_TAKES.toNanos() * PROBE_TAKES_AT_LEAST));
         return new Delay(it, new Lateness(least, Duration.ZERO), (int) (rate * PROBE_TAKES.toMillis() / 1000), interference -> interference.narrow(rate));
     }

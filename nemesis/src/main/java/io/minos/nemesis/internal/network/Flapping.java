@@ -49,8 +49,8 @@ public final class Flapping implements Fault {
     private Flapping(Injection it) {
         network = it.network();
         ways = it.ways();
-        down = DOWN.in(it.spec().parameters());
-        up = UP.in(it.spec().parameters());
+        down = DOWN.in(it.parameters());
+        up = UP.in(it.parameters());
         interference = network.interference(it.id(), ways);
         first = new Cut(it, interference, interference::blackhole);
     }

@@ -42,8 +42,8 @@ final class OwnTraffic {
         this.stopsDials = stopsDials;
         isProof = it.probed() && !network.countsProbes(ways);
         // An optional fault may miss, unless it is the only chance of its kind so far.
-        boolean hasOthers = isProof || it.spec().trigger().repetition().isPresent();
-        patience = it.spec().optional() && hasOthers ? Duration.ZERO : FIRST_WITHIN;
+        boolean hasOthers = isProof || it.trigger().repetition().isPresent();
+        patience = it.optional() && hasOthers ? Duration.ZERO : FIRST_WITHIN;
     }
 
     /** Returns whether this traffic is all the evidence that the fault needs, so that it sends no probes. */

@@ -36,7 +36,7 @@ public final class Reset implements Fault {
             .says("Connections between the targets and other nodes are reset, again and again.");
     /** Only the way back is hit, so that the node has begun the requests whose clients it loses. */
     public static final FaultDefinition OF_CLIENTS = FaultDefinition.breaking(Part.CLIENTS, Reset::new, INTERVAL)
-            .on((spec, nodes, targets) -> Way.fromTo(targets, List.of(Way.CLIENTS)))
+            .on((given, nodes, targets) -> Way.fromTo(targets, List.of(Way.CLIENTS)))
             .needs(Capability.CLIENT_LINKS, Capability.PROXIES)
             .drawn(Role.CONDITION.of(2, LEADER, RANDOM, ALL).with("interval", "300ms", "1s"))
             .says("The clients' connections to the targets are reset in mid-request, again and again.");
@@ -55,7 +55,7 @@ public final class Reset implements Fault {
     private Reset(Injection it) {
         fabric = it.fabric();
         ways = it.ways();
-        interval = INTERVAL.in(it.spec().parameters());
+        interval = INTERVAL.in(it.parameters());
         interference = fabric.interference(it.id(), ways);
         ownTraffic = new OwnTraffic(it, false);
     }

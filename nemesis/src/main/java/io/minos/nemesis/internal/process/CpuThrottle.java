@@ -58,7 +58,7 @@ public final class CpuThrottle implements Fault {
     CpuThrottle(Injection injection, boolean triesCgroup) {
         this.injection = injection;
         this.triesCgroup = triesCgroup;
-        percent = PERCENT.in(injection.spec().parameters());
+        percent = PERCENT.in(injection.parameters());
     }
 
     @Override

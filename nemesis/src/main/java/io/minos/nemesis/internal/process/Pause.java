@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 
 /** SIGSTOP, and SIGCONT to heal. */
 public final class Pause implements Fault {
-    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new Pause(it.cluster(), it.targets(), it.spec().trigger().event().isPresent(), it.probed()))
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new Pause(it.cluster(), it.targets(), it.trigger().event().isPresent(), it.probed()))
             .needs(Capability.PROCESSES)
             .traits(FaultTrait.STALLS)
             .drawn(Role.OUTAGE.of(7, LEADER, LEADER, LEADER, FOLLOWER, RANDOM))

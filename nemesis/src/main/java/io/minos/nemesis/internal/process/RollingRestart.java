@@ -32,7 +32,7 @@ import java.util.function.Consumer;
  */
 public final class RollingRestart implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS,
-                    it -> it.spec().stopsAtOnce() ? new GracefulStop(it.cluster(), it.targets())
+                    it -> !Parameters.WAITS.in(it.parameters()) ? new GracefulStop(it.cluster(), it.targets())
                             : new RollingRestart(it.cluster(), it.targets()), Parameters.WAITS)
             .needs(Capability.RESTARTS)
             .traits(FaultTrait.ENDS_PROCESS)

@@ -95,10 +95,10 @@ public final class ThreadStall implements Fault {
         }
         if (candidates(all).isEmpty()) {
             return Evidence.against(WHAT, node + " has no thread whose name starts with "
-                    + THREAD.in(injection.spec().parameters()) + "; it has "
+                    + THREAD.in(injection.parameters()) + "; it has "
                     + all.stream().map(Task::name).distinct().limit(30).collect(Collectors.joining(", ")));
         }
-        Optional<Task> chosen = injection.spec().trigger().event().isPresent()
+        Optional<Task> chosen = injection.trigger().event().isPresent()
                 ? chooseAtOnce(all) : chooseRunning(threads, all);
         if (chosen.isEmpty()) {
             return Evidence.against(WHAT, node + ": no thread that could be stalled ran within "
@@ -118,7 +118,7 @@ public final class ThreadStall implements Fault {
     }
 
     private List<Task> candidates(List<Task> tasks) {
-        String name = THREAD.in(injection.spec().parameters());
+        String name = THREAD.in(injection.parameters());
         return tasks.stream().filter(task ->
                 name.isEmpty() ? !COMPILER.matcher(task.name()).matches() : task.name().startsWith(name)).toList();
     }

@@ -26,7 +26,7 @@ public final class Upgrade implements Fault {
                     .orElseThrow(() -> new IllegalArgumentException("upgrade needs to, the program that takes over, such as STORE:/opt/new/PROGRAM")));
     private static final Parameter<Boolean> BACK = Parameters.flag("back", "true");
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS,
-            it -> new Upgrade(it.cluster(), it.targets(), TO.in(it.spec().parameters()), BACK.in(it.spec().parameters())), TO, BACK)
+            it -> new Upgrade(it.cluster(), it.targets(), TO.in(it.parameters()), BACK.in(it.parameters())), TO, BACK)
             .needs(Capability.RESTARTS)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_VERSION)
             .notDrawn("needs several versions in --target")

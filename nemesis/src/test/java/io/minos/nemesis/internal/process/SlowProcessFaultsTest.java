@@ -75,7 +75,7 @@ final class SlowProcessFaultsTest {
         public static void main(String[] arguments) throws IOException {
             Injection injection = injection(FaultSpec.of(FaultKind.parse(arguments[0]), new Target.Any()),
                     Long.parseLong(arguments[1]));
-            (arguments[0].equals("cpu-throttle") ? new CpuThrottle(injection, false) : injection.fault())
+            (arguments[0].equals("cpu-throttle") ? new CpuThrottle(injection, false) : stall(injection))
                     .inject(seen -> {});
             System.out.println("injected");
             Deadline.pause(600_000);
@@ -122,8 +122,12 @@ final class SlowProcessFaultsTest {
 
     private static Injection injection(FaultSpec spec, long pid) {
         OneNode node = new OneNode(pid);
-        return new Injection("f1", spec, node.nodes(), Capabilities.of(node).with(Processes.class, node),
-                new SplittableRandom(1), () -> false);
+        return new Injection("f1", spec.parameters(), spec.trigger(), spec.duration(), false, node.nodes(), List.of(),
+                Capabilities.of(node).with(Processes.class, node), new SplittableRandom(1), () -> false, List::of, false);
+    }
+
+    private static Fault stall(Injection injection) {
+        return ThreadStall.DEFINITION.making().fault(injection);
     }
 
     private Process start(String... command) throws IOException {
@@ -165,7 +169,7 @@ final class SlowProcessFaultsTest {
     @Tag("programs")
     void one_thread_stands_still_while_another_goes_on() throws IOException {
         assumeStalls();
-        Fault stall = injection(STALL.with("thread", "first"), writers().pid()).fault();
+        Fault stall = stall(injection(STALL.with("thread", "first"), writers().pid()));
 
         stall.inject(seen::add);
         awaitMoreFrom("second");
@@ -192,7 +196,7 @@ final class SlowProcessFaultsTest {
     @Tag("programs")
     void a_child_process_with_one_thread_stays_stalled() throws IOException {
         assumeStalls();
-        Fault stall = injection(STALL.with("thread", "yes"), forkedChild().parent().orElseThrow().pid()).fault();
+        Fault stall = stall(injection(STALL.with("thread", "yes"), forkedChild().parent().orElseThrow().pid()));
 
         stall.inject(seen::add);
         stall.heal(seen::add);
@@ -218,7 +222,7 @@ final class SlowProcessFaultsTest {
 
         for (FaultSpec spec : List.of(STALL, STALL.with("thread", "C2"))) {
             List<Evidence> evidence = new ArrayList<>();
-            Fault stall = injection(spec, pid).fault();
+            Fault stall = stall(injection(spec, pid));
             stall.inject(evidence::add);
             stall.heal(seen::add);
 
@@ -230,7 +234,7 @@ final class SlowProcessFaultsTest {
     @Tag("programs")
     void a_thread_that_only_sleeps_is_not_stalled() throws IOException {
         assumeStalls();
-        Fault stall = injection(STALL.with("thread", "Signal Dispatch"), writers().pid()).fault();
+        Fault stall = stall(injection(STALL.with("thread", "Signal Dispatch"), writers().pid()));
 
         stall.inject(seen::add);
         stall.heal(seen::add);
@@ -244,7 +248,7 @@ final class SlowProcessFaultsTest {
     void a_process_with_a_stalled_thread_can_still_be_killed() throws Exception {
         assumeStalls();
         Process writers = writers();
-        Fault stall = injection(STALL, writers.pid()).fault();
+        Fault stall = stall(injection(STALL, writers.pid()));
         stall.inject(seen::add);
 
         writers.destroyForcibly();
@@ -255,7 +259,7 @@ final class SlowProcessFaultsTest {
 
     @Test
     void a_stall_has_no_effect_on_a_process_with_one_thread() throws IOException {
-        injection(STALL, start("sleep", "600").pid()).fault().inject(seen::add);
+        stall(injection(STALL, start("sleep", "600").pid())).inject(seen::add);
 
         assertThat(seen).containsExactly(Evidence.against("thread-state", "n1 has only one thread; use pause"));
     }
