@@ -5,18 +5,20 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.state.PlayedRound;
 import io.minos.checker.verdict.Verdict;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
 /** What {@code --fail-fast} recorded: the violation at which it ended the load, or why it stopped checking. */
-record FailFastNote(JsonNode value, String time) {
+record FailFastNote(JsonNode value, String time, String ender) {
     static Optional<FailFastNote> in(History history) {
         String whole = history.run().has(SegmentEnd.SEGMENT) ? "segment" : "run";
         return history.notes(F.FAIL_FAST).stream().findFirst().map(note ->
                 new FailFastNote(Objects.requireNonNullElse(note.value(), MissingNode.getInstance()),
-                        String.format(Locale.ROOT, "%.1f s into the %s", note.timeNanos() / 1e9, whole)));
+                        String.format(Locale.ROOT, "%.1f s into the %s", note.timeNanos() / 1e9, whole),
+                        PlayedRound.ofStorm(history).isEmpty() ? "--fail-fast" : "The check of the storm's rounds"));
     }
 
     /** A run whose load was ended early has not done what its scenario asks, so it must not pass. */
@@ -25,8 +27,8 @@ record FailFastNote(JsonNode value, String time) {
     }
 
     String sentence() {
-        return endedLoad() ? "--fail-fast ended the load " + time + ". No later fault was injected, and the load did not resume after the heal."
-                : "--fail-fast stopped checking during the load: " + value.path("gaveUp").asText() + ".";
+        return endedLoad() ? ender + " ended the load " + time + ". No later fault was injected, and the load did not resume after the heal."
+                : ender + " stopped checking during the load: " + value.path("gaveUp").asText() + ".";
     }
 
     /** Returns the reason for the run's verdict, given the verdict and the reason of the checks. */
@@ -37,7 +39,7 @@ record FailFastNote(JsonNode value, String time) {
         if (verdict == Verdict.INVALID) {
             return reason + " The load was ended there, " + time + ".";
         }
-        return "--fail-fast ended the load " + time + ", at a violation that the check of the whole history did not confirm ("
+        return ender + " ended the load " + time + ", at a violation that the check of the whole history did not confirm ("
                 + value.path("check").asText() + ": " + value.path("reason").asText() + ")."
                 + (verdict == Verdict.VALID ? "" : " " + reason);
     }

@@ -21,6 +21,7 @@ import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.plan.PlanAccounting;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.checker.internal.state.PlayedRound;
 import io.minos.checker.internal.state.StateReach;
 import io.minos.checker.known.Circumstances;
 import io.minos.checker.known.KnownBugs;
@@ -209,6 +210,7 @@ public final class Judge {
         if (excusedCount > 0) facts.put(ExcusingCheck.EXCUSED_COUNT, excusedCount);
         if (!logs.isEmpty() && history.run().has("started")) facts.put(StateReach.FACT, StateReach.fact(history, logs));
         PlayedEpisode.addFacts(history, facts);
+        PlayedRound.describeStorm(history).ifPresent(storm -> facts.put(PlayedRound.FACT, storm));
         PlanAccounting.of(main, results.stream().anyMatch(result -> result.check().equals(RecoveryCheck.NAME)))
                 .ifPresent(account -> account.addTo(facts));
         List<String> failures = harnessFailures(history, results);

@@ -94,7 +94,7 @@ public record BallastWorkload(int keys, int valueBytes, int keysPerRange, Durati
 
     @Override
     public Draw huntDraw() {
-        return new Draw(0.4, dice -> {
+        return new Draw(0.1, dice -> {
             int count = (int) dice.scaled(300, 15_000);
             int most = Math.min(VALUE_BYTES_MAX, DRAWN_BYTES_MAX / count);
             return new BallastWorkload(count, dice.pick(List.of(0, most / 16, most)), keysPerRange, within);

@@ -15,6 +15,7 @@ import io.minos.checker.internal.facts.FinalValues;
 import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.internal.facts.Lists;
 import io.minos.checker.internal.facts.Told;
+import io.minos.checker.internal.state.PlayedRound;
 import io.minos.checker.internal.weak.FinalAgreement;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
@@ -97,6 +98,7 @@ public final class Convergence implements Check {
             entry.getValue().values().forEach(read -> answering.add(read.answeredBy()));
         }
         List<String> lists = new Lists(history, ruling).compare(nodes, healed, catchUpNanos);
+        long calms = agreementsInCalms(history, ruling);
         ruling.fact("nodes", nodes.size());
         ruling.fact("keysCompared", compared.size());
         if (!lists.isEmpty()) ruling.fact("listsCompared", lists);
@@ -107,9 +109,22 @@ public final class Convergence implements Check {
                     + "; requests are routed, so the members' own copies were not compared");
         }
         nodes.removeAll(answering);
-        String unseen = nodes.isEmpty() ? "" : "; not compared, since other nodes answered for them: " + String.join(", ", nodes);
+        String earlier = calms == 0 ? "" : ", and agreed in " + Quantity.of(calms, "calm") + " before";
+        String unseen = nodes.isEmpty() ? earlier : "; not compared, since other nodes answered for them: " + String.join(", ", nodes);
         return ruling.result(answering.size() == 1 ? "there is one member's state, and nothing to compare it with"
                 : answering.size() + " members agree on " + Quantity.of(compared.size(), "key") + unseen);
+    }
+
+    /** A difference in a calm ends the faults, so that the final reads prove it. If they do not, it is no pass. */
+    private static long agreementsInCalms(History history, Ruling ruling) {
+        List<PlayedRound> rounds = PlayedRound.of(history);
+        for (PlayedRound round : rounds) {
+            if (!round.difference().isEmpty() && !ruling.hasAnomalies()) {
+                ruling.suspect(round.difference() + ", " + (round.endedNanos() - round.healedNanos()) / 1_000_000_000
+                        + " s after the faults were healed");
+            }
+        }
+        return rounds.stream().filter(round -> round.comparedKeys() > 0).count();
     }
 
     private static boolean comparesSettledReads(History history) {

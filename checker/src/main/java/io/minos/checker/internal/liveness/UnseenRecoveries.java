@@ -9,6 +9,7 @@ import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.facts.ServiceErrors;
 import io.minos.checker.internal.liveness.FaultFreePeriods.Period;
 import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.checker.internal.state.PlayedRound;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.AnomalyKind;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Judges every period without a fault, and not only the end of the run. An outage that exceeds the bound is a violation
@@ -124,10 +126,11 @@ final class UnseenRecoveries {
 
     /** Returns when Minos stopped waiting for a recovery, and so dropped the rest of its plan. */
     private LongStream abandonedWaitsNanos() {
-        return LongStream.concat(
+        return Stream.of(
+                PlayedRound.ofStorm(history).stream().filter(one -> !one.recovered()).mapToLong(PlayedRound::endedNanos),
                 PlayedEpisode.of(history).stream().filter(one -> !one.recovered()).mapToLong(PlayedEpisode::endedNanos),
                 EventIndex.of(history).neverInjected().stream().filter(fault -> AWAITS_RECOVERY.equals(fault.when()))
-                        .mapToLong(fault -> fault.injectedNanos()));
+                        .mapToLong(fault -> fault.injectedNanos())).flatMapToLong(times -> times);
     }
 
     /** The nodes may also have failed in turns, so that none of them has a long outage. */

@@ -10,6 +10,7 @@ import io.minos.checker.internal.liveness.CatchUpEvidence;
 import io.minos.checker.internal.plan.PlanAccount.Stretch;
 import io.minos.checker.internal.plan.PlanAccount.Tally;
 import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.checker.internal.state.PlayedRound;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,8 @@ public final class PlanAccounting {
             List<PlayedEpisode> played = PlayedEpisode.of(history);
             List<Stretch> stretches = EventIndex.of(history).faults().stream().flatMap(PlanAccounting::stretch).toList();
             var recoveries = new Tally(plan.episodes(), played.stream().filter(PlayedEpisode::recovered).count());
+            List<PlayedRound> storms = PlayedRound.ofStorm(history);
+            recoveries = recoveries.plus(new Tally(storms.size(), storms.stream().filter(PlayedRound::recovered).count()));
             if (!plan.injections().isEmpty()) {
                 recoveries = recoveries.plus(new Tally(1, CatchUpEvidence.everyClientWasServed(history) ? 1 : 0));
             }
