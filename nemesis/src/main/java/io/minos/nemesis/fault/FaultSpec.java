@@ -35,7 +35,7 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
         if (duration.isNegative()) {
             throw new IllegalArgumentException(kind.text() + ": a duration cannot be negative: " + duration);
         }
-        if (trigger.repetition().isPresent() && duration.isZero()) {
+        if (trigger.repetition().isPresent() && duration.isZero() && !(trigger instanceof Trigger.Storm)) {
             throw new IllegalArgumentException(kind.text() + ": one that repeats must end, so it needs a duration");
         }
     }
@@ -55,6 +55,15 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
         Map<String, String> all = new TreeMap<>(parameters);
         all.put(parameter, value);
         return new FaultSpec(kind, target, all, trigger, duration, optional);
+    }
+
+    /** Returns the same fault with another duration. */
+    public FaultSpec lasting(Duration other) {
+        return new FaultSpec(kind, target, parameters, trigger, other, optional);
+    }
+
+    public boolean isOfStorm() {
+        return trigger instanceof Trigger.Storm;
     }
 
     /** Returns the same fault with another target. */

@@ -57,6 +57,7 @@ public final class Nemesis {
     private final Targets targets;
     private final NodeHolds holds;
     private final List<ActiveFault> faults = new CopyOnWriteArrayList<>();
+    private final List<ActiveFault> unhealed = new CopyOnWriteArrayList<>();
     private final MomentSources moments;
     /** The leader that {@link #hasTarget} has found for each thread's next injection. */
     private final Map<Thread, List<String>> leadersToHit = new ConcurrentHashMap<>();
@@ -105,7 +106,7 @@ public final class Nemesis {
         journal = new FaultJournal(recorder);
         holds = new NodeHolds(this.cluster);
         this.random = random;
-        targets = new Targets(cluster, (kind, node) -> unhealed().stream().anyMatch(active -> active.spec().kind() == kind && active.targets().contains(node)), this::allowed);
+        targets = new Targets(cluster, (kind, node) -> unhealed.stream().anyMatch(active -> active.spec().kind() == kind && active.targets().contains(node)), this::allowed);
     }
 
     /** From now on no more nodes than these are under faults at a time: a fault that would take more has no target. */
@@ -114,7 +115,7 @@ public final class Nemesis {
     }
 
     private boolean allowed(Collection<String> nodes) {
-        return Stream.concat(nodes.stream(), unhealed().stream().flatMap(active -> active.targets().stream())).distinct().count() <= nodesMax;
+        return Stream.concat(nodes.stream(), unhealed.stream().flatMap(active -> active.targets().stream())).distinct().count() <= nodesMax;
     }
 
     /** Whether there is somebody now whom it would hit. One that is injected all the same may have no target, and then no effect. */
@@ -133,7 +134,7 @@ public final class Nemesis {
                 && (spec.facts().has(FaultTrait.CRASHES) || spec.stopsAtOnce())
                 && spec.target() instanceof Target.Named named && allowed(named.nodes())
                 && named.nodes().stream().allMatch(node -> cluster.pid(node).isPresent())
-                && unhealed().stream().filter(active -> !Collections.disjoint(active.targets(), named.nodes()))
+                && unhealed.stream().filter(active -> !Collections.disjoint(active.targets(), named.nodes()))
                         .filter(active -> active.spec().kind().definition().breaks(FaultDefinition.Part.PROCESS))
                         .allMatch(active -> active.spec().facts().has(FaultTrait.CRASHES));
     }
@@ -190,7 +191,7 @@ public final class Nemesis {
     private List<String> leadersFor(FaultSpec spec) {
         List<String> found = Objects.requireNonNullElse(leadersToHit.remove(Thread.currentThread()), List.of());
         // Asking the nodes takes longer than the moment of an event lasts, or a brief fault.
-        boolean hurries = spec.trigger().event().isPresent() || Injection.isBrief(spec.duration());
+        boolean hurries = spec.trigger().event().isPresent() || spec.isOfStorm() || Injection.isBrief(spec.duration());
         if (hurries && (!found.isEmpty() || !spec.target().needsLeader())) {
             return found;
         }
@@ -226,6 +227,7 @@ public final class Nemesis {
         }
         active.lock().lock();
         faults.add(active);
+        unhealed.add(active);
         return active;
     }
 
@@ -233,7 +235,8 @@ public final class Nemesis {
     private boolean isProbed(FaultKind kind, List<String> hit) {
         List<String> backends = cluster.nodes().backends();
         Set<Boolean> unprobed = new HashSet<>(hit.stream().map(backends::contains).toList());
-        faults.stream().filter(earlier -> earlier.spec().kind() == kind && earlier.showsMechanism())
+        faults.stream().takeWhile(any -> !unprobed.isEmpty())
+                .filter(earlier -> earlier.spec().kind() == kind && earlier.showsMechanism())
                 .forEach(earlier -> earlier.targets().forEach(node -> unprobed.remove(backends.contains(node))));
         return unprobed.isEmpty();
     }
@@ -256,7 +259,7 @@ public final class Nemesis {
     }
 
     private List<Way> cutByOthers(String id) {
-        return unhealed().stream()
+        return unhealed.stream()
                 .filter(active -> !active.id().equals(id) && !active.targets().isEmpty())
                 .filter(active -> active.spec().kind().definition().uses(Mechanism.BLOCKED_LINKS))
                 .flatMap(active -> active.spec().ways(cluster.names(), active.targets()).stream()).toList();
@@ -264,7 +267,7 @@ public final class Nemesis {
 
     /** Returns whether the fault that is injected next has had company, whenever it is asked while it is in force. */
     private BooleanSupplier overlapOfNext() {
-        boolean earlier = unhealed().stream().anyMatch(active -> !active.targets().isEmpty());
+        boolean earlier = unhealed.stream().anyMatch(active -> !active.targets().isEmpty());
         int later = faults.size() + 1;
         return () -> earlier || faults.stream().skip(later).anyMatch(active -> !active.targets().isEmpty());
     }
@@ -272,8 +275,8 @@ public final class Nemesis {
     /** To be called about every second while a fault is in force: gathers evidence, for instance that the leader changed. */
     public void observe() {
         confirmMasked();
-        List<ActiveFault> lasting = unhealed().stream().filter(active -> !Injection.isBrief(active.spec().duration())).toList();
-        if (lasting.isEmpty() && !unhealed().isEmpty()) return;
+        List<ActiveFault> lasting = unhealed.stream().filter(active -> !Injection.isBrief(active.spec().duration())).toList();
+        if (lasting.isEmpty() && !unhealed.isEmpty()) return;
         List<String> leaders = cluster.leaders();
         for (ActiveFault active : lasting) {
             if (active.lock().tryLock()) { // otherwise another thread is injecting or healing it
@@ -328,7 +331,7 @@ public final class Nemesis {
     }
 
     private void confirmMasked() {
-        for (ActiveFault active : unhealed()) {
+        for (ActiveFault active : unhealed) {
             if (masked.contains(active) && active.lock().tryLock()) {
                 try {
                     if (!active.healed()) {
@@ -365,7 +368,7 @@ public final class Nemesis {
 
     /** Ends a fault whose heal has succeeded, unless another fault keeps Minos from seeing whether it is gone. */
     private void confirm(ActiveFault active, List<Evidence> seen, boolean last) {
-        boolean decides = last || unhealed().stream()
+        boolean decides = last || unhealed.stream()
                 .allMatch(other -> other == active || other.targets().isEmpty() || masked.contains(other));
         List<Evidence> doubts = active.fault().doubtsAboutHeal(decides);
         if (!doubts.isEmpty() && !decides) {
@@ -385,6 +388,7 @@ public final class Nemesis {
         active.add(seen);
         if (over) {
             active.markHealed();
+            unhealed.remove(active);
             journal.healed(active.id(), seen, active.effective());
         } else if (!seen.isEmpty()) {
             journal.active(active.id(), seen);
@@ -397,12 +401,12 @@ public final class Nemesis {
      */
     public void healAll() {
         boolean interrupted = Thread.interrupted();
-        List<ActiveFault> pending = new ArrayList<>(unhealed());
+        List<ActiveFault> pending = new ArrayList<>(unhealed);
         for (int i = pending.size() - 1; i >= 0; i--) {
             heal(pending.get(i));
         }
         for (int attempt = 2; attempt <= LAST_HEAL_ATTEMPTS; attempt++) {
-            for (ActiveFault active : unhealed()) {
+            for (ActiveFault active : unhealed) {
                 heal(active, attempt == LAST_HEAL_ATTEMPTS);
             }
         }
@@ -416,7 +420,7 @@ public final class Nemesis {
      * wait for the threads that inject and heal.
      */
     public void healAtExit() {
-        unhealed().stream().filter(active -> active.fault().outlivesMinos())
+        unhealed.stream().filter(active -> active.fault().outlivesMinos())
                 .forEach(active -> heal(active, active.fault()::healAtExit, true));
     }
 
@@ -425,17 +429,17 @@ public final class Nemesis {
         return List.copyOf(faults);
     }
 
+    public boolean isStormy() {
+        return unhealed.stream().anyMatch(active -> active.spec().isOfStorm());
+    }
+
     /** Returns whether a fault is in force that may keep a running node from reaching a majority. */
     public boolean maySeparateNodes() {
         // A node that reaches its I/O point is frozen until this thread, which may be healing another fault, kills it.
-        boolean mayBeFrozen = unhealed().size() > 1
-                && unhealed().stream().anyMatch(active -> active.spec().kind().definition().has(FaultTrait.CONDITIONAL));
-        return mayBeFrozen || unhealed().stream().map(active -> active.spec().kind())
-                .anyMatch(kind -> kind.needsPacketFilter() || kind.definition().freezesProcess());
-    }
-
-    private List<ActiveFault> unhealed() {
-        return faults.stream().filter(active -> !active.healed()).toList();
+        boolean mayBeFrozen = unhealed.size() > 1
+                && unhealed.stream().anyMatch(active -> active.spec().kind().definition().has(FaultTrait.CONDITIONAL));
+        return mayBeFrozen || unhealed.stream().map(ActiveFault::spec).anyMatch(spec ->
+                spec.kind().needsPacketFilter() || spec.kind().definition().freezesProcess());
     }
 
     private interface Step {

@@ -98,6 +98,28 @@ public sealed interface Trigger {
         }
     }
 
+    /**
+     * Whenever a storm draws it. The fault's duration is the longest that is drawn; zero leaves that to the plan.
+     *
+     * @param weight how often it is drawn, against the storm's other faults
+     * @param shortest length that is drawn
+     * @param rate how many faults the whole storm injects in a second, if the store keeps up
+     * @param round how long the storm lasts between two calms
+     * @param calm the length of the long calms
+     */
+    record Storm(int weight, Duration shortest, double rate, Duration round, Duration calm) implements Trigger {
+        public Storm {
+            if (weight < 1 || !(rate > 0) || shortest.toNanos() <= 0 || round.toNanos() <= 0 || calm.isNegative()) {
+                throw new IllegalArgumentException("a storm's weights, rate and times must be positive");
+            }
+        }
+
+        @Override
+        public Optional<Every> repetition() {
+            return Optional.of(new Every(Duration.ZERO, round, true));
+        }
+    }
+
     /** Once so many operations were invoked. */
     record Operations(long count) implements Trigger {
         public Operations {

@@ -1,8 +1,11 @@
 package io.minos.nemesis.internal;
 
+import io.minos.nemesis.internal.threads.Daemons;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Does several things, each whatever happens to the others, and fails in the end with the first failure. */
@@ -24,6 +27,16 @@ public final class Attempts {
         attempts.finish();
     }
 
+    /** Does the same on all items side by side. Each step must have a deadline of its own. */
+    public static <T> void together(Collection<T> items, StepOn<T> step) throws IOException {
+        Attempts attempts = new Attempts();
+        Executor threads = items.size() < 2 ? Runnable::run : task -> Daemons.start("nemesis-together", task);
+        List.copyOf(items).stream()
+                .map(item -> CompletableFuture.runAsync(() -> attempts.attempt(() -> step.run(item)), threads))
+                .toList().forEach(CompletableFuture::join);
+        attempts.finish();
+    }
+
     public boolean attempt(Step step) {
         try {
             step.run();
@@ -36,7 +49,7 @@ public final class Attempts {
         return false;
     }
 
-    private void note(IOException e) {
+    private synchronized void note(IOException e) {
         if (first == null) {
             first = e;
         } else {

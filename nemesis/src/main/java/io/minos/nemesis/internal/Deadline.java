@@ -11,11 +11,11 @@ public final class Deadline {
 
     private Deadline() {}
 
-    /** Looks every 10 ms; false when the deadline is over, or the thread was interrupted, and it still is not so. */
+    /** Looks at least every 10 ms; false when the deadline is over, or the thread was interrupted, and it still is not so. */
     public static boolean await(Duration deadline, BooleanSupplier condition) {
         long endNanos = System.nanoTime() + deadline.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - endNanos > 0 || !pause(LOOK_MILLIS)) {
+        for (long millis = 1; !condition.getAsBoolean(); millis = Math.min(LOOK_MILLIS, 2 * millis)) {
+            if (System.nanoTime() - endNanos > 0 || !pause(millis)) {
                 return condition.getAsBoolean();
             }
         }

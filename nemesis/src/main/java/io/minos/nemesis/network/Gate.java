@@ -32,6 +32,7 @@ final class Gate {
     private static final Logger log = LoggerFactory.getLogger(Gate.class);
     /** Most who are not found are nodes that gave up waiting, and their next call must not wait for this. */
     private static final long LOOK_EVERY_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long SAMPLE_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final EventLoop loop;
     private final String node;
@@ -45,6 +46,8 @@ final class Gate {
     private final AtomicLong dropped = new AtomicLong();
     private boolean refusing;
     private volatile boolean strangerTold;
+    private volatile boolean hasRun;
+    private volatile long sampledNanos = System.nanoTime();
     private volatile long lookAgainNanos = System.nanoTime();
 
     /**
@@ -100,7 +103,24 @@ final class Gate {
         }
     }
 
+    /** Peers may dial a dead node for each message. A few of those connections suffice as evidence for a fault. */
+    private boolean isFutile() {
+        boolean runs = pids.running().containsKey(node);
+        if (runs) hasRun = true;
+        if (runs || !hasRun) return false;
+        boolean isSample = System.nanoTime() - sampledNanos > SAMPLE_EVERY_NANOS;
+        if (isSample) sampledNanos = System.nanoTime();
+        return !isSample;
+    }
+
     private void find(Wire wire) {
+        if (isFutile()) {
+            loop.run(() -> {
+                wire.resetOnClose();
+                wire.close();
+            });
+            return;
+        }
         Optional<String> dialer = dialer(wire);
         if (dialer.isEmpty() && !strangerTold && System.nanoTime() - lookAgainNanos >= 0) {
             lookAgainNanos = System.nanoTime() + LOOK_EVERY_NANOS;

@@ -1,7 +1,6 @@
 package io.minos.nemesis.process;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -11,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -103,14 +104,17 @@ public record InetSocket(InetSocketAddress local, InetSocketAddress remote, long
 
     /** Returns the inodes of the sockets that a process of this machine holds; none if it has ended or is not ours. */
     public static Set<Long> heldBy(long pid) {
-        try (Stream<Path> files = Files.list(Path.of("/proc/" + pid + "/fd"))) {
-            return inodes(files.map(InetSocket::target).collect(Collectors.joining("\n")));
-        } catch (IOException | UncheckedIOException e) {
-            return Set.of();
-        }
+        return inodes(descriptors(pid).map(InetSocket::target).collect(Collectors.joining("\n")));
     }
 
-    private static String target(Path file) {
+    /** Returns the links of a process's open files, the highest descriptor first. */
+    static Stream<Path> descriptors(long pid) {
+        Path directory = Path.of("/proc/" + pid + "/fd");
+        String[] names = Objects.requireNonNullElse(directory.toFile().list(), new String[0]);
+        return IntStream.rangeClosed(1, names.length).mapToObj(back -> directory.resolve(names[names.length - back]));
+    }
+
+    static String target(Path file) {
         try {
             return Files.readSymbolicLink(file).toString();
         } catch (IOException closedMeanwhile) {

@@ -59,7 +59,10 @@ public enum Signal {
 
     /** The shell's own kill is used, because a machine without procps has no other. */
     private void kill(String script, List<Long> pids) throws IOException {
-        Commands.run(List.of("sh", "-c", script, "sh", name(),
-                pids.stream().map(String::valueOf).collect(Collectors.joining(" "))));
+        String all = pids.stream().map(String::valueOf).collect(Collectors.joining(" "));
+        // The shell repeats the signal if a process did not get it, and a second TERM may mean more than the first.
+        if (this == TERM || SystemCalls.call("kill " + name() + " " + all) != pids.size()) {
+            Commands.run(List.of("sh", "-c", script, "sh", name(), all));
+        }
     }
 }

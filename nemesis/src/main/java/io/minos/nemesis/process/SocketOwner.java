@@ -6,6 +6,8 @@ import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -35,10 +37,15 @@ public final class SocketOwner {
         if (inode.isEmpty()) {
             return Optional.empty();
         }
-        for (Map.Entry<String, Long> candidate : candidates.entrySet()) {
-            long pid = candidate.getValue();
-            if (holds(FOUND.getOrDefault(pid, pid), inode.getAsLong())) {
-                return Optional.of(candidate.getKey());
+        // A new socket gets the lowest free descriptor, which is mostly near the highest one.
+        Map<String, Iterator<Path>> unread = new HashMap<>();
+        candidates.forEach((name, pid) -> unread.put(name, InetSocket.descriptors(FOUND.getOrDefault(pid, pid)).iterator()));
+        String socket = "socket:[" + inode.getAsLong() + "]";
+        while (unread.values().stream().anyMatch(Iterator::hasNext)) {
+            for (Map.Entry<String, Iterator<Path>> candidate : unread.entrySet()) {
+                if (candidate.getValue().hasNext() && InetSocket.target(candidate.getValue().next()).equals(socket)) {
+                    return Optional.of(candidate.getKey());
+                }
             }
         }
         return ofTrees(inode.getAsLong(), candidates);
@@ -69,6 +76,8 @@ public final class SocketOwner {
 
     /** A program with dual-stack sockets, as Java's are, has its IPv4 connections in the table of IPv6. */
     private static OptionalLong inode(InetSocketAddress dialer, InetSocketAddress accepted) throws IOException {
+        long single = SystemCalls.inode(dialer, accepted);
+        if (single >= 0) return single == 0 ? OptionalLong.empty() : OptionalLong.of(single);
         if (dialer.getAddress() instanceof Inet4Address) {
             OptionalLong inode = inode("/proc/net/tcp", dialer, accepted);
             if (inode.isPresent()) {

@@ -44,6 +44,16 @@ final class SocketOwnerTest {
     }
 
     @Test
+    void the_kernel_names_a_single_socket_without_its_table() throws Exception {
+        try (TcpServer server = TcpServer.echo(); SocketChannel socket = SocketChannel.open(server.address())) {
+            var local = (InetSocketAddress) socket.getLocalAddress();
+
+            assertThat(InetSocket.heldBy(SELF)).contains(SystemCalls.inode(local, server.address()));
+            assertThat(SystemCalls.inode(local, new InetSocketAddress(local.getAddress(), 1))).isEqualTo(-1);
+        }
+    }
+
+    @Test
     void finds_sockets_of_ipv4_programs_too() throws Exception {
         try (TcpServer server = TcpServer.echo(); SocketChannel socket = SocketChannel.open(StandardProtocolFamily.INET)) {
             socket.connect(server.address());

@@ -80,7 +80,8 @@ public final class PowerCut implements Fault {
         disks = it.disks();
         cluster = it.cluster();
         targets = nodes.size() < 2 ? nodes : leaderLast(nodes, it.cluster().leader());
-        kill = new Kill(it.cluster(), targets);
+        kill = new Kill(it, targets);
+        kill.startLast(targets.stream().reduce((earlier, later) -> later));
     }
 
     /** Root can do without the recorder, and then gets the one state that ext4 leaves. */

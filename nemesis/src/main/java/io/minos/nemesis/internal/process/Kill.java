@@ -23,14 +23,18 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** SIGKILL, and a start on the same data to heal. */
 public final class Kill implements Fault {
-    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, Kill::new)
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new Kill(it, it.targets()))
             .needs(Capability.PROCESSES)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CRASHES)
             .drawn(Role.OUTAGE.of(8, LEADER, LEADER, FOLLOWER, RANDOM, ALL, ALL))
@@ -48,9 +52,10 @@ public final class Kill implements Fault {
     private final Set<String> killed = new LinkedHashSet<>();
     /** Whether an earlier fault has shown that a killed node is silent. */
     private boolean probed;
+    private Optional<String> last = Optional.empty();
 
-    private Kill(Injection it) {
-        this(it.cluster(), it.targets());
+    public Kill(Injection it, List<String> targets) {
+        this(it.cluster(), targets);
         probed = it.probed();
     }
 
@@ -109,14 +114,22 @@ public final class Kill implements Fault {
 
     /** @param damaged whether the nodes' files were changed, so that they may never answer */
     public void restart(boolean damaged, Consumer<Evidence> seen) throws IOException {
+        Map<String, Evidence> started = new ConcurrentHashMap<>();
         Attempts attempts = new Attempts();
-        for (String node : List.copyOf(killed)) {
-            network.ifPresent(proxies -> attempts.attempt(() -> acceptClients(proxies, node)));
-            if (attempts.attempt(() -> seen.accept(start(node, damaged)))) {
-                killed.remove(node);
-            }
-        }
+        killed.forEach(node -> network.ifPresent(proxies -> attempts.attempt(() -> acceptClients(proxies, node))));
+        // Nodes start together, but after the backends that they may need.
+        killed.stream().collect(Collectors.groupingBy(node -> (cluster.nodes().backends().contains(node) ? 0 : 2)
+                        + (last.equals(Optional.of(node)) ? 1 : 0), TreeMap::new, Collectors.toList())).values()
+                .forEach(wave -> attempts.attempt(() ->
+                        Attempts.together(wave, node -> started.put(node, start(node, damaged)))));
+        killed.stream().filter(started::containsKey).map(started::get).forEach(seen);
+        killed.removeAll(started.keySet());
         attempts.finish();
+    }
+
+    /** Has this node start after the others. */
+    public void startLast(Optional<String> node) {
+        last = node;
     }
 
     /** Another process may hold the port for a moment. */

@@ -11,8 +11,10 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Measures the processor time of this JVM and of all that it starts, by role. A role is sampled, so the last moments of
@@ -31,6 +33,7 @@ public final class ProcessorMeter implements AutoCloseable {
     private static final int OF_ENDED_CHILDREN = 13;
     /** By process or thread. */
     private static final Map<Object, Role> ROLES = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Set<ProcessorMeter> OPEN = ConcurrentHashMap.newKeySet();
 
     private final Map<Object, Long> sampledNanos = new WeakHashMap<>();
     private final Map<Role, Long> nanos = new EnumMap<>(Role.class);
@@ -40,6 +43,7 @@ public final class ProcessorMeter implements AutoCloseable {
 
     public ProcessorMeter() {
         take();
+        OPEN.add(this);
         sampler = Daemons.start("processor-meter", () -> Waits.unlessInterrupted(() -> {
             for (long samples = 0; ; samples++) {
                 Thread.sleep(SAMPLE_MILLIS);
@@ -51,6 +55,11 @@ public final class ProcessorMeter implements AutoCloseable {
     /** Counts a process and its descendants for this role. */
     public static void assign(Process process, Role role) {
         ROLES.put(process, role);
+    }
+
+    /** Returns the processor time of this JVM and of all that it has started. */
+    public static long totalNanos() {
+        return treeNanos(ProcessHandle.current().pid(), true);
     }
 
     public static void assignToProxies(Thread thread) {
@@ -75,16 +84,24 @@ public final class ProcessorMeter implements AutoCloseable {
         return seconds;
     }
 
-    private synchronized void sample(boolean allThreads) {
+    private void sample(boolean allThreads) {
         Map<Object, Role> roles = new HashMap<>();
         ROLES.forEach(roles::put);
-        roles.forEach((user, role) -> {
-            long now = user instanceof Process process
-                    ? (process.isAlive() ? treeNanos(process.pid(), allThreads) : 0)
-                    : ManagementFactory.getThreadMXBean().getThreadCpuTime(((Thread) user).getId());
+        roles.forEach((user, role) -> sample(user, role, allThreads));
+    }
+
+    /** Counts the last moments of a node that is about to be killed. In a storm they are much of its life. */
+    public static void sampleNode(Process node) {
+        OPEN.forEach(meter -> meter.sample(node, Role.NODES, false));
+    }
+
+    private void sample(Object user, Role role, boolean allThreads) {
+        long now = user instanceof Process process ? (process.isAlive() ? treeNanos(process.pid(), allThreads) : 0)
+                : ManagementFactory.getThreadMXBean().getThreadCpuTime(((Thread) user).getId());
+        synchronized (this) {
             nanos.merge(role, Math.max(0, now - sampledNanos.getOrDefault(user, 0L)), Long::sum);
             sampledNanos.merge(user, Math.max(0, now), Math::max);
-        });
+        }
     }
 
     /** Walking down costs less than {@link ProcessHandle#descendants}, which reads every process of the machine. */
@@ -116,6 +133,7 @@ public final class ProcessorMeter implements AutoCloseable {
 
     @Override
     public void close() {
+        OPEN.remove(this);
         sampler.interrupt();
     }
 }

@@ -41,8 +41,15 @@ public final class LogWatch {
     }
 
     /** Passes over all that has been logged so far. */
-    void skipToEnd() {
+    private void skipToEnd() {
         bytesRead = log.map(file -> file.toFile().length()).orElse(0L);
+    }
+
+    /** As {@link #look}, but finds each sign once. Lines that were logged meanwhile would seem newer than they are. */
+    public Optional<String> take() {
+        Optional<String> found = look();
+        if (found.isPresent()) skipToEnd();
+        return found;
     }
 
     /** Returns the sign with the text around it, if a line has it that was logged since the last call. */

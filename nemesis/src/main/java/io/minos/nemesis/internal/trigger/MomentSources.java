@@ -145,10 +145,8 @@ public final class MomentSources {
         cluster.names().forEach(node -> logs.put(node, new LogWatch(cluster, node, pattern)));
         Daemons.start("log-moment", () -> {
             while (!sensor.isClosed() && Deadline.pause(LOG_POLL_MILLIS)) {
-                logs.forEach((node, log) -> log.look().ifPresent(line -> {
-                    log.skipToEnd(); // lines that were logged meanwhile would be reported as newer than they are
-                    sensor.report(node, node + " logged: " + line, () -> true, () -> "");
-                }));
+                logs.forEach((node, log) -> log.take()
+                        .ifPresent(line -> sensor.report(node, node + " logged: " + line, () -> true, () -> "")));
             }
         });
     }

@@ -3,15 +3,22 @@
 # somebody does not die within some five seconds. A process that sudo started has lost the mark, and is still in the
 # group.
 trap '' HUP INT TERM PIPE
-marked() { grep -lsF "$1" /proc/[0-9]*/environ | tr -dc '0-9\n'; }
+find_marked() {
+  left=
+  # shellcheck disable=SC2013 # These paths have no spaces, and a pipe would cost another process.
+  for file in $(exec grep -lsF "$1" /proc/[0-9]*/environ); do file=${file#/proc/}; left="$left ${file%/*}"; done
+}
 read -r root || root=
 read -r _
-for pid in $(marked "$1"); do read -r name <"/proc/$pid/comm" && echo "$name (pid $pid)"; done 2>/dev/null
-[ -z "$root" ] || kill -s KILL -- "-$root" 2>/dev/null
+find_marked "$1"
+for pid in $left; do read -r name <"/proc/$pid/comm" && echo "$name (pid $pid)"; done 2>/dev/null
+# A process that was left in the group may have started another meanwhile.
+if [ -n "$root" ] && kill -s KILL -- "-$root" 2>/dev/null; then find_marked "$1"; fi
 tries=0
-while left=$(marked "$1"); [ -n "$left" ]; do
+while [ -n "$left" ]; do
   [ $tries -lt 250 ] || exit 1
   # shellcheck disable=SC2086 # It is a list.
   kill -s KILL $left 2>/dev/null
   tries=$((tries + 1)); sleep 0.02 2>/dev/null || sleep 1
+  find_marked "$1"
 done
