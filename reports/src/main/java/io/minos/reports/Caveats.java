@@ -5,6 +5,7 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.evidence.ShapeEvidence;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.plan.PlanAccount;
+import io.minos.checker.internal.state.PlayedRound;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.SegmentedJudgement;
 import io.minos.checker.verdict.CheckResult;
@@ -46,6 +47,8 @@ public final class Caveats {
         List<Caveat> caveats = new ArrayList<>();
         Optional.ofNullable(judgement.run().get(Judge.FAIL_FAST))
                 .ifPresent(sentence -> caveats.add(new Caveat("fail-fast", String.valueOf(sentence))));
+        Optional.ofNullable(judgement.run().get(PlayedRound.FACT))
+                .ifPresent(storm -> caveats.add(new Caveat("storm", "The storm had " + RunFacts.text(storm) + ".")));
         Optional.ofNullable(judgement.run().get(BYPASS)).ifPresent(traffic -> caveats.add(new Caveat("network",
                 "Minos started the nodes again in network namespaces, because they bypassed the proxies: "
                         + RunFacts.text(traffic) + ".")));

@@ -4,10 +4,13 @@ import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** The faults of a run: each with its evidence while they are few, else counted, and each folded away. */
-record FaultsSection(Markup page, List<FaultRecord> faults, boolean isForeign) {
+record FaultsSection(Markup page, List<FaultRecord> faults, Set<FaultRecord> notable, boolean isForeign) {
+    private static final int LISTED_MAX = 100;
+
     void write() {
         if (faults.isEmpty()) {
             page.leaf("p", isForeign ? "Minos knows of none in this history, which another program recorded."
@@ -20,9 +23,13 @@ record FaultsSection(Markup page, List<FaultRecord> faults, boolean isForeign) {
             return;
         }
         groupTable(groups);
-        if (faults.stream().anyMatch(fault -> !fault.effective())) {
-            page.leaf("h3", "Those without evidence, or never injected");
-            faultTable(fault -> !fault.effective());
+        if (!notable.isEmpty()) {
+            page.leaf("h3", Summary.notableHeading(notable));
+            faultTable(notable::contains);
+        }
+        if (faults.size() > LISTED_MAX) {
+            page.leaf("p", "The timeline and " + Reports.RESULT + " have every fault.", "class", "muted");
+            return;
         }
         page.open("details").leaf("summary", "All " + Units.count(faults.size(), "fault") + ", one by one");
         faultTable(fault -> true);

@@ -73,7 +73,8 @@ final class HtmlReport {
         if (!PlayedEpisode.in(judgement.run()).isEmpty()) {
             sections.add(new Section("Episodes", new EpisodesSection(page, judgement)::write));
         }
-        sections.add(new Section("Faults", new FaultsSection(page, judgement.faults(), report.facts().isForeign())::write));
+        sections.add(new Section("Faults", new FaultsSection(page, judgement.faults(), FaultGroups.notable(judgement),
+                report.facts().isForeign())::write));
         if (!judgement.coverage().isEmpty()) {
             sections.add(new Section("Coverage", new CoverageSection(page, judgement.coverage())::write));
         }

@@ -1,5 +1,6 @@
 package io.minos.reports;
 
+import io.minos.checker.internal.state.PlayedRound;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Hypothesis;
@@ -47,7 +48,9 @@ public final class JunitXml {
                         .map(each -> each.verdict() == Verdict.INVALID && verdict != Verdict.INVALID ? accepted(each) : each),
                 judgement.checks().stream().map(check -> triage.baseline().given() && triage.knows(check)
                         ? accepted(check(check, triage)) : check(check, triage)),
-                judgement.faults().stream().filter(fault -> !fault.missed()).map(JunitXml::fault)).flatMap(each -> each).toList();
+                // The check of the faults stands for the hundreds that a storm has.
+                judgement.faults().stream().filter(fault -> !fault.missed()
+                        && !(fault.effective() && judgement.run().containsKey(PlayedRound.FACT))).map(JunitXml::fault)).flatMap(each -> each).toList();
         List<Case> cases = Stream.concat(shown.stream(), unshown(judgement, verdict, shown).stream()).toList();
         return of(suite, Baseline.NONE.recordIn(judgement).run(), cases, judgement.skipped());
     }

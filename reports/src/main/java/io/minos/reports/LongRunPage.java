@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongFunction;
 
 /** The {@code report.html} of a long run. Counterexamples are drawn in the reports of its segments, to which it links. */
@@ -41,7 +42,7 @@ final class LongRunPage {
         sections.put("Segments", this::segments);
         sections.put("Over time", this::overTime);
         sections.put("Checks", new ChecksSection(page, judgement)::write);
-        sections.put("Faults", new FaultsSection(page, judgement.faults(), false)::writeCounts);
+        sections.put("Faults", new FaultsSection(page, judgement.faults(), Set.of(), false)::writeCounts);
         sections.put("Availability", new AvailabilitySection(page, judgement)::distributions);
         if (!judgement.coverage().isEmpty()) {
             sections.put("Coverage", new CoverageSection(page, judgement.coverage())::write);

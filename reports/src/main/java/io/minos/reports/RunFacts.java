@@ -11,6 +11,7 @@ import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.checker.internal.state.PlayedRound;
 import io.minos.checker.internal.state.StateReach;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.interop.Recording;
@@ -44,7 +45,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
     private static final Set<String> BY_THEMSELVES = Set.of(COMMAND, Judge.HYPOTHESIS, Caveats.PLAN, Caveats.IMPOSED_SETTINGS,
             HistoryReader.CUT_OFF_LINE, PlannedWorkloads.PREFIXES, PlannedWorkloads.WORKLOADS,
             NodeLogs.ROUTINE_TRACES, RunHeader.REMOTE, Judgement.HARNESS_FAILURES, EmptiedNodes.JOIN,
-            RunHeader.CRASH_STATE, RunHeader.CRASH_POINT, StateReach.FACT, PlayedEpisode.FACT, PlanAccount.FACT,
+            RunHeader.CRASH_STATE, RunHeader.CRASH_POINT, StateReach.FACT, PlayedEpisode.FACT, PlayedRound.FACT, PlanAccount.FACT,
             RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, Judge.FAIL_FAST, SegmentedJudgement.GROWTH,
             ExcusingCheck.EXCUSED_COUNT, "targetBuild", "finalTargetBuild",
             Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS, Baseline.FACT, "skipReasons");

@@ -16,6 +16,7 @@ import io.minos.reports.plot.Units;
 import io.minos.reports.text.AnomalyText;
 import io.minos.reports.text.PreludeText;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -167,19 +168,26 @@ public final class Summary {
             return;
         }
         FaultGroups groups = FaultGroups.of(judgement.faults());
+        Set<FaultRecord> notable = FaultGroups.notable(judgement);
         if (groups.worthwhile()) {
             row("Fault", "Target", "Injected", "Took effect");
             row("---", "---", "--:", "--:");
             groups.groups().forEach(group ->
                     row(escaped(group.kind()), escaped(group.target()), Units.count(group.injected()), Units.count(group.effective())));
-            if (judgement.faults().stream().allMatch(FaultRecord::effective)) {
+            if (notable.isEmpty()) {
                 return;
             }
             line("");
-            line("Those without evidence, or never injected:");
+            line(notableHeading(notable) + ":");
             line("");
         }
-        eachFault(fault -> !groups.worthwhile() || !fault.effective());
+        eachFault(fault -> !groups.worthwhile() || notable.contains(fault));
+    }
+
+    static String notableHeading(Set<FaultRecord> notable) {
+        return notable.stream().noneMatch(FaultRecord::effective) ? "Those without evidence, or never injected"
+                : "The last before the violation"
+                        + (notable.stream().allMatch(FaultRecord::effective) ? "" : ", and those without evidence");
     }
 
     private void eachFault(Predicate<FaultRecord> shown) {

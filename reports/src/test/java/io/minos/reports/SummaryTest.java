@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,15 @@ class SummaryTest {
         assertThat(page).contains("Those without evidence", "All 60 faults, one by one", "evidence-8");
         assertThat(page.indexOf("evidence-8")).as("folded away").isGreaterThan(page.indexOf("<details>"));
         assertThat(page.indexOf("evidence-7")).as("in sight").isLessThan(page.indexOf("<details>"));
+    }
+
+    @Test
+    void a_thousand_faults_on_many_targets_are_counted_by_kind() {
+        List<FaultRecord> faults = IntStream.range(0, 1_000).mapToObj(i -> new FaultRecord("f" + i,
+                i % 2 == 0 ? "kill" : "pause", List.of("n" + i % 9), Map.of(), i, i + 1L, i > 0, List.of())).toList();
+
+        assertThat(FaultGroups.of(faults).groups()).containsExactly(new FaultGroups.Group("kill", "any", 500, 499),
+                new FaultGroups.Group("pause", "any", 500, 500));
     }
 
     @Test

@@ -153,7 +153,7 @@ public final class OverviewPlot {
     }
 
     private void faults(Rows rows, MarkRow row) {
-        head(row, rows.faults(), "Faults", "none injected", "fault", "each is in the table above");
+        head(row, rows.faults(), "Faults", "none injected", "fault", "each is in the timeline");
         for (int i = 0; i < row.marks().size(); i++) {
             MarkRow.Placed at = row.marks().get(i);
             FaultRecord fault = injected.get(i);

@@ -126,7 +126,7 @@ public final class RunFindings {
             return Optional.of(judgement.reason());
         }
         if (judgement.verdict() == Verdict.INVALID && judgement.run().containsKey(Judge.FAIL_FAST)) {
-            return Optional.of("--fail-fast ends the load at a violation, also at one that is accepted");
+            return Optional.of("a storm without a baseline or --fail-fast ends the load at a violation, also at one that is accepted");
         }
         long checked = judgement.checks().stream().map(check -> check.facts().get(SegmentEnd.SEGMENTS))
                 .mapToLong(count -> count instanceof Number number ? number.longValue() : 0).max().orElse(0);
