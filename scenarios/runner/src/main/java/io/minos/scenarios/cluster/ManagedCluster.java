@@ -239,6 +239,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     public Nemesis nemesis(Recorder recorder, RandomGenerator random) {
         Nemesis nemesis = new Nemesis(capabilities, recorder, random);
         processes.mayBeIsolatedWhile(nemesis::maySeparateNodes);
+        processes.stormyWhile(nemesis::isStormy);
         return nemesis;
     }
 

@@ -33,6 +33,8 @@ final class NodeLifecycle implements Processes {
 
     private static final Duration READY_WITHIN = Duration.ofSeconds(90);
     private static final Duration READY_UNDER_FAULT_WITHIN = Duration.ofSeconds(5);
+    /** A storm goes on beside a node that takes so many times its usual start, and the calm waits for the node. */
+    private static final int STARTS_AWAITED_IN_STORM = 3;
     /** A wiped member waits forever for peers that have been replaced since it first started. */
     private static final Duration DAMAGED_READY_WITHIN = Duration.ofSeconds(15);
     private static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(3);
@@ -50,6 +52,9 @@ final class NodeLifecycle implements Processes {
     private volatile @Nullable Recorder recorder;
     private volatile Consumer<String> delays = cause -> {};
     private volatile BooleanSupplier mayBeIsolated = () -> false;
+    private volatile BooleanSupplier isStormy = () -> false;
+    /** How long each node usually takes to answer after its start. */
+    private final Map<String, Long> startsNanos = new ConcurrentHashMap<>();
 
     NodeLifecycle(Roster roster, StoreNodes store, Placement placement, BuildObserver build) {
         this.roster = roster;
@@ -73,6 +78,7 @@ final class NodeLifecycle implements Processes {
             long deadline = System.nanoTime() + READY_WITHIN.toNanos();
             for (Member member : tier) {
                 awaitAnswer(member, started, deadline, new FirstStart());
+                startsNanos.put(member.name(), System.nanoTime() - deadline + READY_WITHIN.toNanos());
                 record(member.name(), "ready", store.reason(member.name()));
             }
         }
@@ -152,6 +158,10 @@ final class NodeLifecycle implements Processes {
     /** Sets the query for whether a fault in force may keep a running node from a majority. */
     void mayBeIsolatedWhile(BooleanSupplier faultInForce) {
         mayBeIsolated = faultInForce;
+    }
+
+    void stormyWhile(BooleanSupplier storm) {
+        isStormy = storm;
     }
 
     void launch(Member member) throws IOException {
@@ -253,11 +263,14 @@ final class NodeLifecycle implements Processes {
         // etcd answers only after it has reached a majority, and the fault that prevents it is healed by this thread.
         // A fault that waits for an event may also begin meanwhile.
         long startNanos = System.nanoTime();
-        BooleanSupplier givenUp = () -> (mayBeIsolated.getAsBoolean() || !roster.quorumRuns())
-                && System.nanoTime() - startNanos > READY_UNDER_FAULT_WITHIN.toNanos();
+        long patienceNanos = Math.min(READY_UNDER_FAULT_WITHIN.toNanos(), !isStormy.getAsBoolean() ? Long.MAX_VALUE
+                : STARTS_AWAITED_IN_STORM * startsNanos.getOrDefault(node, READY_UNDER_FAULT_WITHIN.toNanos()));
+        BooleanSupplier givenUp = () -> (isStormy.getAsBoolean() || mayBeIsolated.getAsBoolean() || !roster.quorumRuns())
+                && System.nanoTime() - startNanos > patienceNanos;
         awaitAnswer(member, List.of(member), startNanos + within.toNanos(),
                 one -> givenUp.getAsBoolean() || store.answers(one, ANSWER_WITHIN));
         if (!givenUp.getAsBoolean()) {
+            startsNanos.merge(node, System.nanoTime() - startNanos, (usual, last) -> (3 * usual + last) / 4);
             record(node, "ready", "");
             build.lookAt(node);
         }

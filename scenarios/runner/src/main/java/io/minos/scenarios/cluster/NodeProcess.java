@@ -225,6 +225,7 @@ class NodeProcess {
             throw new IOException(node + " does not run");
         }
         endWanted = true;
+        ProcessorMeter.sampleNode(process.root());
         return process;
     }
 

@@ -14,7 +14,6 @@ import io.minos.checker.internal.profile.StateCause.Approach;
 import io.minos.checker.internal.state.GeneralState;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Moment;
-import io.minos.scenarios.store.internal.ProgramProfile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +42,7 @@ record DrawnState(String name, Approach by, int writes, long bytes) {
             case CARRYING_QUORUM -> setup.dataNodes().size() == 3 && setup.canDepose();
             default -> true;
         }).forEach(state -> causes.put(state.text(), state.cause()));
-        setup.subject().program().ifPresent(store -> ProgramProfile.of(store.profile()).whole().states(store.name())
-                .forEach((name, sign) -> sign.cause().ifPresent(cause -> causes.put(name, cause))));
+        causes.putAll(setup.subject().causes());
         List<DrawnState> states = new ArrayList<>();
         causes.forEach((name, cause) -> cause.writesWith(setup.subject().scenario().cluster().flags()).stream()
                 .filter(writes -> writes <= WRITES_MAX && isPossible(cause, setup)).forEach(writes ->

@@ -33,8 +33,6 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
     private static final int EXCLUSIVE_FAULTS = 4;
     private static final int LASTING_MAX = 2;
     private static final int MANY_WRITES = 500;
-    /** Most episodes restart a node, so a store that starts this slowly gets fewer of them in a run. */
-    private static final long SLOW_START_MILLIS = 1_000;
     private static final int FEW_STATES = 4;
     private static final int CRASH_COPIES = 3;
 
@@ -43,7 +41,7 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
         // A change of members restricts a run's workloads and versions, so only one theme has it.
         List<DrawnState> usual = states.stream().filter(state -> state.by() != Approach.MEMBER_CHANGE).toList();
         Stream<DrawnState> serving = Stream.of(DrawnState.SERVING);
-        int turns = usual.size() <= FEW_STATES ? 4 : setup.subject().startMillis() < SLOW_START_MILLIS ? 2 : 1;
+        int turns = usual.size() <= FEW_STATES ? 4 : 1;
         return switch (profile) {
             case RECOVERY -> pairs(usual.stream().filter(state -> !state.isAboutLeadership()), turns, 1);
             case ELECTIONS -> pairs(Stream.concat(serving, usual.stream()
@@ -52,7 +50,7 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
             case IO_POINTS -> ioPoints();
             case OPERATIONS -> exclusive(pairs(states.stream().filter(state -> !usual.contains(state)), 3, 1));
             case FILE -> setup.ownEpisodes();
-            case SWEEP, LEAKS -> List.of();
+            case STORM, SWEEP, LEAKS -> List.of();
         };
     }
 

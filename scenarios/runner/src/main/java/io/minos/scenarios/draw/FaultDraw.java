@@ -11,6 +11,7 @@ import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.internal.EpisodeStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,8 @@ record FaultDraw(List<Episode> episodes, List<FaultSpec> faults, Duration load, 
     /** A node that stays degraded after a heal stands out from the others only in a quiet period this long. */
     private static final long QUIET_MILLIS = 6_500;
     private static final int OWN_FAULTS = 3;
+    private static final int EPISODES_PER_CALM = 8;
+    private static final Duration CALM = Duration.ofSeconds(4);
 
     private interface Script {
         void write(FaultTimetable faults, Dice dice, Setup setup);
@@ -47,7 +50,9 @@ record FaultDraw(List<Episode> episodes, List<FaultSpec> faults, Duration load, 
      * @param threats the kinds that the run's workloads are to meet
      */
     static FaultDraw of(RunProfile profile, long run, Setup setup, List<FaultKind> threats) {
-        if (profile == RunProfile.LEAKS) {
+        if (profile == RunProfile.STORM) {
+            return StormDraw.of(Dice.of(run, "storm"), setup, threats);
+        } else if (profile == RunProfile.LEAKS) {
             FaultTimetable round = Script.draw(TimedFaults::failedRequests, run, "failed-requests", setup);
             return new FaultDraw(List.of(), placed(round, FIRST_MILLIS, false, false, setup),
                     Duration.ofMillis(Math.max(FIRST_MILLIS + round.end() + LAST_MILLIS, ROUND_MIN_MILLIS)), false);
@@ -59,6 +64,10 @@ record FaultDraw(List<Episode> episodes, List<FaultSpec> faults, Duration load, 
         boolean damages = met.stream().anyMatch(kind -> kind.definition().has(FaultTrait.DAMAGES_FILES));
         episodes.addAll(deal.threats(setup.recipesOf(threats.toArray(FaultKind[]::new)).stream()
                 .filter(recipe -> recipe.role() == Role.CONDITION || !(damages || met.contains(recipe.kind()))).toList()));
+        for (int index = EPISODES_PER_CALM - 1; index < episodes.size(); index += EPISODES_PER_CALM) {
+            episodes.set(index, episodes.get(index).with(Stream.concat(episodes.get(index).steps().stream(),
+                    Stream.of(new EpisodeStep.Heal(Optional.empty()), new EpisodeStep.Wait(CALM))).toList()));
+        }
         List<FaultTimetable> timetables = new ArrayList<>();
         boolean hasOwn = profile == RunProfile.FILE && !setup.recipes(FaultRecipe::isOwn).isEmpty();
         for (int own = 0; hasOwn && own < OWN_FAULTS; own++) {

@@ -17,7 +17,7 @@ record LoadDraw(double rate, int clients, Duration timeout, Duration compactEver
     private static final long REQUEST_WITH_TLS_MILLIS = 2_000;
 
     /** @param slowdown how many times slower the machine is than an idle one with two processors */
-    static LoadDraw of(Dice dice, Setup setup, boolean tls, double slowdown) {
+    static LoadDraw of(Dice dice, Setup setup, boolean tls, double slowdown, boolean storm) {
         Scenario given = setup.subject().scenario();
         if (given.cluster().isMaelstrom()) {
             return new LoadDraw(given.rate(), given.concurrency(), given.timeout(), Duration.ZERO);
@@ -25,10 +25,11 @@ record LoadDraw(double rate, int clients, Duration timeout, Duration compactEver
         // A node that starts slowly takes several times as long while the load uses all processors.
         double cost = slowdown * (1 + setup.subject().startMillis() / 1_000.0);
         double rate = setup.light() ? dice.scaled(15, 45)
-                : Math.max(RATE_MIN, Math.round(dice.scaled(80, setup.hasLargeValues() ? 200 : 500) / cost));
+                : Math.max(RATE_MIN, Math.round(dice.scaled(storm ? 60 : 80, storm ? 120 : setup.hasLargeValues() ? 200 : 300) / cost));
         int clients = (int) dice.scaled(10, 48) + WorkloadDraw.waitingClients(setup.workloads());
         // Clients that wait for longer than an outage lasts all hang in its first moments, and see nothing of the rest.
-        long patience = dice.scaled(TIMEOUT_MIN_MILLIS, dice.chance(0.75) ? 1_200 : 4_000);
+        long patience = storm ? Math.min(TIMEOUT_MIN_MILLIS, 3 * setup.electionMillis())
+                : dice.scaled(TIMEOUT_MIN_MILLIS, dice.chance(0.75) ? 1_200 : 4_000);
         long needed = Math.round(cost * (tls ? REQUEST_WITH_TLS_MILLIS : REQUEST_MILLIS));
         boolean compacts = dice.chance(0.7) && setup.offer().supports(F.COMPACT);
         return new LoadDraw(rate, clients, Duration.ofMillis(Math.min(TIMEOUT_MAX_MILLIS, Math.max(patience, needed))),

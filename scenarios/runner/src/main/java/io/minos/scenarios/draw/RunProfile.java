@@ -9,6 +9,8 @@ import java.util.function.Predicate;
 /** The themes of a hunt's runs. They are the same for all stores, and one is dropped if it does not apply. */
 @SuppressWarnings("ImmutableEnumChecker")
 enum RunProfile {
+    /** Two are dealt before each other run, or one if the store has no replicas. */
+    STORM(0, 0, Set.of("register", "set", "readers"), StormDraw::applies),
     RECOVERY(4, 0.3, Set.of("set"), Setup::canCrash),
     /** {@link SweepScenario} has the faults of the run whose crash states are tried. */
     SWEEP(2, 0, Set.of("set"), setup -> setup.has(FaultKind.KILL) && setup.points().hasPoints()
@@ -43,6 +45,7 @@ enum RunProfile {
     double recordedShare() {
         return switch (this) {
             case ELECTIONS -> 0;
+            case STORM -> 0.25;
             case RECOVERY, SWARM, OPERATIONS -> 0.4;
             case SWEEP, IO_POINTS, LEAKS, FILE -> 1;
         };

@@ -81,8 +81,12 @@ public final class ScenarioDraw {
             Stream.of(RunProfile.values()).filter(profile -> profile.applies.test(setup))
                     .forEach(profile -> sizes.computeIfAbsent(profile, none -> new ArrayList<>()).add(nodes));
         }
+        sizes.getOrDefault(RunProfile.STORM, new ArrayList<>())
+                .removeIf(nodes -> nodes == 1 && Collections.max(subject.sizes()) > 1);
+        int storms = !sizes.containsKey(RunProfile.STORM) ? 0 : sizes.containsKey(RunProfile.ELECTIONS) ? 2 : 1;
         profiles = new Deck<>(sizes.keySet().stream()
-                .flatMap(profile -> Collections.nCopies(profile.weight, profile).stream()).toList(), true);
+                .flatMap(profile -> Collections.nCopies(profile.weight, profile).stream()).toList(), true,
+                Collections.nCopies(storms, RunProfile.STORM));
         deal = new WorkloadDeal(workloads, profiles);
     }
 
@@ -120,20 +124,23 @@ public final class ScenarioDraw {
     public DrawnScenario draw(long seed, int slowdown) {
         Deck.Card<RunProfile> card = profiles.at(seed - 1);
         RunProfile profile = card.choice();
+        boolean storm = profile == RunProfile.STORM;
         Function<String, Dice> dice = aspect -> Dice.of(card.visit(), profile.text() + " " + aspect);
         int nodes = dice.apply("nodes").pick(sizes.get(profile));
-        Map<String, String> flags = settings.any(dice.apply("settings"), slowdown);
+        Map<String, String> flags = settings.any(dice.apply("settings"), slowdown, storm);
         Subject configured = subject.with(flags);
         List<Workload> judged = judged(configured.promises());
         List<Workload> dealt = deal.at(seed - 1).stream().filter(judged::contains).toList();
         boolean light = dice.apply("light").chance(profile.lightShare) && WorkloadDraw.forLightLoad(dealt).equals(dealt)
                 && WorkloadDraw.forLightLoad(workloads).stream().anyMatch(Workload.Operating.class::isInstance);
         List<Workload> load = load(dice.apply("workloads"), judged, dealt, light, profile).stream()
+                .map(workload -> storm && !subject.ownWorkloads().contains(workload) ? StormDraw.lean(workload) : workload)
                 .map(workload -> WorkloadDraw.slowed(workload, slowdown)).toList();
         List<FaultKind> threats = dealt.stream().flatMap(one -> WorkloadDeal.threats(one).stream()).distinct().toList();
         Setup full = setup(configured, nodes, load, light);
-        boolean recorded = !full.isReplicated() || !full.has(FaultKind.KILL) || threats.contains(FaultKind.POWER_CUT)
-                || dice.apply("recorded").chance(profile.recordedShare());
+        boolean recorded = !full.isReplicated() || !full.has(FaultKind.KILL)
+                || (dice.apply("recorded").chance(profile.recordedShare())
+                        && (!storm || nodes == Collections.min(sizes.get(profile))));
         Setup setup = recorded ? full : full.withoutRecordedDisks();
         FaultDraw drawn = FaultDraw.of(profile, card.visit(), setup, threats);
         boolean leaks = profile == RunProfile.LEAKS;
@@ -145,13 +152,15 @@ public final class ScenarioDraw {
         episodes.addAll(drawn.episodes());
         Scenario base = subject.scenario();
         var cluster = new Scenario.Cluster(base.cluster().target(), nodes, settings.fitted(flags, faults),
-                diskBytes(faults, load), base.cluster().hosts(), connections(dice.apply("connections"), setup));
-        LoadDraw pace = LoadDraw.of(dice.apply("load"), setup, cluster.connections().tls(), slowdown);
+                diskBytes(faults, load), base.cluster().hosts(),
+                storm ? base.cluster().connections() : connections(dice.apply("connections"), setup));
+        LoadDraw pace = LoadDraw.of(dice.apply("load"), setup, cluster.connections().tls(), slowdown, storm);
         String description = "profile " + profile.text() + ", drawn from seed " + seed
                 + (slowdown > 1 ? " for a slowdown of " + slowdown : "");
         Scenario whole = new Scenario(NAME, description, cluster, setup.workloads(), drawn.faults(),
                 pace.duration(drawn, setup), pace.rate(), pace.clients(), pace.timeout(), pace.compactEvery(),
-                List.of(), base.limits(), OptionalLong.of(seed), Experiment.NONE,
+                // Limits are meant for single faults, and those of a storm prolong each other's outages.
+                List.of(), storm ? Map.of() : base.limits(), OptionalLong.of(seed), Experiment.NONE,
                 subject.with(cluster.flags()).promises(nodes), base.avoidKnownBugs())
                 .withLeaks(leaks).withMajorityFirst(drawn.majorityFirst()).withEpisodes(episodes);
         whole = whole.withShapes(shapes(dice.apply("shapes"), whole));
@@ -167,7 +176,7 @@ public final class ScenarioDraw {
         Shapes accepted = subject.program().map(RunShapes::acceptedBy).orElse(Shapes.NONE);
         if (subject.scenario().shapes().isPresent() || accepted.equals(Shapes.NONE)) return subject.scenario().shapes();
         if (dice.chance(0.2)) return Optional.of(List.of());
-        boolean toLimits = dice.chance(0.5) && RunShapes.hasRoomForLargeValues(drawn);
+        boolean toLimits = dice.chance(0.5) && !drawn.hasStorm() && RunShapes.hasRoomForLargeValues(drawn);
         return Optional.of((toLimits ? accepted : RunShapes.of(drawn, accepted)).words());
     }
 
@@ -197,6 +206,11 @@ public final class ScenarioDraw {
             RunProfile profile) {
         if (workloads.isEmpty()) {
             return List.of();
+        }
+        List<Workload> few = judged.stream().filter(one -> dealt.contains(one) || subject.ownWorkloads().contains(one)
+                || profile.workloads.contains(one.kind()) || (typicalWorkloads.contains(one.kind()) && StormDraw.suits(one))).toList();
+        if (profile == RunProfile.STORM && few.stream().anyMatch(Workload.Operating.class::isInstance)) {
+            return WorkloadDraw.of(dice, few, subject.ownWorkloads(), profile.workloads, typicalWorkloads, dealt);
         }
         return WorkloadDraw.of(dice, light ? WorkloadDraw.forLightLoad(judged) : judged, subject.ownWorkloads(),
                 profile.workloads, typicalWorkloads, dealt);

@@ -6,27 +6,48 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreProgram;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 
 /** Draws a store's flags: those of the subject's file, and one choice from each range that the store declares. */
 record SettingsDraw(Subject subject, List<SettingRange> ranges) {
     /** With a shorter election timeout for each unit of slowdown, a cluster spends its run in elections. */
     private static final long ELECTION_MIN_MILLIS = 100;
+    /** A state that takes fewer writes is no longer rare, and a node that is away in a storm seldom misses more. */
+    private static final long WRITES_MIN = 5;
+    private static final long WRITES_MAX = 15;
 
     /** A store lists its safest settings first. */
     Map<String, String> safest() {
         return flags(choices -> choices.get(0));
     }
 
-    Map<String, String> any(Dice dice, int slowdown) {
+    /** @param quick whether to keep to the shortest timeouts, and to settings whose states a brief outage reaches */
+    Map<String, String> any(Dice dice, int slowdown, boolean quick) {
         return flags(choices -> {
             long longest = choices.stream().mapToLong(this::electionMillis).max().orElseThrow();
             long needed = slowdown == 1 ? 0 : Math.min(longest, slowdown * ELECTION_MIN_MILLIS);
-            return dice.pick(choices.stream().filter(choice -> electionMillis(choice) >= needed).toList());
+            List<Map<String, String>> fit = choices.stream().filter(choice -> electionMillis(choice) >= needed).toList();
+            return dice.pick(quick ? least(least(fit, this::electionMillis), this::distanceFromOutage) : fit);
         });
+    }
+
+    private static <T> List<T> least(List<T> choices, ToDoubleFunction<T> cost) {
+        double least = choices.stream().mapToDouble(cost).min().orElseThrow();
+        return choices.stream().filter(choice -> cost.applyAsDouble(choice) <= least).toList();
+    }
+
+    /** Returns how far the writes that the profile's states take with this choice are from those of an outage. */
+    private double distanceFromOutage(Map<String, String> choice) {
+        Map<String, String> flags = safest();
+        flags.putAll(choice);
+        return subject.causes().values().stream().filter(cause -> !Collections.disjoint(cause.writes(), choice.keySet()))
+                .mapToLong(cause -> cause.writesWith(flags).orElse(Integer.MAX_VALUE))
+                .map(writes -> Math.max(0, Math.max(WRITES_MIN - writes, writes - WRITES_MAX))).sum();
     }
 
     private long electionMillis(Map<String, String> choice) {

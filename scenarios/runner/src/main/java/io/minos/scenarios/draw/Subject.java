@@ -2,6 +2,7 @@ package io.minos.scenarios.draw;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
+import io.minos.checker.internal.profile.StateCause;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.catalogue.Catalogue;
@@ -80,6 +81,14 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
                 .orElse(Duration.ofSeconds(1)).toMillis();
     }
 
+    /** Returns what brings about each state of the store's profile. */
+    Map<String, StateCause> causes() {
+        Map<String, StateCause> causes = new TreeMap<>();
+        program.ifPresent(store -> ProgramProfile.of(store.profile()).whole().states(store.name())
+                .forEach((name, sign) -> sign.cause().ifPresent(cause -> causes.put(name, cause))));
+        return causes;
+    }
+
     long startMillis() {
         return program.map(StoreProgram::startTime).orElse(Duration.ZERO).toMillis();
     }
@@ -98,8 +107,10 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
         return nodeCounts.isEmpty() ? List.of() : scenario.workloads();
     }
 
+    /** The hunt's own storms stand in for the plain kinds of the file's storm. */
     List<FaultSpec> ownFaults() {
-        return nodeCounts.isEmpty() ? List.of() : scenario.faults();
+        return nodeCounts.isEmpty() ? List.of()
+                : scenario.faults().stream().filter(fault -> !fault.isOfStorm() || !fault.parameters().isEmpty()).toList();
     }
 
     /** Returns the kinds of workload in the store's default scenario, if its profile names one. */

@@ -38,13 +38,16 @@ final class WorkloadDeal {
                     .filter(workload -> threats(workload).contains(FaultKind.POWER_CUT)).toList(),
                     card.visit(), HANDS_OF_SWEEPS);
         }
+        if (card.choice() == RunProfile.STORM) {
+            return hand(workloads.stream().filter(StormDraw::suits).toList(), card.visit(), HANDS);
+        }
         return !takesTurn(card.choice()) ? List.of()
                 : hand(workloads, profiles.countBefore(position, WorkloadDeal::takesTurn), HANDS);
     }
 
     /** The faults of a sweep and of a search for leaks are fixed, so they cannot have a workload's threats. */
     private static boolean takesTurn(RunProfile profile) {
-        return profile != RunProfile.SWEEP && profile != RunProfile.LEAKS;
+        return profile != RunProfile.SWEEP && profile != RunProfile.LEAKS && profile != RunProfile.STORM;
     }
 
     private static List<Workload> hand(List<Workload> all, long turn, int hands) {

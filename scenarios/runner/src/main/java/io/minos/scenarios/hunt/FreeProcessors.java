@@ -7,18 +7,21 @@ import java.util.function.DoubleSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 
-/** Lets a hunt start a further cluster when most of a processor has been idle for a while. For one thread. */
+/** Lets a hunt start a further cluster when half a processor has been idle for a while. For one thread. */
 final class FreeProcessors implements IntPredicate {
     /** A new cluster has begun its load by then. */
-    private static final long WINDOW_NANOS = Duration.ofSeconds(6).toNanos();
+    private static final long WINDOW_NANOS = Duration.ofSeconds(3).toNanos();
     private static final long HEAP_PER_CLUSTER = 1L << 30;
-    private static final double IDLE_MIN = 0.75;
+    private static final double IDLE_MIN = 0.5;
+    /** A cluster that has ended leaves its share to the next one, unless the processors were all busy. */
+    private static final double IDLE_MIN_TO_REPLACE = 0.1;
     private static final int CLUSTERS_MAX = 32;
 
     private final int clustersMax;
     private final DoubleSupplier idle;
     private final LongSupplier nanos;
     private long sinceNanos;
+    private int allowed;
 
     /** @param idle returns how many processors have been idle since its last call */
     FreeProcessors(int clustersMax, DoubleSupplier idle, LongSupplier nanos) {
@@ -40,9 +43,12 @@ final class FreeProcessors implements IntPredicate {
 
     @Override
     public boolean test(int running) {
-        if (running > 0 && nanos.getAsLong() - sinceNanos < WINDOW_NANOS) return false;
+        boolean replaces = running < allowed;
+        if (running > 0 && !replaces && nanos.getAsLong() - sinceNanos < WINDOW_NANOS) return false;
         sinceNanos = nanos.getAsLong();
         double free = idle.getAsDouble();
-        return running == 0 || (running < clustersMax && free >= IDLE_MIN);
+        boolean starts = running == 0 || (running < clustersMax && free >= (replaces ? IDLE_MIN_TO_REPLACE : IDLE_MIN));
+        allowed = running + (starts ? 1 : 0);
+        return starts;
     }
 }

@@ -64,6 +64,8 @@ public final class LoadPlan<C> {
     private final HeldLeases leases = new HeldLeases();
     private final FollowUps followUps;
     private final int nodes;
+    /** A storm has the next fault before the usual rest is over. */
+    private final long restNanosMax;
     /** The follow-ups that are yet to be sent, and the clients that have one. No generator learns of them. */
     private final Deque<Order<C>> immediate = new ArrayDeque<>();
     private final Set<C> followingUp = new HashSet<>();
@@ -110,6 +112,7 @@ public final class LoadPlan<C> {
         this.working = clients.working();
         this.followUps = new FollowUps(scenario);
         this.nodes = scenario.cluster().nodes();
+        this.restNanosMax = (scenario.hasStorm() ? REST_AFTER_FAIL : REST_AFTER_INFO).toNanos();
         this.idle = new ArrayDeque<>(clients.working());
         this.readers = new Readers<>(clients.reading(), Duration.ofSeconds(1).toNanos() / Math.max(1, readsPerSecond(scenario)), nowNanos,
                 answers.test(Operation.request(new Action.Read("", true))));
@@ -231,7 +234,7 @@ public final class LoadPlan<C> {
                 sessions.compacted(compact.revision());
             }
         }
-        long goOnNanos = nowNanos + rest(outcome).toNanos();
+        long goOnNanos = nowNanos + Math.min(restNanosMax, rest(outcome).toNanos());
         if (readers.ended(client) || sessions.ended(client, outcome, goOnNanos)) {
             return;
         }

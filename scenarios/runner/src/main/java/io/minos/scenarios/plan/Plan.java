@@ -24,6 +24,7 @@ import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.scenario.internal.StormTable;
 import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.ClusterShape;
 import io.minos.scenarios.store.SimpleStore;
@@ -65,7 +66,6 @@ import java.util.stream.Stream;
 public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippedWorkloads,
         Map<String, String> skippedFaults, Map<String, String> skippedChecks, boolean retargeted,
         List<String> storeLimits) {
-
 
     /** What a cluster of one node allows. */
     public static final Offer SINGLE_NODE = new Offer() {
@@ -132,6 +132,8 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         Scenario judged = withDocumentedPromises(asked, program).withMajorityFirst(asked.majorityFirst()
                 && asked.cluster().nodes() >= 3 && backends == 0 && !ClusterShape.of(program).clientRouting()
                 && !ProgramProfile.of(program.profile()).needsAllNodes());
+        Duration election = program.electionTimeout(asked.cluster().flags()).orElse(StormTable.USUAL_ELECTION);
+        judged = judged.withFaults(judged.faults().stream().map(fault -> StormTable.fitted(fault, election)).toList());
         Scenario fitted = BackendFaults.fitted(judged, backends, ClusterShape.of(program).isStateless());
         if (asked.cluster().nodes() + backends > 1) {
             return of(fitted, offer);

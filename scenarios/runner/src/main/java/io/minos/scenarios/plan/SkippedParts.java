@@ -62,8 +62,9 @@ final class SkippedParts {
         for (FaultKind kind : kinds) {
             offer.lacks(kind).ifPresent(lack -> {
                 if (lack.remediable()) {
-                    int index = asked.faults().stream().map(FaultSpec::kind).toList().indexOf(kind);
-                    throw new ScenarioException(asked.name(), index < 0 ? EpisodeNeeds.pathOf(kind, asked) : "faults[" + index + "].kind",
+                    throw new ScenarioException(asked.name(), asked.faults().stream().filter(one -> one.kind() == kind)
+                            .findFirst().map(one -> asked.pathOf(one) + ".kind")
+                            .orElseGet(() -> EpisodeNeeds.pathOf(kind, asked)),
                             "cannot be " + kind.text() + ", which " + lack.reason());
                 }
                 skipped.put(kind.text(), lack.reason());

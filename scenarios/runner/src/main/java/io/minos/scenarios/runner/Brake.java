@@ -5,7 +5,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.scenarios.load.AbortWatch;
 import io.minos.scenarios.process.internal.GracePeriod;
-import io.minos.scenarios.runner.internal.schedule.RunningFaults;
+import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.scenario.Abort;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +22,7 @@ final class Brake {
     private static final long LOOK_NANOS = Duration.ofMillis(100).toNanos();
 
     private final RunContext run;
-    private final RunningFaults schedule;
+    private final FaultScheduler schedule;
     private final AbortWatch watch;
     private boolean pulled;
     private long lookedNanos = System.nanoTime();
@@ -30,7 +30,7 @@ final class Brake {
     private long unblockedNanos = lookedNanos;
     private @Nullable Boolean isCrashCertain;
 
-    Brake(Abort condition, RunContext run, RunningFaults schedule) {
+    Brake(Abort condition, RunContext run, FaultScheduler schedule) {
         this.run = run;
         this.schedule = schedule;
         this.watch = new AbortWatch(condition, System.nanoTime());

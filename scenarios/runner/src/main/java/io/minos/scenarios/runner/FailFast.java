@@ -6,17 +6,20 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.state.PlayedRound;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.runner.internal.UnfinishedHistory;
+import io.minos.scenarios.scenario.Scenario;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class FailFast implements AutoCloseable {
     private static final Duration REST_MIN = Duration.ofMillis(500);
     private static final int REST_PER_WORK = 4;
+    /** A storm keeps the processors busy, and its rounds are judged without being asked for. */
+    private static final int REST_PER_WORK_IN_STORM = 40;
     /** For each 100,000 operations. A check that needs longer waits for the end of the run. */
     private static final Duration TIME_PER_CHECK = Duration.ofSeconds(2);
     private static final long WORDS_MAX = 4L << 20;
@@ -36,16 +41,25 @@ final class FailFast implements AutoCloseable {
     private final Thread thread;
     private final Judge judge;
     private final LongSupplier workClock;
+    private final int restPerWork;
+    /** In a storm, this gets a permit at the end of each round. Closing ends the wait for the next. */
+    private final @Nullable Semaphore rounds;
     private volatile @Nullable CheckResult violation;
     private volatile @Nullable String failure;
 
     /** Begins to judge the history, which another thread appends to. */
-    FailFast(RunContext run, List<WorkloadDefinition> workloads) {
+    FailFast(RunContext run, Scenario scenario) {
+        List<WorkloadDefinition> workloads = scenario.definitions();
         judge = new Judge(FailFast::runUnlessClosed, TIME_PER_CHECK, WORDS_MAX).growing().withWorkloads(workloads);
         this.run = run;
         // A user's model runs on another thread or in another process, where this thread's clock does not see it.
         workClock = workloads.stream().anyMatch(CustomWorkload.class::isInstance) ? System::nanoTime
                 : ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime;
+        restPerWork = scenario.hasStorm() ? REST_PER_WORK_IN_STORM : REST_PER_WORK;
+        rounds = scenario.hasStorm() ? new Semaphore(0) : null;
+        run.recorder.tell(event -> {
+            if (rounds != null && event.f().equals(PlayedRound.EVENT)) rounds.release();
+        });
         thread = Daemons.start("fail-fast", this::judgeUntilClosed);
     }
 
@@ -61,7 +75,8 @@ final class FailFast implements AutoCloseable {
             long workNanos = 0;
             Optional<CheckResult> suspected = Optional.empty();
             while (violation == null) {
-                TimeUnit.NANOSECONDS.sleep(Math.max(REST_MIN.toNanos(), REST_PER_WORK * workNanos));
+                TimeUnit.NANOSECONDS.sleep(Math.max(REST_MIN.toNanos(), restPerWork * workNanos));
+                if (rounds != null && rounds.drainPermits() == 0) rounds.acquire();
                 long before = workClock.getAsLong();
                 History soFar = run.historySoFar();
                 Optional<CheckResult> crash = UnfinishedHistory.crash(soFar, run.cluster.logs(), judge);

@@ -10,7 +10,7 @@ import io.minos.nemesis.fault.Nemesis;
 import java.util.List;
 import java.util.Optional;
 
-/** What injects and heals; called from one thread, and from one more for each {@link #sensor}. No call throws for what goes wrong with a fault. */
+/** What injects and heals; the lanes of a schedule call it side by side. No call throws for what goes wrong with a fault. */
 public interface Faults {
     /** A fault in force. */
     interface Injected {

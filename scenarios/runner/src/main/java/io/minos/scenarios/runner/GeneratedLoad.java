@@ -133,7 +133,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
     public void connect(RandomGenerator random) {
         this.random = random;
         clients = new Load(withoutCorruption, system, recorder, ids, random, progress);
-        if (!scenario.episodes().isEmpty()) clients.follow(steering);
+        if (!scenario.episodes().isEmpty() || scenario.hasStorm()) clients.follow(steering);
         scenario.definitions(LongLivedWorkload.class).forEach(this::connectLongLived);
         system.capability(Shapes.class).flatMap(accepted -> ScriptedGenerator.watched(scenario, accepted))
                 .ifPresent(prefix -> watchers.addOneOf(prefix.text()));

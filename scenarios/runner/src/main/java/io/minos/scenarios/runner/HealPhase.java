@@ -2,13 +2,15 @@ package io.minos.scenarios.runner;
 
 import io.minos.nemesis.fault.FaultJournal;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.liveness.internal.MajorityHeal;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.plan.Place;
 import io.minos.scenarios.process.internal.ShutdownHook;
-import io.minos.scenarios.runner.internal.episode.EpisodeSeries;
-import io.minos.scenarios.runner.internal.schedule.FaultSchedule;
+import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.scenario.Scenario;
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Heals the faults that the load has left in force. An experiment then prints the state of each fault. */
@@ -17,8 +19,8 @@ final class HealPhase {
     private final Scenario scenario;
     private final Faults faults;
     private final @Nullable ShutdownHook atShutdown;
-    private @Nullable FaultSchedule schedule;
-    private @Nullable EpisodeSeries episodes;
+    private @Nullable FaultScheduler schedule;
+    private Supplier<List<FaultSpec>> neverInjected = List::of;
     private boolean hasLoadBegun;
 
     /** From now on, a shutdown of the JVM heals an experiment too. */
@@ -46,13 +48,9 @@ final class HealPhase {
     }
 
     /** Names the schedule that the next heal ends. */
-    void follow(FaultSchedule begun) {
+    void follow(FaultScheduler begun, Supplier<List<FaultSpec>> unplayed) {
         schedule = begun;
-        hasLoadBegun = true;
-    }
-
-    void follow(EpisodeSeries begun) {
-        episodes = begun;
+        neverInjected = unplayed;
         hasLoadBegun = true;
     }
 
@@ -66,19 +64,21 @@ final class HealPhase {
     }
 
     void healAll(Phase phase) throws InterruptedException {
-        FaultSchedule open = schedule;
+        FaultScheduler open = schedule;
         schedule = null;
         try {
             run.phases.enter(phase);
         } finally { // The faults are healed even if the history can no longer be written.
-            if (open == null && episodes != null) episodes.end();
-            if (open != null) faults.missed(open.end()).forEach(new FaultJournal(run.recorder)::missed);
+            if (open != null) {
+                open.end();
+                faults.missed(neverInjected.get()).forEach(new FaultJournal(run.recorder)::missed);
+            }
         }
     }
 
     /** Heals a bare majority, and resumes the load if that serves. */
     void healMajority(TimedLoad load) throws InterruptedException {
-        if (schedule == null || run.phases.hangs().isEmpty() || load.liveness().isEmpty()) return;
+        if (schedule == null || schedule.isStopped() || run.phases.hangs().isEmpty() || load.liveness().isEmpty()) return;
         run.phases.enter(Phase.MAJORITY);
         var majority = new MajorityHeal(run.phases.hangs().get(), scenario.promises(), load.liveness().get(),
                 fault -> faults.hasTarget(fault) && !faults.inject(fault).targets().isEmpty());

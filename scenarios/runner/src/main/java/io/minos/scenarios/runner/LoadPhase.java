@@ -2,24 +2,24 @@ package io.minos.scenarios.runner;
 
 import io.minos.checker.history.Event;
 import io.minos.checker.internal.plan.PlannedLoad;
-import io.minos.checker.internal.state.PlayedEpisode;
-import io.minos.nemesis.fault.FaultJournal;
+import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.liveness.internal.LeakRounds;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.plan.Place;
 import io.minos.scenarios.runner.internal.episode.EpisodeClients;
-import io.minos.scenarios.runner.internal.episode.EpisodeSeries;
 import io.minos.scenarios.runner.internal.episode.EpisodeStage;
-import io.minos.scenarios.runner.internal.schedule.FaultSchedule;
+import io.minos.scenarios.runner.internal.round.RoundSeries;
+import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.runner.internal.schedule.PlannedInjections;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
-import io.minos.scenarios.runner.internal.schedule.ScheduleEvents;
+import io.minos.scenarios.runner.internal.schedule.StateSensors;
+import io.minos.scenarios.runner.internal.schedule.TimedLanes;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.internal.StormTable;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,11 +29,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the load during the episodes, and then while the schedule injects the faults.
- * A search for leaks plays several such rounds.
+ * Runs the load while the scheduler plays the episodes, the timed faults and the storm, in this order. A search for
+ * leaks repeats the last two.
  *
  * @param endsLoad is a further reason to end the load early, and is asked again and again
  */
@@ -41,6 +40,7 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
     /** How much longer than planned a load may be at most, if it is not twice as long. */
     private static final Duration OVERTIME = Duration.ofMinutes(5);
     private static final Duration EPISODES_MAX = Duration.ofDays(1);
+    private static final long LOOK_MILLIS = 20;
 
     /** @param whole whether the load ran to its end, without an abort or a violation */
     record Result(boolean whole, boolean foundViolation) {}
@@ -52,12 +52,9 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
                 .map(monitor -> new LeakRounds(monitor, run.progress::because));
         if (scenario.experiment().isBounded()) heal.faults().keepTo(scenario.experiment().nodesMax());
         load.connect(random);
-        List<FaultSpec> specs = new ArrayList<>(scenario.faults());
-        recordPlan(run, scenario.episodes(), specs);
-        Optional<Result> early = scenario.episodes().isEmpty() ? Optional.empty()
-                : playEpisodes(run, load, heal, new SplittableRandom(random.nextLong()), specs);
-        if (early.isPresent()) return early.get();
-        Result result = playRound(run, load, heal, specs);
+        // The load draws from the same generator, so a run without rounds must leave it alone.
+        var dice = new SplittableRandom(scenario.episodes().isEmpty() && !scenario.hasStorm() ? 0 : random.nextLong());
+        Result result = play(run, load, heal, scenario.episodes(), scenario.faults(), dice);
         if (result.whole() && scenario.majorityFirst() && !run.progress.isTimeUp()) heal.healMajority(load);
         while (leaks.isPresent()) {
             heal.healAll(Phase.IDLE);
@@ -66,9 +63,7 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
                 break;
             }
             run.phases.enter(Phase.LOAD);
-            List<FaultSpec> repeated = leaks.get().repeated(scenario.faults());
-            recordPlan(run, List.of(), repeated);
-            result = playRound(run, load, heal, repeated);
+            result = play(run, load, heal, List.of(), leaks.get().repeated(scenario.faults()), dice);
         }
         return result;
     }
@@ -81,30 +76,78 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
                 .recordIn(run.recorder);
     }
 
-    /**
-     * Returns a result if the load was ended during the episodes.
-     *
-     * @param timed is emptied if the cluster has not recovered, because a further fault could cure its hang
-     */
-    private Optional<Result> playEpisodes(RunContext run, TimedLoad load, HealPhase heal, RandomGenerator random,
-            List<FaultSpec> timed) throws InterruptedException {
-        var stage = new EpisodeStage(run.cluster, load.state(), heal.faults(),
-                load.steering().orElseGet(() -> countingResponses(run)), run.recorder::timeNanos, played -> run.recorder
-                        .record(Event.RUNNER, null, Event.Type.INFO, PlayedEpisode.EVENT, played.json(), null, null));
-        var series = new EpisodeSeries(scenario.episodes(), stage, random, run.progress::faults);
-        heal.follow(series);
-        try (FailFast failFast = failsFast ? new FailFast(run, scenario.definitions()) : null) {
-            var brake = new Brake(scenario.experiment().abort(), run, series);
+    private Result play(RunContext run, TimedLoad load, HealPhase heal, List<Episode> episodes, List<FaultSpec> specs,
+            RandomGenerator dice) throws InterruptedException {
+        recordPlan(run, episodes, specs);
+        var scheduler = new FaultScheduler(heal.faults(), clock, run.progress::faults);
+        heal.follow(scheduler, () -> specs);
+        try (FailFast failFast = failsFast ? new FailFast(run, scenario) : null) {
+            ClusterState state = load.state();
+            var rounds = new RoundSeries(new EpisodeStage(run.cluster, state, scheduler,
+                    new StateSensors(run.cluster, state, scheduler),
+                    load.steering().orElseGet(() -> countingResponses(run)), run.recorder::timeNanos), run.recorder, dice);
+            var brake = new Brake(scenario.experiment().abort(), run, scheduler);
             var stopped = new AtomicBoolean();
-            BooleanSupplier isOver = isOver(run, brake, failFast, stopped);
-            load.workUntil(clock.nanos() + EPISODES_MAX.toNanos(),
-                    () -> isOver.getAsBoolean() || series.isThrough() || brake.isScheduleBlocked());
-            boolean over = isOver.getAsBoolean();
-            if (!series.end() || over) {
-                timed.forEach(new FaultJournal(run.recorder)::missed);
-                timed.clear();
+            BooleanSupplier isOver = () -> {
+                stopped.compareAndSet(false, brake.isPulled() || endsLoad.getAsBoolean() || rounds.nodesDiffer()
+                        || run.phases.hangs().filter(HangMonitor::hasStuckMember).isPresent()
+                        || (failFast != null && failFast.hasFoundViolation()));
+                return stopped.get() || brake.isDecided() || run.progress.isTimeUp() || scheduler.isStopped()
+                        || !rounds.isHealthy();
+            };
+            if (!episodes.isEmpty()) {
+                BooleanSupplier played = scheduler.lane("episodes", () -> rounds.playEpisodes(episodes));
+                load.workUntil(clock.nanos() + EPISODES_MAX.toNanos(), () -> isOver.getAsBoolean() || played.getAsBoolean());
             }
-            return over ? Optional.of(drain(run, load, failFast, stopped.get())) : Optional.empty();
+            if (isOver.getAsBoolean()) {
+                scheduler.stop();
+            } else {
+                playDuration(run, load, heal, new Playing(scheduler, rounds, brake, isOver), specs);
+            }
+            load.drain();
+            var result = new Result(!stopped.get(), failFast != null && failFast.hasFoundViolation());
+            if (failFast != null) failFast.recordIn(run.recorder, stopped.get());
+            return result;
+        } catch (InterruptedException e) {
+            scheduler.abort();
+            throw e;
+        }
+    }
+
+    private record Playing(FaultScheduler scheduler, RoundSeries rounds, Brake brake, BooleanSupplier ended) {
+        boolean isOver() {
+            return ended.getAsBoolean();
+        }
+    }
+
+    private void playDuration(RunContext run, TimedLoad load, HealPhase heal, Playing playing, List<FaultSpec> specs)
+            throws InterruptedException {
+        FaultScheduler scheduler = playing.scheduler();
+        boolean isAttached = Place.of(scenario.cluster()).isAttached();
+        var timed = new TimedLanes(specs.stream().filter(spec -> !spec.isOfStorm()).toList(), scenario.duration(),
+                scheduler, load.state(), run.progress::invocations);
+        heal.follow(scheduler, timed::neverInjected);
+        double halfway = run.progress.invocations() + scenario.rate() * scenario.duration().toMillis() / 2_000;
+        long end = clock.nanos() + scenario.duration().toNanos();
+        var storm = new StormTable(specs);
+        BooleanSupplier stormed = storm.entries().isEmpty() ? () -> true : scheduler.lane("storm", () -> {
+            scheduler.until(EPISODES_MAX, LOOK_MILLIS, () -> timed.arePlayed() || timed.areThrough());
+            playing.rounds().playStorm(storm, end, !isAttached);
+        });
+        BooleanSupplier isThrough = () -> (timed.areThrough() && stormed.getAsBoolean()) || playing.isOver()
+                || playing.brake().isScheduleBlocked();
+        load.workUntil(end, playing::isOver);
+        if (!isThrough.getAsBoolean()) {
+            run.phases.enter(Phase.OVERTIME);
+            run.progress.because("the load is longer than planned, so that every fault has its turn");
+            load.workUntil(end + Math.max(scenario.duration().toNanos(), OVERTIME.toNanos()), isThrough);
+        }
+        if ((playing.isOver() && scenario.hasStorm()) || !stormed.getAsBoolean()) scheduler.stop();
+        // A load that has fallen far behind its rate may not have come to a fault's trigger yet.
+        BooleanSupplier isPending = () -> timed.neverInjected().stream().anyMatch(spec -> !spec.optional());
+        if (isPending.getAsBoolean() && !playing.brake().isScheduleBlocked() && !isAttached) {
+            load.workUntil(clock.nanos() + LoadEvidence.WITHIN.toNanos(), () -> playing.isOver()
+                    || run.progress.invocations() >= halfway || !(isPending.getAsBoolean() || scheduler.hasFault()));
         }
     }
 
@@ -113,55 +156,5 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
         var responses = new AtomicLong();
         run.recorder.tell(event -> responses.addAndGet(event.type() == Event.Type.OK ? 1 : 0));
         return responses::get;
-    }
-
-    private BooleanSupplier isOver(RunContext run, Brake brake, @Nullable FailFast failFast, AtomicBoolean stopped) {
-        return () -> {
-            stopped.compareAndSet(false, brake.isPulled() || endsLoad.getAsBoolean()
-                    || run.phases.hangs().filter(HangMonitor::hasStuckMember).isPresent()
-                    || (failFast != null && failFast.hasFoundViolation()));
-            return stopped.get() || brake.isDecided() || run.progress.isTimeUp();
-        };
-    }
-
-    private static Result drain(RunContext run, TimedLoad load, @Nullable FailFast failFast, boolean stopped)
-            throws InterruptedException {
-        load.drain();
-        var result = new Result(!stopped, failFast != null && failFast.hasFoundViolation());
-        if (failFast != null) failFast.recordIn(run.recorder, stopped);
-        return result;
-    }
-
-    private Result playRound(RunContext run, TimedLoad load, HealPhase heal, List<FaultSpec> specs)
-            throws InterruptedException {
-        var schedule = new FaultSchedule(specs, scenario.duration(), heal.faults(), clock,
-                ScheduleEvents.of(load.state(), run.progress::invocations, heal.faults()), run.progress::faults);
-        heal.follow(schedule);
-        try (FailFast failFast = failsFast ? new FailFast(run, scenario.definitions()) : null) {
-            var brake = new Brake(scenario.experiment().abort(), run, schedule);
-            var stopped = new AtomicBoolean();
-            BooleanSupplier isOver = isOver(run, brake, failFast, stopped);
-            BooleanSupplier isThrough = () -> isOver.getAsBoolean() || schedule.isThrough()
-                    || brake.isScheduleBlocked();
-            double halfway = run.progress.invocations() + scenario.rate() * scenario.duration().toMillis() / 2_000;
-            long end = clock.nanos() + scenario.duration().toNanos();
-            load.workUntil(end, isOver);
-            if (!isThrough.getAsBoolean()) {
-                run.phases.enter(Phase.OVERTIME);
-                run.progress.because("the load is longer than planned, so that every fault has its turn");
-                load.workUntil(end + Math.max(scenario.duration().toNanos(), OVERTIME.toNanos()), isThrough);
-            }
-            // A load that has fallen far behind its rate may not have come to a fault's trigger yet.
-            if (schedule.hasPendingFault() && !brake.isScheduleBlocked()
-                    && !Place.of(scenario.cluster()).isAttached()) {
-                load.workUntil(clock.nanos() + LoadEvidence.WITHIN.toNanos(),
-                        () -> isOver.getAsBoolean() || run.progress.invocations() >= halfway
-                                || !(schedule.hasPendingFault() || schedule.hasFault()));
-            }
-            return drain(run, load, failFast, stopped.get());
-        } catch (InterruptedException e) {
-            schedule.abort();
-            throw e;
-        }
     }
 }

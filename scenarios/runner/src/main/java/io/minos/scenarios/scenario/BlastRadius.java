@@ -20,7 +20,7 @@ public record BlastRadius(int nodes, int ofNodes, int clients, int ofClients, bo
         int all = s.cluster().nodes();
         int planned = s.episodes().stream()
                 .mapToInt(episode -> episode.faults().mapToInt(fault -> nodes(fault, all)).sum())
-                .reduce(planned(s.faults(), all), Math::max);
+                .reduce(s.hasStorm() ? all : planned(s.faults(), all), Math::max);
         int nodes = Math.min(s.experiment().nodesMax(), Math.min(all, planned));
         int clients = nodes * (s.concurrency() / all) + Math.min(nodes, s.concurrency() % all); // they take the nodes in turn
         return new BlastRadius(nodes, all, clients, s.concurrency(), s.experiment().isBounded());

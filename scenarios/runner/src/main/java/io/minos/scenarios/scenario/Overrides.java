@@ -198,6 +198,17 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
         return duration;
     }
 
+    /** Reads a positive size such as {@code 512MiB}, in bytes. */
+    public static long size(String option, String text) {
+        try {
+            long bytes = Fields.parseSize(text);
+            if (bytes > 0) return bytes;
+        } catch (IllegalArgumentException e) {
+            // The complaint below serves both cases.
+        }
+        throw new ScenarioException(option + " must be a size such as 512MiB, not \"" + text + "\"");
+    }
+
     /** As {@link #duration}, for an option that may be zero. */
     public static Duration durationOrZero(String text) {
         try {

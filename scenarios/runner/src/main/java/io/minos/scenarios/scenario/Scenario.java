@@ -14,6 +14,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.internal.StormTable;
 import io.minos.scenarios.scenario.internal.SweepAim;
 import java.time.Duration;
 import java.util.Collections;
@@ -287,6 +288,16 @@ public record Scenario(
     /** Returns the faults of its episodes, and then its timed ones. */
     public List<FaultSpec> allFaults() {
         return Stream.concat(episodes.stream().flatMap(Episode::faults), faults.stream()).toList();
+    }
+
+    /** Returns where the scenario's file has one of its {@link #faults}, as complaints name that place. */
+    public String pathOf(FaultSpec fault) {
+        return fault.isOfStorm() ? "storm.kinds[" + new StormTable(faults).entries().indexOf(fault) + "]"
+                : "faults[" + faults.indexOf(fault) + "]";
+    }
+
+    public boolean hasStorm() {
+        return faults.stream().anyMatch(FaultSpec::isOfStorm);
     }
 
     public Scenario withEpisodes(List<Episode> others) {

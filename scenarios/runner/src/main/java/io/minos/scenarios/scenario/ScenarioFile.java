@@ -63,7 +63,7 @@ public final class ScenarioFile {
 
     private static final List<String> TOP = Stream.of(List.of("name", "description", "cluster", "workloads", "faults", "duration",
             "rate", "concurrency", "timeout", "compactEvery", "checks", Scenario.AVOID_KNOWN_BUGS, Guarantees.FIELD, LIMITS),
-            List.of(HEAL, LEAKS, SWEEP, SWEPT, SweepAim.FIELD, SHAPES, EpisodeForm.FIELD),
+            List.of(HEAL, LEAKS, SWEEP, SWEPT, SweepAim.FIELD, SHAPES, EpisodeForm.FIELD, StormForm.FIELD),
             Experiment.FIELDS, List.of("seed", REPEAT, REPEAT_RATE, ScenarioParameters.FIELD, SIMULATION)).flatMap(List::stream).toList();
     private static final String ATTACH = "attach";
     private static final String MAELSTROM = "maelstrom";
@@ -203,8 +203,9 @@ public final class ScenarioFile {
                 top.text("description", ""),
                 top.has("cluster") ? top.mapping("cluster", CLUSTER).made(ScenarioFile::cluster) : new Scenario.Cluster(Stores.DEFAULT_TARGET, 3, Map.of(), DISK_BYTES),
                 top.list("workloads", WorkloadForm::read),
-                top.list("faults", ScenarioFile::fault),
-                top.duration("duration", Duration.ofSeconds(top.has(EpisodeForm.FIELD) && !top.has("faults") ? 2 : 30)),
+                Stream.concat(top.list("faults", ScenarioFile::fault).stream(), StormForm.read(top).stream()).toList(),
+                top.duration("duration", Duration.ofSeconds(top.has(EpisodeForm.FIELD) && !top.has("faults")
+                        && !top.has(StormForm.FIELD) ? 2 : 30)),
                 top.perSecond("rate", 200),
                 top.integer("concurrency", 6),
                 top.duration("timeout", Duration.ofSeconds(3)),
@@ -437,14 +438,14 @@ public final class ScenarioFile {
                 f.truth("optional", false)));
     }
 
-    private static Map<String, String> parameters(Fields fields) {
+    static Map<String, String> parameters(Fields fields) {
         Map<String, String> parameters = new TreeMap<>(fields.texts("parameters"));
         COMMANDS.forEach(name -> fields.optionalText(name).ifPresent(line -> parameters.put(name, line)));
         return parameters;
     }
 
     /** A list is a choice, made anew each time. */
-    private static Target target(Fields fields) {
+    static Target target(Fields fields) {
         if (!fields.isList("target")) {
             return fields.has("target") ? Target.parse(fields.text("target")) : FaultKind.parse(fields.text("kind")).usualTarget();
         }

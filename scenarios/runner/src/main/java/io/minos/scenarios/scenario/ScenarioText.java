@@ -3,6 +3,7 @@ package io.minos.scenarios.scenario;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.scenarios.scenario.internal.StormTable;
 import io.minos.scenarios.scenario.internal.SweepAim;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,7 +70,12 @@ public final class ScenarioText {
         s.experiment().write(text);
         s.seed().ifPresent(seed -> text.field("seed", Long.toString(seed)));
         EpisodeForm.write(s.episodes(), text);
-        text.list("faults", s.faults().stream().map(ScenarioText::fault).toList());
+        return withFaults(s.faults(), text);
+    }
+
+    private static YamlText withFaults(List<FaultSpec> faults, YamlText text) {
+        text.list("faults", faults.stream().filter(fault -> !fault.isOfStorm()).map(ScenarioText::fault).toList());
+        StormForm.write(new StormTable(faults), text);
         return text;
     }
 
@@ -106,9 +112,7 @@ public final class ScenarioText {
 
     /** The part of a file that has these. */
     public static String faults(List<FaultSpec> faults) {
-        var text = new YamlText();
-        text.list("faults", faults.stream().map(ScenarioText::fault).toList());
-        return text.toString();
+        return withFaults(faults, new YamlText()).toString();
     }
 
     static Map<String, Object> fault(FaultSpec fault) {

@@ -40,8 +40,13 @@ public final class ScenarioValidator {
     }
 
     private void check() {
-        for (int i = 0; i < scenario.faults().size(); i++) {
-            check(scenario.faults().get(i), "faults[" + i + "]");
+        for (FaultSpec fault : scenario.faults()) {
+            check(fault, scenario.pathOf(fault));
+            if (scenario.hasStorm() && !fault.isOfStorm() && fault.kind() != FaultKind.UPGRADE
+                    && (fault.duration().isZero() || fault.trigger().repetition().isPresent())) {
+                throw new ScenarioException(file, scenario.pathOf(fault), "must end before the storm can begin; give it"
+                        + " a for and no every, or move it to storm.kinds");
+            }
         }
         for (int i = 0; i < scenario.episodes().size(); i++) {
             check(scenario.episodes().get(i), "episodes[" + i + "]");

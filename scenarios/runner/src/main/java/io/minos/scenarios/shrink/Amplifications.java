@@ -140,7 +140,8 @@ final class Amplifications {
                     : hit.targets().equals(node.stream().toList()) ? Episode.NODE : Episode.PEER;
             Duration length = faults.get(index).duration();
             steps.add(new EpisodeStep.Inject(hit.kind(), target, faults.get(index).parameters(),
-                    length.isZero() ? ObservedFaults.rounded(hit.end().minus(hit.at())) : length));
+                    length.isZero() ? ObservedFaults.max(DELAY_MIN, ObservedFaults.rounded(hit.end().minus(hit.at())))
+                            : length));
             busyUntil = ObservedFaults.max(busyUntil, hit.end());
         }
         String name = injections.stream().map(hit -> hit.kind().text()).collect(Collectors.joining(", "));

@@ -207,7 +207,7 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
 
     /** Returns how long the load ran by the scenario's clock, which is less than planned after fail-fast. */
     private long loadLengthNanos() {
-        Duration untilHeal = events.scenarioTime(events.phaseNanos("heal").orElse(0));
+        Duration untilHeal = loadTime(events.phaseNanos("heal").orElse(0));
         return Math.min(scenario.expectedLoadTime().toNanos(), scenario.episodes().isEmpty() ? untilHeal.toNanos()
                 : events.phaseNanos("heal").orElse(0) - events.loadNanos());
     }
@@ -268,7 +268,12 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
     }
 
     private Optional<Duration> scenarioTime(OptionalLong nanos) {
-        return nanos.stream().mapToObj(events::scenarioTime).findFirst();
+        return nanos.stream().mapToObj(this::loadTime).findFirst();
+    }
+
+    /** A storm's clock never stops. */
+    private Duration loadTime(long nanos) {
+        return scenario.hasStorm() ? Duration.ofNanos(Math.max(0, nanos - events.loadNanos())) : events.scenarioTime(nanos);
     }
 
     Stream<Injection> injection(FaultRecord fault) {
@@ -278,7 +283,7 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
         long healNanos = events.faultNanos(F.FAULT_HEAL, fault.id()).orElse(events.lastNanos());
         return Stream.of(FaultKind.values()).filter(kind -> kind.text().equals(fault.kind()))
                 .map(kind -> new Injection(kind, fault.target().stream().map(this::renamed).toList(), parameters,
-                        events.scenarioTime(fault.injectedNanos()), events.scenarioTime(healNanos),
+                        loadTime(fault.injectedNanos()), loadTime(healNanos),
                         leaderAt(fault.injectedNanos()).map(this::renamed)));
     }
 

@@ -58,7 +58,7 @@ final class ObservedFaults {
     /** The history does not say which line of the scenario an injection came from, so this takes the likeliest. */
     private static FaultSpec planned(List<FaultSpec> faults, Injection injection) {
         return faults.stream()
-                .filter(fault -> fault.kind() == injection.kind()
+                .filter(fault -> !fault.isOfStorm() && fault.kind() == injection.kind()
                         && injection.parameters().entrySet().containsAll(fault.parameters().entrySet())
                         && fault.trigger().first().compareTo(injection.at().plus(SLACK)) <= 0)
                 .min(Comparator.<FaultSpec, Boolean>comparing(fault -> !canHit(fault.target(), injection))

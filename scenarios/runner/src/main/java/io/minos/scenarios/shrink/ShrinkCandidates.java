@@ -90,6 +90,7 @@ final class ShrinkCandidates {
         Duration from = observed.began().orElse(seen).minus(MARGIN);
         int last = before.size() - 1;
         add("no faults" + also, chanceWithoutFaults() * chance, lasting(base.withFaults(List.of()), seen.dividedBy(2)));
+        if (scenario.hasStorm()) return; // Timed faults take turns, and cannot replay its overlaps.
         int first = IntStream.range(0, last).filter(i -> before.get(i).end().compareTo(from) >= 0).findFirst()
                 .orElse(last);
         for (boolean byRole : List.of(true, false)) {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +28,7 @@ final class IoPointDrawTest {
         assumeTrue(FaultKind.IO_POINT.missing().isEmpty(), "skipped: this machine cannot trace processes");
         ScenarioDraw draw = ScenarioDraw.of(ScenarioFile.parse("subject.yaml",
                 "name: subject\nworkloads: [{kind: register}]\n" + subject), List.of()).with(learned);
-        return LongStream.rangeClosed(1, seeds).mapToObj(draw::draw).map(DrawnScenario::scenario).toList();
+        return ScenarioDrawTest.drawn(draw, seeds);
     }
 
     private static List<Map<String, String>> drawn(String subject) {

@@ -60,8 +60,22 @@ class ScenarioDrawTest {
         return drawn(draw, FEW_SEEDS);
     }
 
-    private static List<Scenario> drawn(ScenarioDraw draw, int seeds) {
-        return LongStream.rangeClosed(1, seeds).mapToObj(seed -> draw.draw(seed).scenario()).toList();
+    /** Returns the first runs that are no storms. */
+    static List<Scenario> drawn(ScenarioDraw draw, int runs) {
+        int apart = draw.draw(2).scenario().hasStorm() ? 3 : 2;
+        return LongStream.rangeClosed(1, runs).mapToObj(run -> draw.draw(apart * run).scenario()).toList();
+    }
+
+    @Test
+    void two_of_three_seeds_are_storms_with_quick_settings_and_only_covered_faults() {
+        ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}\npromises: {except: [pause]}"), List.of());
+
+        assertThat(LongStream.rangeClosed(100, 159).mapToObj(seed -> draw.draw(seed).scenario()))
+                .filteredOn(Scenario::hasStorm).hasSize(40).allSatisfy(storm -> {
+                    assertThat(storm.cluster().flags()).containsEntry("election-timeout", "60");
+                    assertThat(storm.cluster().nodes()).isGreaterThan(1);
+                    assertThat(storm.faultKinds()).contains(FaultKind.KILL).doesNotContain(FaultKind.PAUSE);
+                }).flatMap(Scenario::workloads).map(Workload::kind).contains("watch", "txn").doesNotContain("ballast");
     }
 
     @Test
@@ -69,7 +83,7 @@ class ScenarioDrawTest {
         for (String target : List.of("reference", "etcd", "redis", "zookeeper")) {
             ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: " + target + "}"), List.of());
             Offer offer = Subject.of(subject("cluster: {target: " + target + "}"), List.of()).offer();
-            for (long seed = 1; seed <= FEW_SEEDS / 3; seed++) {
+            for (long seed = 1; seed <= FEW_SEEDS; seed++) {
                 DrawnScenario drawn = draw.draw(seed);
                 assertThat(ScenarioFile.parse("drawn.yaml", drawn.text())).isEqualTo(drawn.scenario());
                 Plan plan = Plan.of(ScenarioValidator.checked(drawn.scenario(), "drawn.yaml"),
@@ -113,7 +127,7 @@ class ScenarioDrawTest {
         ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of());
         Set<Feature> reached = new TreeSet<>();
         drawn("cluster: {target: etcd}").forEach(scenario -> reached.addAll(Feature.of(scenario)));
-        LongStream.rangeClosed(1, 15)
+        LongStream.rangeClosed(1, 45)
                 .forEach(seed -> reached.add(new Feature(Feature.PROFILE, draw.draw(seed).profile().orElseThrow())));
         reached.removeIf(feature -> feature.dimension().equals(Feature.MOMENT));
         assertThat(reached).containsExactlyElementsOf(draw.possible());
@@ -221,7 +235,7 @@ class ScenarioDrawTest {
     void the_reference_node_and_etcd_get_the_same_profiles_in_the_proportions_of_their_weights() {
         List<List<String>> profiles = Stream.of("", "cluster: {target: etcd}")
                 .map(rest -> ScenarioDraw.of(subject(rest), List.of()))
-                .map(draw -> LongStream.rangeClosed(1, 15).mapToObj(draw::draw)
+                .map(draw -> LongStream.rangeClosed(1, 15).mapToObj(run -> draw.draw(3 * run))
                         .map(run -> run.profile().orElseThrow()).toList()).toList();
 
         assertThat(profiles.get(0)).isEqualTo(profiles.get(1)).containsExactlyInAnyOrder("recovery", "recovery",
@@ -264,7 +278,7 @@ class ScenarioDrawTest {
     @Test
     void a_slow_machine_gets_the_same_workloads_at_a_lower_rate_and_with_longer_timeouts() {
         ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of());
-        for (long seed = 1; seed <= 26; seed++) {
+        for (long seed = 1; seed <= 78; seed++) {
             Scenario idle = draw.draw(seed).scenario();
             Scenario busy = draw.draw(seed, 4).scenario();
 

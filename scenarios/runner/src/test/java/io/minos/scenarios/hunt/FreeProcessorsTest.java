@@ -19,6 +19,10 @@ class FreeProcessorsTest {
         assertThat(jobs.test(3)).as("at the limit").isFalse();
         seconds += 10;
         idle = 0.3;
+        assertThat(jobs.test(1)).as("in place of one that has ended").isTrue();
+        seconds += 10;
+        assertThat(jobs.test(2)).isFalse();
+        idle = 0;
         assertThat(jobs.test(1)).isFalse();
         assertThat(jobs.test(0)).isTrue();
     }

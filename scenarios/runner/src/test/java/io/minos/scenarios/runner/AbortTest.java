@@ -13,7 +13,8 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Store;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.reports.Reports;
-import io.minos.scenarios.runner.internal.schedule.StoppableFaults;
+import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
+import io.minos.scenarios.runner.internal.schedule.RunClock;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -115,7 +116,7 @@ class AbortTest {
 
     @Test
     void who_holds_out_is_not_aborted() throws Exception {
-        var store = new StoppableFaults(new Endless());
+        var store = new FaultScheduler(new Endless(), RunClock.SYSTEM, text -> {});
         store.stop();
 
         assertThat(store.hasTarget(ScenarioFile.parse("test", "name: t\nworkloads: [{kind: set}]\nfaults: [{kind: kill}]").faults().get(0))).as("nothing more is injected").isFalse();

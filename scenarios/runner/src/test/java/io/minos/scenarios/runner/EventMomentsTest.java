@@ -18,9 +18,9 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.fault.Operators;
-import io.minos.scenarios.runner.internal.schedule.FaultSchedule;
+import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
-import io.minos.scenarios.runner.internal.schedule.ScheduleEvents;
+import io.minos.scenarios.runner.internal.schedule.TimedLanes;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -138,14 +138,15 @@ final class EventMomentsTest {
 
     /** Repeats the step until a node is killed or the time is over, and returns the faults that never came. */
     private List<FaultSpec> play(String yaml, Duration time, Step step) throws IOException, InterruptedException {
-        FaultSchedule schedule = new FaultSchedule(faults(yaml), time, Faults.of(nemesis), RunClock.SYSTEM,
-                ScheduleEvents.of(ClusterState.UNKNOWN, () -> 0, Faults.of(nemesis)), text -> {});
+        var scheduler = new FaultScheduler(Faults.of(nemesis), RunClock.SYSTEM, text -> {});
+        var lanes = new TimedLanes(faults(yaml), time, scheduler, ClusterState.UNKNOWN, () -> 0);
         long endNanos = System.nanoTime() + time.toNanos();
         while (kill().isEmpty() && System.nanoTime() < endNanos) {
             step.run();
             Thread.sleep(20);
         }
-        return schedule.end();
+        scheduler.end();
+        return lanes.neverInjected();
     }
 
     private void log(String node, String line) throws IOException {

@@ -199,7 +199,8 @@ public final class SimulatedRun {
     private SortedSet<Long> load(SimulatedLoad load) {
         operations = load::invoked;
         var faults = new SimulatedNemesis(cluster, recorder, load::invoked, load::leaseEnds);
-        faults.schedule(scenario.faults());
+        faults.schedule(!scenario.hasStorm() ? scenario.faults()
+                : SimulatedStorm.unrolled(scenario, cluster.randomness().stream("storm", 0)));
         runUntil(scenario.duration().plus(LOAD_ENDS_WITHIN), load::isOver, "answer");
         Phase.HEAL.record(recorder);
         SortedSet<Long> survivors = Survivors.drawn(memberships.newest(), memberships.pending(), faults.lost(), cluster.randomness().stream("survivors", 0));

@@ -61,7 +61,7 @@ public final class Conclusion {
             groups.groups().forEach(group -> out.printf(Locale.ROOT, "  %-8s %-22s %,d injected, %,d with evidence%n",
                     "faults", group.kind() + " " + group.target().replace(" ", ""), group.injected(), group.effective()));
         }
-        judgement.faults().stream().filter(fault -> !groups.worthwhile() || !fault.effective()).forEach(fault -> print(out, fault));
+        judgement.faults().stream().filter(groups.worthwhile() ? FaultGroups.notable(judgement)::contains : any -> true).forEach(fault -> print(out, fault));
         if (!judgement.coverage().isEmpty()) {
             out.printf(Locale.ROOT, "  %-8s %-22s %s%n", "note", "coverage",
                     new CoverageText(judgement.coverage()).sentence());

@@ -14,6 +14,7 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.YamlText;
+import io.minos.scenarios.scenario.internal.StormTable;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
@@ -61,7 +62,7 @@ public final class TimeLine {
 
     /** A line each, in their order; below it the user's own commands, to be read before they are agreed to. */
     public static void faults(PrintWriter out, Scenario scenario) {
-        scenario.faults().stream().sorted(Comparator.comparing(fault -> fault.trigger().first())).forEach(fault -> {
+        scenario.faults().stream().sorted(Comparator.comparing(FaultSpec::isOfStorm).thenComparing(fault -> fault.trigger().first())).forEach(fault -> {
             line(out, when(fault), what(fault));
             COMMANDS.stream().filter(fault.parameters()::containsKey).forEach(name -> line(out, "", "  " + name + ": " + fault.parameters().get(name)));
         });
@@ -86,6 +87,7 @@ public final class TimeLine {
     }
 
     private static String when(FaultSpec fault) {
+        if (fault.isOfStorm()) return "storm";
         return fault.trigger() instanceof Trigger.Operations operations ? operations.count() + " ops" : YamlText.duration(fault.trigger().first());
     }
 
@@ -96,6 +98,10 @@ public final class TimeLine {
         String moment = fault.trigger().moment().map(awaited -> ", once " + awaited.words()).orElse("");
         String again = fault.trigger().repetition().map(every -> ", every " + YamlText.duration(every.period())).orElse("");
         String lasts = fault.duration().isZero() ? " until the load ends" : " for " + YamlText.duration(fault.duration());
+        if (fault.trigger() instanceof Trigger.Storm storm) {
+            lasts = " for up to " + YamlText.duration(StormTable.fitted(fault, StormTable.USUAL_ELECTION).duration());
+            again = ", with weight " + storm.weight() + " among at most " + YamlText.number(storm.rate()) + " a second";
+        }
         return fault.kind().text() + " of " + target(fault.target()) + parameters + lasts + moment + again;
     }
 

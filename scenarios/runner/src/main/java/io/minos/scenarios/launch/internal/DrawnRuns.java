@@ -68,8 +68,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -99,6 +103,8 @@ public final class DrawnRuns implements HuntRunner {
     private final boolean failFast;
     private final String set;
     private final MachineSpeed speed = new MachineSpeed(MachineSpeed::freeProcessors);
+    private final Set<Long> running = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger clustersBegun = new AtomicInteger();
     private final long createdNanos = System.nanoTime();
     private volatile ScenarioDraw draw;
     private Optional<Path> previous = Optional.empty();
@@ -306,12 +312,23 @@ public final class DrawnRuns implements HuntRunner {
         environment.logInto(directory);
         RunSeries.Part run = new RunRequest(environment).failFast(failFast)
                 .unsegmented(scenarioFile.toString(), seed);
+        int begun = clustersBegun.incrementAndGet();
+        var alone = new AtomicBoolean(running.isEmpty());
+        running.add(seed);
+        Runnable stopped = () -> {
+            if (running.remove(seed) && clustersBegun.get() != begun) alone.set(false);
+            if (!usesOtherHosts()) nodesStopped.run();
+        };
         try (var transcript = PlainText.on(Console.on(Files.newOutputStream(directory.resolve(TRANSCRIPT)), UTF_8))) {
-            run.perform(directory, transcript,
-                    new RunControl(usesOtherHosts() ? () -> { } : nodesStopped, isTimeUp, true));
+            run.perform(directory, transcript, new RunControl(stopped, isTimeUp, true));
+        } finally {
+            running.remove(seed);
         }
-        Optional.of(directory.resolve(Reports.RESULT)).filter(Files::exists)
-                .ifPresent(result -> speed.observe(JudgementFile.read(result).performance()));
+        // Requests that waited for a storm or for another cluster of the hunt say nothing about the machine.
+        Path result = directory.resolve(Reports.RESULT);
+        if (alone.get() && !ScenarioFile.hasField(scenarioFile, "storm") && Files.exists(result)) {
+            speed.observe(JudgementFile.read(result).performance());
+        }
     }
 
     /** A user's store or commands may use fixed ports and files, and a hunt that fails fast wants its first verdict. */

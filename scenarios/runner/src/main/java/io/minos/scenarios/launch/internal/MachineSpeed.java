@@ -2,11 +2,11 @@ package io.minos.scenarios.launch.internal;
 
 import io.minos.checker.verdict.Performance;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.ProcessorMeter;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
@@ -51,10 +51,10 @@ final class MachineSpeed {
         return (int) Math.round(Math.max(1, Math.min(SLOWDOWN_MAX, worst)));
     }
 
-    /** Returns how many processors this process gets with two busy threads. What judging takes will soon be free. */
+    /** Returns how many processors Minos gets with two busy threads. What its other clusters take is its own too. */
     static double freeProcessors() {
-        Optional<Duration> before = ProcessHandle.current().info().totalCpuDuration();
-        if (before.isEmpty()) {
+        long before = ProcessorMeter.totalNanos();
+        if (before == 0) {
             return PROCESSORS;
         }
         long startNanos = System.nanoTime();
@@ -63,7 +63,7 @@ final class MachineSpeed {
                 Thread.onSpinWait();
             }
         }, probe -> Daemons.start("speed-probe", probe))).limit(PROCESSORS).toList().forEach(CompletableFuture::join);
-        Duration used = ProcessHandle.current().info().totalCpuDuration().orElseThrow().minus(before.get());
-        return Math.min(PROCESSORS, (double) used.toNanos() / (System.nanoTime() - startNanos));
+        double used = ProcessorMeter.totalNanos() - before;
+        return used <= 0 ? PROCESSORS : Math.min(PROCESSORS, used / (System.nanoTime() - startNanos));
     }
 }

@@ -136,7 +136,9 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
     }
 
     private Options options(Path directory) {
-        return new Options(plan.scenario(), seed, again, directory, keep, failFast, checkTime, written);
+        // A storm ends once its verdict is certain, which it is not while a baseline may accept the violation.
+        boolean endsEarly = plan.scenario().hasStorm() && segments == 1 && !environment.baseline().given();
+        return new Options(plan.scenario(), seed, again, directory, keep, failFast || endsEarly, checkTime, written);
     }
 
     /** Returns where the cluster runs, which for a sweep is not where the result goes. */

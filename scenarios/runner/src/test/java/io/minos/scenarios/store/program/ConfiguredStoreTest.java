@@ -169,9 +169,9 @@ class ConfiguredStoreTest {
     @Test
     void a_hunt_draws_the_workloads_faults_nodes_and_settings_of_the_file() throws IOException {
         Scenario written = with().scenario(file(""));
-        List<Scenario> drawn = drawn(hunt("nodes: 2", "cache=5"));
+        List<Scenario> drawn = drawn(hunt("nodes: 2", "cache=5"), 192);
 
-        assertThat(drawn).filteredOn(run -> run.workloads().containsAll(written.workloads())).hasSizeBetween(40, 60);
+        assertThat(drawn).filteredOn(run -> run.workloads().containsAll(written.workloads())).hasSizeBetween(120, 180);
         assertThat(drawn.stream().flatMap(run -> run.faults().stream())
                 .filter(fault -> fault.kind() == FaultKind.COMMAND))
                 .hasSizeGreaterThan(20).extracting(FaultSpec::target).containsOnly(Target.parse("n2"));

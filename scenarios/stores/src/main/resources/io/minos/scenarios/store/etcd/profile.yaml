@@ -35,8 +35,8 @@ settings:
   slowReclaim: {experimental-compaction-batch-limit: 1, quota-backend-bytes: 0}
   # These make snapshots, elections and commits frequent, and none is unsafe.
   draw:
-    - heartbeat-interval: [30, 50, 50, 50, 100]
-      election-timeout: [300, 500, 500, 500, 1000]
+    - heartbeat-interval: [30, 12, 20, 20, 50, 100]
+      election-timeout: [300, 60, 100, 150, 500, 1000]
     # Only if both values are small does a member that misses a few entries need a snapshot.
     - snapshot-count: [20, 50, 200, 1000, 100000, 10000, 5, 2, 2]
       experimental-snapshot-catchup-entries: [5, 100, 1, 20, 5000, 5000, 1, 1, 1]
@@ -55,7 +55,7 @@ settings:
       experimental-compact-hash-check-time: ['', 500ms, 1s, '', 1s]
       experimental-initial-corrupt-check: ['', '', '', '', true]
     - experimental-txn-mode-write-with-shared-buffer: ['', '', false]
-    - ETCD_VERIFY: [all]
+    - ETCD_VERIFY: [all, '']
     # The last value of each of these is the store's default, which Minos otherwise replaces.
     - bcrypt-cost: ['', '', '', '', '', '', '', 10]
     - quota-backend-bytes: ['', '', 0]

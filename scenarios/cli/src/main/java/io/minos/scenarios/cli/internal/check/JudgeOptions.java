@@ -16,7 +16,6 @@ import io.minos.checker.model.Model;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.Sizes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +166,7 @@ final class JudgeOptions {
 
     /** Of one of the searches that go on at a time. */
     private long words(String size) {
-        long bytes = Sizes.parse("--memory", size);
+        long bytes = Overrides.size("--memory", size);
         long heap = Runtime.getRuntime().maxMemory();
         if (bytes > heap) {
             throw new ScenarioException("--memory " + size + " is more than the heap of " + (heap >> 20) + " MiB, which MINOS_JAVA_OPTS=-Xmx… makes larger");

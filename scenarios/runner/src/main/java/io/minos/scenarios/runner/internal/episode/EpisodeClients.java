@@ -1,8 +1,9 @@
 package io.minos.scenarios.runner.internal.episode;
 
+import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import java.util.OptionalDouble;
 
-/** The clients' part in episodes. The defaults are for a load that Minos does not generate. Thread-safe. */
+/** The clients' part in rounds. The defaults are for a load that Minos does not generate. Thread-safe. */
 public interface EpisodeClients {
     /** Returns how many writes have been acknowledged so far. */
     long writes();
@@ -20,4 +21,9 @@ public interface EpisodeClients {
 
     /** Reads some keys that were written during the episode, through a node. */
     default void readBack(String node) {}
+
+    /** Pauses the writes, and compares what the nodes hold. */
+    default NodeComparison.Result compareNodes(FaultScheduler scheduler) {
+        return NodeComparison.NONE;
+    }
 }

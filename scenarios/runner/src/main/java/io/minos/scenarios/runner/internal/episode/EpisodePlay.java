@@ -7,7 +7,10 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
-import io.minos.nemesis.internal.Deadline;
+import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
+import io.minos.scenarios.runner.internal.schedule.ScheduledFault;
+import io.minos.scenarios.runner.internal.schedule.Sensor;
+import io.minos.scenarios.runner.internal.schedule.StateSensors;
 import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
@@ -24,21 +27,19 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** Carries out the steps of one episode, on one thread. */
-final class EpisodePlay {
+/** Carries out the steps of one episode, on one lane. */
+public final class EpisodePlay {
     private static final long POLL_MILLIS = 2;
     private static final long QUERY_MILLIS = 20;
     private static final Duration TARGET_WITHIN = Duration.ofSeconds(30);
     private static final Duration OPTIONAL_TARGET_WITHIN = Duration.ofSeconds(1);
     /** A longer injection or heal may need the heal of another fault, so the episode goes on beside it. */
     private static final Duration STEP_WITHIN = Duration.ofSeconds(5);
-    /** A heal may restart every node and free a disk; each of its steps has a deadline of its own. */
-    private static final Duration HEALED_WITHIN = Duration.ofMinutes(10);
     /** At this many operations a second for each write that is due, one write comes alone, and hundreds in a burst. */
     private static final double RATE_PER_WRITE = 20;
 
     /** A step has not come about, so the later steps are pointless. */
-    static final class Missed extends Exception {
+    private static final class Missed extends Exception {
         private static final long serialVersionUID = 1;
 
         Missed(String why) {
@@ -48,10 +49,9 @@ final class EpisodePlay {
 
     private final Episode episode;
     private final EpisodeStage stage;
-    private final DeclaredSigns declared;
+    private final FaultScheduler scheduler;
     private final RandomGenerator random;
-    private final BooleanSupplier aborted;
-    private final List<EpisodeFault> faults = new ArrayList<>();
+    private final List<ScheduledFault> faults = new ArrayList<>();
     private final List<PlayedEpisode.Sighting> signs = new ArrayList<>();
     private Optional<String> leader = Optional.empty();
     private List<String> leaders = List.of();
@@ -59,25 +59,23 @@ final class EpisodePlay {
     private String state = "";
     private OptionalDouble pace = OptionalDouble.empty();
 
-    EpisodePlay(Episode episode, EpisodeStage stage, DeclaredSigns declared, RandomGenerator random,
-            BooleanSupplier aborted) {
+    public EpisodePlay(Episode episode, EpisodeStage stage, RandomGenerator random) {
         this.episode = episode;
         this.stage = stage;
-        this.declared = declared;
+        this.scheduler = stage.scheduler();
         this.random = random;
-        this.aborted = aborted;
     }
 
-    List<PlayedEpisode.Sighting> signs() {
+    public List<PlayedEpisode.Sighting> signs() {
         return signs;
     }
 
-    String node() {
+    public String node() {
         return node;
     }
 
-    /** Returns when all the episode's faults are healed, however its steps have ended. */
-    void perform() throws Missed {
+    /** Plays the steps and heals their faults. Returns why a step has missed, or the empty string. */
+    public String perform() {
         try {
             chooseNode();
             Deque<EpisodeStep> steps = new ArrayDeque<>(episode.steps());
@@ -93,6 +91,9 @@ final class EpisodePlay {
                     perform(step, Optional.empty());
                 }
             }
+            return "";
+        } catch (Missed e) {
+            return String.valueOf(e.getMessage());
         } finally {
             stage.clients().pace(OptionalDouble.empty());
             healAll();
@@ -100,7 +101,7 @@ final class EpisodePlay {
     }
 
     private void chooseNode() throws Missed {
-        require(until(TARGET_WITHIN, QUERY_MILLIS, () -> {
+        require(scheduler.until(TARGET_WITHIN, QUERY_MILLIS, () -> {
             leaders = stage.cluster().leadingNodes();
             leader = leaders.stream().findFirst();
             return leader.isPresent() || !episode.node().needsLeader();
@@ -118,29 +119,29 @@ final class EpisodePlay {
     private void perform(EpisodeStep step, Optional<BooleanSupplier> sign) throws Missed {
         BooleanSupplier shown = sign.orElse(() -> false);
         if (step instanceof EpisodeStep.Inject inject) {
-            EpisodeFault fault = inject(inject.fault());
+            ScheduledFault fault = inject(inject.fault());
             // A planned restart starts its nodes whatever other faults do to them, so none may come meanwhile.
             if (fault.kind().needs().contains(Capability.RESTARTS) && !inject.fault().stopsAtOnce()) {
-                until(HEALED_WITHIN, POLL_MILLIS, fault::isInjected);
+                scheduler.until(FaultScheduler.HEALED_WITHIN, POLL_MILLIS, fault::isInjected);
             } else if (sign.isEmpty()) {
                 settle(fault::isInjected);
             }
         } else if (step instanceof EpisodeStep.Heal heal) {
-            List<EpisodeFault> due = heal.kind().map(kind -> faults.stream()
+            List<ScheduledFault> due = heal.kind().map(kind -> faults.stream()
                     .filter(fault -> fault.kind() == kind && !fault.isReleased()).limit(1).toList()).orElse(faults);
-            due.forEach(EpisodeFault::release);
+            due.forEach(ScheduledFault::release);
             if (sign.isEmpty() && heal.kind().isEmpty()) {
                 healAll();
                 state = "";
             } else if (sign.isEmpty()) {
-                settle(() -> due.stream().allMatch(EpisodeFault::isHealed));
+                settle(() -> due.stream().allMatch(ScheduledFault::isHealed));
             }
         } else if (step instanceof EpisodeStep.Wait wait) {
-            until(wait.time(), POLL_MILLIS, shown);
+            scheduler.until(wait.time(), POLL_MILLIS, shown);
         } else if (step instanceof EpisodeStep.Writes writes) {
             long goal = stage.clients().writes() + writes.count();
             stage.clients().pace(OptionalDouble.of(RATE_PER_WRITE * writes.count()));
-            boolean done = until(writes.within(), POLL_MILLIS,
+            boolean done = scheduler.until(writes.within(), POLL_MILLIS,
                     () -> shown.getAsBoolean() || stage.clients().writes() >= goal);
             stage.clients().pace(pace);
             require(done || episode.optional(), "fewer than " + writes.count() + " writes were acknowledged in time");
@@ -154,10 +155,10 @@ final class EpisodePlay {
 
     private void settle(BooleanSupplier done) {
         boolean isAlone = faults.stream().filter(fault -> !fault.isHealed()).count() < 2;
-        until(isAlone ? HEALED_WITHIN : STEP_WITHIN, POLL_MILLIS, done);
+        scheduler.until(isAlone ? FaultScheduler.HEALED_WITHIN : STEP_WITHIN, POLL_MILLIS, done);
     }
 
-    private EpisodeFault inject(FaultSpec written) throws Missed {
+    private ScheduledFault inject(FaultSpec written) throws Missed {
         Target target = written.target();
         if (Episode.ROLES.contains(target)) {
             require(!nodes(target).isEmpty(), node + " has no peer");
@@ -165,10 +166,10 @@ final class EpisodePlay {
         }
         var spec = new FaultSpec(written.kind(), target, written.parameters(),
                 new Trigger.When(new Moment.InEpisode(state), written.trigger()), written.duration(), episode.optional());
-        require(until(episode.optional() ? OPTIONAL_TARGET_WITHIN : TARGET_WITHIN, QUERY_MILLIS,
-                () -> stage.faults().hasTarget(spec)), spec.kind().text() + " found no target that runs and is free of such faults");
+        require(scheduler.until(episode.optional() ? OPTIONAL_TARGET_WITHIN : TARGET_WITHIN, QUERY_MILLIS,
+                () -> scheduler.hasTarget(spec)), spec.kind().text() + " found no target that runs and is free of such faults");
         state = "";
-        faults.add(new EpisodeFault(spec, stage));
+        faults.add(scheduler.begin(spec, stage.clients()::writes));
         return faults.get(faults.size() - 1);
     }
 
@@ -178,7 +179,7 @@ final class EpisodePlay {
                 .orElse(stage.cluster().nodes().get(0));
         var left = new AtomicLong(padding.bytes());
         try {
-            return until(padding.within(), POLL_MILLIS,
+            return scheduler.until(padding.within(), POLL_MILLIS,
                     () -> left.addAndGet(-stage.clients().pad(through)) <= 0 || shown.getAsBoolean());
         } finally {
             stage.clients().endPadding();
@@ -188,25 +189,24 @@ final class EpisodePlay {
     /** The sensor is set before the cause begins, because a short state may be over when the cause returns. */
     private void await(EpisodeStep.Await step, EpisodeStep cause) throws Missed {
         List<String> among = nodes(step.among());
-        Optional<GeneralState> general = GeneralState.named(step.state());
+        var situation = new StateSensors.Situation(faults, leader, leaders, stage.tierOf(leader.orElse(node)));
         int before = signs.size();
-        try (StateSensor sensor = declared.sensor(step, among)
-                .or(() -> general.map(new GeneralSigns(stage, faults, leader, leaders, among)::sensor))
+        try (Sensor sensor = stage.sensors().of(step, among, situation)
                 .orElseThrow(() -> new Missed("this store has no sign for " + step.state()))) {
             BooleanSupplier shown = () -> {
                 if (signs.size() == before) {
-                    sensor.look().ifPresent(sign -> signs.add(new PlayedEpisode.Sighting(step.state(), sign.node(),
-                            sign.detail(), stage.historyNanos().getAsLong())));
+                    sensor.look().ifPresent(sign -> sign.node().filter(among::contains).ifPresent(at -> signs.add(
+                            new PlayedEpisode.Sighting(step.state(), at, sign.detail(), stage.historyNanos().getAsLong()))));
                 }
                 return signs.size() > before;
             };
             perform(cause, Optional.of(shown));
-            require(until(step.within(), POLL_MILLIS, shown),
+            require(scheduler.until(step.within(), POLL_MILLIS, shown),
                     "no sign of " + step.state() + " came within " + YamlText.duration(step.within()));
         }
         node = signs.get(before).node();
         state = step.state();
-        if (general.equals(Optional.of(GeneralState.JUST_ELECTED))) {
+        if (state.equals(GeneralState.JUST_ELECTED.text())) {
             leaders = Stream.concat(leaders.stream().filter(one -> !leader.equals(Optional.of(one))), Stream.of(node))
                     .toList();
             leader = Optional.of(node);
@@ -226,28 +226,12 @@ final class EpisodePlay {
     }
 
     private void healAll() {
-        BooleanSupplier healed = () -> faults.stream().allMatch(EpisodeFault::isHealed);
-        faults.forEach(EpisodeFault::release);
-        until(HEALED_WITHIN, POLL_MILLIS, healed);
-        faults.forEach(EpisodeFault::healNow);
-        if (!Deadline.await(HEALED_WITHIN, healed)) {
-            throw new IllegalStateException("the faults were not healed within " + HEALED_WITHIN.toSeconds() + " s");
-        }
-        stage.faults().healAll(); // This repeats a heal that has failed because of another fault.
-        faults.forEach(EpisodeFault::rethrow);
+        faults.forEach(ScheduledFault::release);
+        if (scheduler.awaitHeals(faults)) scheduler.healAll(); // This repeats a heal that another fault has failed.
     }
 
     private void require(boolean holds, String otherwise) throws Missed {
-        if (aborted.getAsBoolean()) throw new Missed("the load was ended");
+        if (scheduler.isStopped()) throw new Missed("the load was ended");
         if (!holds) throw new Missed(otherwise);
-    }
-
-    /** Returns whether the condition has come to hold, before the time was over or the load was ended. */
-    boolean until(Duration within, long restMillis, BooleanSupplier condition) {
-        long end = System.nanoTime() + within.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (aborted.getAsBoolean() || System.nanoTime() - end >= 0 || !Deadline.pause(restMillis)) return false;
-        }
-        return true;
     }
 }

@@ -1,26 +1,29 @@
 package io.minos.scenarios.runner.internal.episode;
 
-import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.internal.NodeInspection;
-import io.minos.scenarios.runner.Faults;
+import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
+import io.minos.scenarios.runner.internal.schedule.StateSensors;
 import io.minos.scenarios.store.Backends;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/**
- * The running cluster on which episodes are played.
- *
- * @param historyNanos reads the history's clock
- * @param journal records the end of an episode
- */
-public record EpisodeStage(ClusterLifecycle cluster, ClusterState state, Faults faults, EpisodeClients clients,
-        LongSupplier historyNanos, Consumer<PlayedEpisode> journal) {
+/** The running cluster on which episodes and storms are played. */
+public record EpisodeStage(ClusterLifecycle cluster, ClusterState state, FaultScheduler scheduler, StateSensors sensors,
+        EpisodeClients clients, LongSupplier historyNanos) {
+    public List<String> backends() {
+        return cluster.capability(NodeInspection.class).map(nodes -> nodes.capabilities().nodes().backends())
+                .orElse(List.of());
+    }
+
     /** Returns the nodes that are of the same sort as this one: the backends, or those that have clients. */
-    List<String> tierOf(String node) {
-        return Backends.includes(node) ? cluster.capability(NodeInspection.class)
-                .map(nodes -> nodes.capabilities().nodes().backends()).orElse(List.of()) : cluster.nodes();
+    public List<String> tierOf(String node) {
+        return Backends.includes(node) ? backends() : cluster.nodes();
+    }
+
+    /** Returns whether a node has died by itself. Only the run's recovery phase starts such a node. */
+    public boolean hasDeadNode() {
+        return cluster.nodes().stream().anyMatch(cluster::isCrashed);
     }
 }

@@ -7,16 +7,19 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.facts.Padding;
 import io.minos.checker.internal.shape.Shapes;
+import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.runner.internal.recovery.ProbeClient;
+import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -32,6 +35,7 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final int KEYS_READ_BACK = 8;
 
+    private final Scenario scenario;
     private final SystemUnderTest system;
     private final ProbeClient probes;
     private final Recorder recorder;
@@ -46,6 +50,7 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
     private long paddingAcknowledged;
 
     public SteeredClients(Scenario scenario, SystemUnderTest system, ProbeClient probes, Recorder recorder) {
+        this.scenario = scenario;
         this.recorder = recorder;
         this.system = system;
         this.probes = probes;
@@ -88,9 +93,8 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
         Operation request = Operation.request(makesRevision ? new Action.Write(PADDED, padding)
                 : new Action.Cas(PADDED, "never", padding));
         if (system.answers(request)) {
-            Store store = connections.computeIfAbsent(node, to -> system.connectDirectly(to, TIMEOUT));
             if (makesRevision && paddingSent++ == 0) record(Padding.BEGINS, Padding.beginning(PADDED));
-            if (store.perform(request).join().success().isPresent()) {
+            if (ask(node, request).isPresent()) {
                 if (makesRevision) paddingAcknowledged++;
                 return padding.length();
             }
@@ -106,6 +110,23 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
         record(Padding.ENDS, Padding.ending(PADDED, paddingAcknowledged, paddingSent - paddingAcknowledged));
         paddingSent = 0;
         paddingAcknowledged = 0;
+    }
+
+    private Optional<Answer> ask(String node, Operation request) {
+        return connections.computeIfAbsent(node, to -> system.connectDirectly(to, TIMEOUT)).perform(request).join()
+                .success();
+    }
+
+    @Override
+    public NodeComparison.Result compareNodes(FaultScheduler scheduler) {
+        if (!NodeComparison.applies(scenario, system)) return NodeComparison.NONE;
+        pace = OptionalDouble.of(0);
+        try {
+            return new NodeComparison(scenario, system.nodes(), this::ask).perform(scheduler);
+        } finally {
+            pace = OptionalDouble.empty();
+            close();
+        }
     }
 
     private void record(String f, JsonNode value) {

@@ -227,7 +227,7 @@ public final class FinalState implements LoadDriver {
         return answer;
     }
 
-    private static List<Kv> kvs(Action response) {
+    public static List<Kv> kvs(Action response) {
         return response instanceof Action.Range range && range.kvs() != null ? range.kvs() : List.of();
     }
 

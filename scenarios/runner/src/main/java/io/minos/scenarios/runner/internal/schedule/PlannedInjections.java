@@ -24,23 +24,24 @@ public final class PlannedInjections implements Faults {
 
     private PlannedInjections() {}
 
-    /** Returns the counts by kind. A fault that waits for a trigger is planned once, since the trigger may be rare. */
+    /** Returns the counts by kind. A fault that waits for a trigger is planned once, and so is each kind of a storm. */
     public static Map<String, Long> of(List<FaultSpec> specs, Duration load) {
         var ideal = new PlannedInjections();
         List<FaultSpec> repeated = specs.stream().flatMap(spec -> timed(spec).stream()).toList();
         specs.stream().filter(spec -> timed(spec).isEmpty()).forEach(ideal::inject);
-        var rounds = new FaultRounds(repeated, ideal, ClusterState.UNKNOWN, load, () -> ideal.nanos, () -> 0, text -> {});
+        var timetable = new Timetable(repeated, ideal, ClusterState.UNKNOWN, load, () -> ideal.nanos, () -> 0, text -> {});
         for (long steps = 0; ideal.nanos < load.toNanos() && steps < STEPS_MAX; steps++) {
-            rounds.next(() -> false);
-            ideal.nanos += Math.max(1, rounds.nanosUntilDue(load));
+            timetable.next(() -> false);
+            ideal.nanos += Math.max(1, timetable.nanosUntilDue(load));
         }
-        rounds.neverInjected().forEach(ideal::inject);
+        timetable.neverInjected().forEach(ideal::inject);
         return ideal.counts;
     }
 
     /** Returns a repeated fault without its wait for a recovery, and nothing for any other fault. */
     private static Optional<FaultSpec> timed(FaultSpec spec) {
         Trigger trigger = spec.trigger();
+        if (spec.isOfStorm()) return Optional.empty();
         return trigger.repetition().filter(every -> trigger.moment().isEmpty() || trigger.awaitsRecovery())
                 .map(every -> new FaultSpec(spec.kind(), spec.target(), spec.parameters(), every, spec.duration(),
                         spec.optional()));

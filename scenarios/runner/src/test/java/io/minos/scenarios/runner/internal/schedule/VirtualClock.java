@@ -18,7 +18,13 @@ public class VirtualClock implements RunClock {
 
     @Override
     public synchronized Thread newThread(String name, Runnable task) {
-        Thread thread = RunClock.super.newThread(name, task);
+        Thread thread = RunClock.super.newThread(name, () -> {
+            task.run();
+            synchronized (this) {
+                sleepsUntil.put(Thread.currentThread(), Long.MAX_VALUE);
+                notifyAll();
+            }
+        });
         sleepsUntil.put(thread, now);
         return thread;
     }

@@ -1,6 +1,5 @@
 package io.minos.scenarios.runner.internal.schedule;
 
-import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Evidence;
@@ -10,7 +9,6 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
-import io.minos.scenarios.liveness.internal.MajorityHeal;
 import io.minos.scenarios.runner.Faults;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,13 +19,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Injects each fault when its trigger says, and heals it when its time is over. Faults keep the distances that the scenario gives them: the clock
  * they go by stands still while one is injected or healed, and for a while when a one-off fault waits for somebody to hit. For one thread.
  */
-final class FaultRounds {
+final class Timetable {
     /** A leader comes back within seconds; a node that is dead until the end of the load does not, and the others must have their turn. */
     private static final long WAITED_FOR_MAX_NANOS = Duration.ofSeconds(30).toNanos();
 
@@ -65,7 +62,7 @@ final class FaultRounds {
      * @param operations invoked so far
      * @param show told what is going on, in a few words, whenever that changes
      */
-    FaultRounds(List<FaultSpec> specs, Faults faults, ClusterState state, Duration load, LongSupplier nanos, LongSupplier operations, Consumer<String> show) {
+    Timetable(List<FaultSpec> specs, Faults faults, ClusterState state, Duration load, LongSupplier nanos, LongSupplier operations, Consumer<String> show) {
         this.faults = faults;
         this.state = state;
         this.plan = new FaultPlan(specs, 0);
@@ -76,8 +73,9 @@ final class FaultRounds {
     }
 
     /** Lets the clock run on while a fault is injected or healed, since no other fault has to keep its distance. */
-    void keepRate() {
+    Timetable keepingRate() {
         keepsRate = true;
+        return this;
     }
 
     /** Heals and injects what is due, in the order in which it is; to be called many times a second. */
@@ -183,8 +181,8 @@ final class FaultRounds {
         Faults.Injected fault = moment.filter(now -> !spec.trigger().awaitsRecovery())
                 .map(now -> faults.inject(spec.at(now), List.of(Evidence.note("moment", now.detail()))))
                 .orElseGet(() -> faults.inject(aimed(spec)));
-        FaultClock.Reading due = keepsRate ? clock.read() : due(spec);
-        clock.setBack(due);
+        FaultClock.Reading due = due(spec);
+        if (!keepsRate) clock.setBack(due);
         inForce.add(new InForce(fault, spec.duration().isZero() ? Long.MAX_VALUE : due.nanos() + spec.duration().toNanos(), spec));
         show();
     }
@@ -210,36 +208,16 @@ final class FaultRounds {
                 .or(() -> withoutTarget.map(spec -> spec.kind().text() + " waits for a target"));
     }
 
-    /** Returns the faults in force, in the order of their injection. */
-    Stream<MajorityHeal.OpenFault> open() {
-        return inForce.stream()
-                .map(one -> new MajorityHeal.OpenFault(one.spec(), one.fault().targets(), one.fault()::heal));
-    }
-
     boolean awaitsRecovery() {
         return awaitingRecovery.isPresent();
-    }
-
-    /** Returns how long it is until the next heal, or the bound if that is less. */
-    long nanosUntilHeal(long boundNanos) {
-        long now = clock.read().nanos();
-        return inForce.stream().mapToLong(fault -> fault.healAtNanos() - now).reduce(boundNanos, Math::min);
     }
 
     /** Returns how long it is until the next heal or injection, or the bound if that is less. */
     long nanosUntilDue(Duration bound) {
         long now = clock.read().nanos();
         long due = plan.askAgainNanos(now, bound);
-        return nanosUntilHeal(due == Long.MAX_VALUE ? bound.toNanos() : Math.min(bound.toNanos(), due - now));
-    }
-
-    boolean hasCutShorterThan(Duration length) {
-        return inForce.stream().map(InForce::spec).filter(spec -> spec.facts().has(FaultTrait.CUTS_LINKS))
-                .map(FaultSpec::duration).anyMatch(own -> !own.isZero() && own.compareTo(length) < 0);
-    }
-
-    boolean anyInForce() {
-        return !inForce.isEmpty();
+        return inForce.stream().mapToLong(fault -> fault.healAtNanos() - now)
+                .reduce(Math.min(bound.toNanos(), due - now), Math::min);
     }
 
     /** Whether every fault has had its turn, or else all the time that the scenario gives it. */
@@ -249,6 +227,12 @@ final class FaultRounds {
         }
         boolean waits = awaitingRecovery.filter(spec -> spec.trigger().repetition().isEmpty()).isPresent();
         return clock.read().nanos() >= loadNanos || !waits && plan.allHadTheirTurn() && inForce.stream().allMatch(InForce::repeats);
+    }
+
+    /** Returns whether no fault is to come, and those in force last until the load ends. */
+    boolean arePlayed() {
+        return plan.askAgainNanos(0, Duration.ZERO) == Long.MAX_VALUE
+                && inForce.stream().allMatch(fault -> fault.spec().duration().isZero());
     }
 
     List<FaultSpec> neverInjected() {

@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Whole schedules in a world whose time is ours, where healing takes as long as a test says. */
-final class FaultRoundsTest {
+final class TimetableTest {
     private static final int OPERATIONS_A_SECOND = 100;
 
     private final Map<String, Integer> healMillis = new HashMap<>();
@@ -53,13 +53,13 @@ final class FaultRoundsTest {
     private long millis;
 
     /** Plays until all is through, or so long. */
-    private FaultRounds play(int seconds, Scenario scenario) {
-        var rounds = new FaultRounds(scenario.faults(), new SlowFaults(), state, scenario.duration(), () -> Duration.ofMillis(millis).toNanos(),
+    private Timetable play(int seconds, Scenario scenario) {
+        var timetable = new Timetable(scenario.faults(), new SlowFaults(), state, scenario.duration(), () -> Duration.ofMillis(millis).toNanos(),
                 () -> millis * OPERATIONS_A_SECOND / 1000, shown::add);
-        for (; millis < seconds * 1000L && !rounds.areThrough(); millis += pollMillis) {
-            rounds.next(() -> false);
+        for (; millis < seconds * 1000L && !timetable.areThrough(); millis += pollMillis) {
+            timetable.next(() -> false);
         }
-        return rounds;
+        return timetable;
     }
 
     private static Scenario scenario(String faults) {
@@ -117,11 +117,11 @@ final class FaultRoundsTest {
     @Test
     void a_cluster_that_does_not_recover_gets_no_more_faults_and_prolongs_the_load_by_a_minute() {
         recoveredMillis = Long.MAX_VALUE;
-        FaultRounds rounds = play(300, scenario("{kind: kill, target: a, at: 3s, when: {recovered: true}, for: 1s},"
+        Timetable timetable = play(300, scenario("{kind: kill, target: a, at: 3s, when: {recovered: true}, for: 1s},"
                 + "{kind: pause, target: b, at: 4s, for: 1s}"));
 
         assertThat(log).isEmpty();
-        assertThat(rounds.neverInjected()).hasSize(2);
+        assertThat(timetable.neverInjected()).hasSize(2);
         assertThat(millis).isBetween(63_000L, 63_100L);
     }
 
@@ -129,10 +129,10 @@ final class FaultRoundsTest {
     void each_optional_fault_waits_for_the_whole_bound_of_a_recovery() {
         recoveredMillis = 12_000;
         String first = "{kind: kill, target: a, at: 3s, when: {recovered: true}, for: 1s, optional: true}";
-        FaultRounds rounds = play(13, scenario(first + "," + first.replace("3s", "5s")));
+        Timetable timetable = play(13, scenario(first + "," + first.replace("3s", "5s")));
         recoveredMillis = Long.MAX_VALUE;
-        for (; millis < 300_000 && !rounds.areThrough(); millis += pollMillis) {
-            rounds.next(() -> false);
+        for (; millis < 300_000 && !timetable.areThrough(); millis += pollMillis) {
+            timetable.next(() -> false);
         }
 
         assertThat(log).containsExactly("12.0 kill", "13.0 heal kill", "13.0 kill healed");
@@ -198,10 +198,10 @@ final class FaultRoundsTest {
     @Test
     void a_moment_before_the_fault_is_due_is_none_and_one_that_does_not_come_is_told_of() {
         electedMillis = 500;
-        FaultRounds rounds = play(60, scenario("{kind: kill, target: leader, at: 1s, when: {leaderElected: 200ms}, for: 1s}"));
+        Timetable timetable = play(60, scenario("{kind: kill, target: leader, at: 1s, when: {leaderElected: 200ms}, for: 1s}"));
 
         assertThat(log).isEmpty();
-        assertThat(rounds.neverInjected()).hasSize(1);
+        assertThat(timetable.neverInjected()).hasSize(1);
         assertThat(millis).as("the load is no longer for it").isEqualTo(30_000L);
     }
 
@@ -225,10 +225,10 @@ final class FaultRoundsTest {
     @Test
     void a_fault_whose_target_never_comes_does_not_keep_the_others_out() {
         leaderFromMillis = Long.MAX_VALUE;
-        FaultRounds rounds = play(200, scenario("{kind: kill, target: leader, at: 5s, for: 2s}, {kind: pause, target: b, at: 9s, for: 4s}"));
+        Timetable timetable = play(200, scenario("{kind: kill, target: leader, at: 5s, for: 2s}, {kind: pause, target: b, at: 9s, for: 4s}"));
 
         assertThat(log).containsExactly("39.0 pause", "43.0 heal pause", "43.0 pause healed");
-        assertThat(rounds.neverInjected()).hasSize(1);
+        assertThat(timetable.neverInjected()).hasSize(1);
         assertThat(millis).as("half a minute longer than planned").isBetween(60_000L, 60_100L);
     }
 
@@ -244,9 +244,9 @@ final class FaultRoundsTest {
     @Test
     void the_load_may_end_when_every_fault_has_had_its_turn() {
         healMillis.put("kill", 40_000);
-        FaultRounds rounds = play(100, scenario("{kind: kill, target: a, at: 3s, for: 2s}, {kind: pause, target: b, at: 9s, for: 4s}"));
+        Timetable timetable = play(100, scenario("{kind: kill, target: a, at: 3s, for: 2s}, {kind: pause, target: b, at: 9s, for: 4s}"));
 
-        assertThat(rounds.neverInjected()).isEmpty();
+        assertThat(timetable.neverInjected()).isEmpty();
         assertThat(millis).isBetween(53_000L, 53_100L);
     }
 
@@ -254,20 +254,20 @@ final class FaultRoundsTest {
     @Test
     void what_has_no_end_or_is_never_due_has_the_time_that_the_scenario_gives_it() {
         healMillis.put("kill", 10_000);
-        FaultRounds rounds = play(100, scenario("{kind: kill, target: a, at: 3s, for: 2s}, {kind: pause, target: b, at: 9s}, {kind: latency, afterOperations: 1000000}"));
+        Timetable timetable = play(100, scenario("{kind: kill, target: a, at: 3s, for: 2s}, {kind: pause, target: b, at: 9s}, {kind: latency, afterOperations: 1000000}"));
 
-        assertThat(rounds.neverInjected()).hasSize(1);
+        assertThat(timetable.neverInjected()).hasSize(1);
         assertThat(millis).isBetween(40_000L, 40_100L);
     }
 
     @Test
     void an_optional_fault_without_a_target_gives_up_after_two_seconds_and_holds_up_nothing() {
         leaderFromMillis = 6_000;
-        FaultRounds rounds = play(60, scenario("{kind: kill, target: leader, at: 3s, for: 2s, optional: true},"
+        Timetable timetable = play(60, scenario("{kind: kill, target: leader, at: 3s, for: 2s, optional: true},"
                 + " {kind: pause, target: b, at: 4s, for: 4s}"));
 
         assertThat(log).containsExactly("4.0 pause", "8.0 heal pause", "8.0 pause healed");
-        assertThat(rounds.neverInjected()).singleElement().matches(FaultSpec::optional);
+        assertThat(timetable.neverInjected()).singleElement().matches(FaultSpec::optional);
     }
 
     @Test

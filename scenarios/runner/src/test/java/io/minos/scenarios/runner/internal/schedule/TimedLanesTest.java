@@ -22,11 +22,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Timed faults and faults that wait for an event, each on its own thread, in virtual time. */
+/** Timed faults and faults that wait for an event, in virtual time. */
 @Timeout(60)
-class FaultScheduleTest implements Faults {
+class TimedLanesTest implements Faults {
     private final VirtualClock clock = new VirtualClock();
     private final List<String> calls = new CopyOnWriteArrayList<>();
+    private final FaultScheduler schedule = new FaultScheduler(this, clock, text -> {});
     private volatile boolean observed;
     private Duration restart = Duration.ZERO;
 
@@ -45,18 +46,16 @@ class FaultScheduleTest implements Faults {
     @Test
     void a_brief_partition_waits_neither_for_the_next_poll_nor_for_an_observation() throws InterruptedException {
         var cut = new FaultSpec(FaultKind.PARTITION, new Target.Any(), Map.of(),
-                new Trigger.After(Duration.ofSeconds(1)), Duration.ofMillis(20));
-        var schedule = new FaultSchedule(List.of(cut), Duration.ofSeconds(2), this, clock,
-                new ScheduleEvents(ClusterState.UNKNOWN, () -> 0, event -> Optional.empty()), text -> {});
+                new Trigger.After(Duration.ofMillis(990)), Duration.ofMillis(20));
+        new TimedLanes(List.of(cut), Duration.ofSeconds(2), schedule, ClusterState.UNKNOWN, () -> 0);
 
-        clock.advance(Duration.ofSeconds(1));
-        clock.advance(Duration.ofMillis(20));
+        for (int millis : List.of(990, 10, 10)) clock.advance(Duration.ofMillis(millis));
         List<String> byThen = List.copyOf(calls);
         clock.release();
         schedule.end();
 
-        assertThat(byThen).containsExactly("1 partition", "1 heal partition");
-        assertThat(observed).isFalse();
+        assertThat(byThen).containsExactly("0 partition", "1 heal partition");
+        assertThat(observed).isTrue();
     }
 
     @ParameterizedTest
@@ -71,8 +70,7 @@ class FaultScheduleTest implements Faults {
                   - {kind: pause, at: 0s, every: 1s, for: 10ms, overlaps: true, optional: %s}
                 """.formatted(optional));
         restart = Duration.ofSeconds(8);
-        var schedule = new FaultSchedule(scenario.faults(), scenario.duration(), this, clock,
-                new ScheduleEvents(ClusterState.UNKNOWN, () -> 0, event -> Optional.empty()), text -> {});
+        new TimedLanes(scenario.faults(), scenario.duration(), schedule, ClusterState.UNKNOWN, () -> 0);
         while (clock.nanos() < scenario.duration().minusMillis(100).toNanos()) clock.advance(Duration.ofMillis(10));
         List<String> byThen = List.copyOf(calls);
         schedule.abort();
@@ -89,13 +87,13 @@ class FaultScheduleTest implements Faults {
                 workloads: [{kind: set}]
                 faults: [{kind: pause, target: n1, at: 10s, for: 10s}, {kind: kill, when: {logLine: snap}, for: 3s}]
                 """);
-        var sensor = new ScheduleEvents.Sensor(timeout -> Optional.of(new Moment.Seen(Optional.empty(), "snap"))
-                .filter(seen -> clock.nanos() >= eventAt.toNanos()), () -> {});
-        var schedule = new FaultSchedule(scenario.faults(), scenario.duration(), this, clock,
-                new ScheduleEvents(ClusterState.UNKNOWN, () -> 0, event -> Optional.of(sensor)), text -> {});
+        Sensor sensor = () -> Optional.of(new Moment.Seen(Optional.empty(), "snap"))
+                .filter(seen -> clock.nanos() >= eventAt.toNanos());
+        var lanes = new TimedLanes(scenario.faults(), scenario.duration(), schedule, sensor, () -> 0);
         while (clock.nanos() < scenario.duration().toNanos()) clock.advance(Duration.ofMillis(100));
         clock.release();
-        return schedule.end();
+        schedule.end();
+        return lanes.neverInjected();
     }
 
     private void note(String call) {
@@ -129,6 +127,7 @@ class FaultScheduleTest implements Faults {
     @Override
     public void observe() {
         observed = true;
+        Waits.unlessInterrupted(() -> clock.sleepUntil(clock.nanos() + Duration.ofSeconds(1).toNanos()));
     }
 
     @Override

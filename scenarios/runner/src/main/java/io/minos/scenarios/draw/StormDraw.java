@@ -1,0 +1,89 @@
+package io.minos.scenarios.draw;
+
+import io.minos.checker.internal.durability.BallastWorkload;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
+import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.fault.Trigger;
+import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.scenario.internal.StormTable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Draws the storm of a run. Each run leaves some kinds out, so that those which hide a bug do not always come. */
+final class StormDraw {
+    /** The runs of episodes grow with the store's states, and the storms keep their share of the hunt's time. */
+    private static final int SECONDS_PER_STATE = 6;
+    private static final double USUAL_NODES = 3;
+    private static final int STATES_MAX = 20;
+    private static final Duration ROUND = Duration.ofSeconds(8);
+    private static final int KEYS_MAX = 3;
+    private static final double RATE = 20;
+    /** The weight of a kind that only a workload asks for. */
+    private static final int GUEST_WEIGHT = 1;
+
+    /** @param chance that a run has the kind */
+    private record Row(FaultKind kind, double chance, int weight) {}
+
+    /** These kinds are injected and healed within milliseconds. */
+    private static final List<Row> TABLE = List.of(
+            new Row(FaultKind.PARTITION, 1, 8),
+            new Row(FaultKind.PAUSE, 0.9, 8),
+            new Row(FaultKind.KILL, 1, 9),
+            new Row(FaultKind.POWER_CUT, 1, 3),
+            new Row(FaultKind.PARTITION_ONE_WAY, 0.5, 2),
+            new Row(FaultKind.PARTITION_ONE_WAY, 0.5, 2),
+            new Row(FaultKind.CLOG, 0.6, 4),
+            new Row(FaultKind.LATENCY, 0.4, 2),
+            new Row(FaultKind.RESET, 0.4, 2),
+            new Row(FaultKind.CLIENT_RESET, 0.2, 1),
+            new Row(FaultKind.COMPACT, 0.2, 1),
+            new Row(FaultKind.DEFRAGMENT, 0.2, 1));
+
+    private StormDraw() {}
+
+    static boolean applies(Setup setup) {
+        return setup.has(FaultKind.PARTITION, FaultKind.PAUSE, FaultKind.KILL);
+    }
+
+    /** Ballast makes every restart slow, and each election lets every lease begin anew. */
+    static boolean suits(Workload workload) {
+        return !(workload.definition() instanceof BallastWorkload)
+                && !workload.definition().traits().contains(WorkloadDefinition.Trait.NEEDS_MANY_OPERATIONS);
+    }
+
+    /** Leaves the processors to elections and restarts. Few registers are soon used up, so each round has fresh ones. */
+    static Workload lean(Workload workload) {
+        if (workload.definition() instanceof RegisterWorkload registers) {
+            return Workload.of(new RegisterWorkload(registers.share(), Math.min(KEYS_MAX, registers.keys()),
+                    registers.operationsPerKey(), 0, registers.lastingKeys()));
+        }
+        return WorkloadDraw.slowed(workload, 3);
+    }
+
+    /** @param threats the kinds that the run's workloads are to meet */
+    static FaultDraw of(Dice dice, Setup setup, List<FaultKind> threats) {
+        Trigger.Storm usual = StormTable.DEFAULTS;
+        List<Row> possible = TABLE.stream().filter(row -> setup.has(row.kind())).toList();
+        List<Row> rows = new ArrayList<>(possible);
+        rows.removeIf(row -> !dice.chance(row.chance()) && !row.equals(possible.get(0)));
+        for (FaultKind kind : threats) {
+            if (StormTable.allows(kind) && rows.stream().noneMatch(row -> row.kind() == kind)) {
+                rows.add(new Row(kind, 1, GUEST_WEIGHT));
+            }
+        }
+        List<FaultSpec> entries = rows.stream().flatMap(row -> setup.recipesOf(row.kind()).stream().map(recipe ->
+                new FaultSpec(row.kind(), new Target.Any(), recipe.draw(dice, setup),
+                        new Trigger.Storm(row.weight(), usual.shortest(), RATE, ROUND, usual.calm()),
+                        // A node that has crashed stays away for its start too.
+                        Duration.ofMillis(recipe.restarts() ? setup.electionMillis() : 0), true))).toList();
+        int states = Math.min(STATES_MAX, DrawnState.of(setup).size());
+        // A fault costs more processor time in a larger cluster, as its links grow with the square of its nodes.
+        double share = Math.min(1, Math.pow(USUAL_NODES / setup.nodes(), 2));
+        long seconds = Math.max(ROUND.toSeconds() + 2, Math.round(SECONDS_PER_STATE * states * share));
+        return new FaultDraw(List.of(), entries, Duration.ofSeconds(seconds), false);
+    }
+}

@@ -1,0 +1,151 @@
+package io.minos.scenarios.runner.internal.round;
+
+import io.minos.checker.history.Event;
+import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.checker.internal.state.PlayedRound;
+import io.minos.nemesis.fault.ClusterState;
+import io.minos.nemesis.fault.Trigger;
+import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.runner.internal.episode.EpisodePlay;
+import io.minos.scenarios.runner.internal.episode.EpisodeStage;
+import io.minos.scenarios.runner.internal.episode.NodeComparison;
+import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
+import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.internal.StormTable;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Plays rounds beside the load, on one lane at a time. An election or a restart cures most hangs and many differences
+ * between nodes, so no fault follows a round that ends with one. The run's last phases find the cluster as it is.
+ */
+public final class RoundSeries {
+    /** The load first gives the store something to lose. A store that cannot be probed also gets this to recover. */
+    private static final Duration LEAD = Duration.ofSeconds(1);
+    private static final int LEAD_WRITES = 100;
+    /** A cluster that a burst has overloaded would never work off its queues under the full load. */
+    private static final Duration EASED_AFTER = Duration.ofSeconds(2);
+    private static final double EASED_RATE = 10;
+    private static final long PROBE_MILLIS = 30;
+    private static final Duration SHORT_CALM = Duration.ofMillis(300);
+    /** The checks for hangs have what they need by then. */
+    private static final Duration SUSPICIOUS_CALM = Duration.ofSeconds(16);
+    private static final int ROUNDS_PER_LONG_CALM = 4;
+
+    private final EpisodeStage stage;
+    private final FaultScheduler scheduler;
+    private final HistoryWriter history;
+    private final RandomGenerator random;
+    private final boolean canProbe;
+    private volatile boolean healthy = true;
+    private volatile boolean nodesDiffer;
+
+    public RoundSeries(EpisodeStage stage, HistoryWriter history, RandomGenerator random) {
+        this.stage = stage;
+        this.scheduler = stage.scheduler();
+        this.history = history;
+        this.random = random;
+        canProbe = !stage.state().equals(ClusterState.UNKNOWN);
+    }
+
+    /** Returns whether the nodes have recovered and agreed after every round so far. */
+    public boolean isHealthy() {
+        return healthy;
+    }
+
+    /** Returns whether the nodes differ. Further writes could cover that up. */
+    public boolean nodesDiffer() {
+        return nodesDiffer;
+    }
+
+    private boolean goesOn() {
+        return healthy && !scheduler.isStopped();
+    }
+
+    public void playEpisodes(List<Episode> episodes) {
+        scheduler.until(LEAD, PROBE_MILLIS, () -> stage.clients().writes() >= LEAD_WRITES);
+        for (int number = 1; number <= episodes.size(); number++) {
+            Episode episode = episodes.get(number - 1);
+            int played = 0;
+            for (; played < episode.repeat() && goesOn(); played++) {
+                scheduler.show("episode " + number + " of " + episodes.size() + ": " + PlainText.line(episode.name())
+                        + (played == 0 ? "" : ", again"));
+                long began = history.timeNanos();
+                var play = new EpisodePlay(episode, stage, random);
+                String missed = play.perform();
+                boolean recovered = endRound(0, began, () -> {
+                    if (stage.cluster().nodes().contains(play.node())) stage.clients().readBack(play.node());
+                });
+                record(number, episode, began, play.signs(), missed, recovered);
+            }
+            if (played < episode.repeat() && !episode.optional()) {
+                record(number, episode, history.timeNanos(), List.of(), "the load ended before its turn", false);
+            }
+        }
+    }
+
+    private void record(int number, Episode episode, long began, List<PlayedEpisode.Sighting> seen, String missed,
+            boolean recovered) {
+        var played = new PlayedEpisode(number, episode.name(), episode.optional(), began, history.timeNanos(),
+                episode.states(), seen, missed, recovered);
+        history.record(Event.RUNNER, null, Event.Type.INFO, PlayedEpisode.EVENT, played.json(), null, null);
+    }
+
+    /**
+     * Plays at least one round of a storm, and more until the load is to end.
+     *
+     * @param mayLoseMajority whether the storm may take a majority of the nodes away for a moment
+     */
+    public void playStorm(StormTable table, long endNanos, boolean mayLoseMajority) {
+        Trigger.Storm settings = table.settings();
+        var storm = new StormPlay(table, stage, random, mayLoseMajority);
+        var requests = new FailingRequests();
+        history.tell(requests::observe);
+        scheduler.until(LEAD, PROBE_MILLIS, () -> stage.clients().writes() >= LEAD_WRITES);
+        for (int number = 1; goesOn(); number++) {
+            Duration left = Duration.ofNanos(endNanos - scheduler.nanos()).minus(LEAD);
+            boolean isLate = left.compareTo(LEAD) < 0;
+            if (isLate && number > 1) return;
+            long began = history.timeNanos();
+            scheduler.show("storm " + number);
+            storm.perform(isLate ? settings.round() : Collections.min(List.of(settings.round(), left)));
+            scheduler.show("calm " + number);
+            boolean isLong = number % ROUNDS_PER_LONG_CALM == 0 && scheduler.nanos() + 2 * LEAD.toNanos() - endNanos < 0;
+            Duration calm = isLong ? settings.calm() : SHORT_CALM;
+            endRound(settings.rate(), began, () -> {
+                requests.countFrom(history.timeNanos());
+                scheduler.rest(calm);
+                scheduler.until(SUSPICIOUS_CALM.minus(calm), PROBE_MILLIS, () -> !requests.any(history.timeNanos()));
+            });
+        }
+    }
+
+    /** Waits for the recovery, lets the calm pass, and compares the nodes. Returns whether every node served. */
+    private boolean endRound(double rate, long beganNanos, Runnable calm) {
+        long healedNanos = history.timeNanos();
+        boolean recovered = awaitRecovery();
+        if (recovered) calm.run();
+        NodeComparison.Result compared = recovered ? stage.clients().compareNodes(scheduler) : NodeComparison.NONE;
+        new PlayedRound(rate, beganNanos, healedNanos, history.timeNanos(), recovered, compared.keys(),
+                compared.difference()).recordIn(history);
+        nodesDiffer = !compared.difference().isEmpty();
+        healthy = (recovered || !canProbe) && !nodesDiffer;
+        return recovered;
+    }
+
+    private boolean awaitRecovery() {
+        BooleanSupplier serves = () -> canProbe && !scheduler.isStopped() && stage.state().hasRecovered();
+        boolean recovered = scheduler.until(canProbe ? EASED_AFTER : LEAD, PROBE_MILLIS, serves);
+        if (recovered || !canProbe) return recovered;
+        stage.clients().pace(OptionalDouble.of(EASED_RATE));
+        recovered = scheduler.until(RecoveryCheck.BOUND, PROBE_MILLIS, () -> stage.hasDeadNode() || serves.getAsBoolean());
+        stage.clients().pace(OptionalDouble.empty());
+        return recovered && !stage.hasDeadNode();
+    }
+}

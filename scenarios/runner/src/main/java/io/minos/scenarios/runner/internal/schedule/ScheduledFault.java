@@ -1,0 +1,81 @@
+package io.minos.scenarios.runner.internal.schedule;
+
+import io.minos.checker.internal.events.FaultTrait;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.scenarios.runner.Faults;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/** A fault on a lane of its own, so that its probes and restarts hold up no other step. Thread-safe. */
+public final class ScheduledFault {
+    /** A fault without a duration is released by a step, and every step has a deadline. */
+    private static final Duration UNTIL_RELEASED = Duration.ofDays(1);
+    private static final long RELEASE_POLL_MILLIS = 2;
+
+    private final FaultSpec spec;
+    private final LongSupplier writes;
+    private final BooleanSupplier healed;
+    private volatile List<String> targets;
+    private volatile boolean released;
+    private volatile long writesAtInjection = -1;
+    private volatile long writesAtHeal = -1;
+
+    ScheduledFault(FaultSpec spec, FaultScheduler scheduler, LongSupplier writes) {
+        this.spec = spec;
+        this.writes = writes;
+        targets = spec.namesItsNodes() ? spec.namedNodes() : spec.target().named().toList();
+        healed = scheduler.lane(spec.kind().text(), () -> live(scheduler));
+    }
+
+    private void live(FaultScheduler scheduler) {
+        Faults.Injected fault = scheduler.inject(spec);
+        targets = fault.targets();
+        writesAtInjection = writes.getAsLong();
+        if (spec.duration().isZero()) {
+            scheduler.until(UNTIL_RELEASED, RELEASE_POLL_MILLIS, this::isReleased);
+        } else {
+            scheduler.rest(spec.duration());
+        }
+        writesAtHeal = writes.getAsLong();
+        fault.heal();
+    }
+
+    public FaultKind kind() {
+        return spec.kind();
+    }
+
+    public List<String> targets() {
+        return targets;
+    }
+
+    /** Lets the fault heal, after its duration if it has one. */
+    public void release() {
+        released = true;
+    }
+
+    public boolean isReleased() {
+        return released;
+    }
+
+    public boolean isInjected() {
+        return writesAtInjection >= 0 || isHealed();
+    }
+
+    public boolean isHealed() {
+        return healed.getAsBoolean();
+    }
+
+    /** Returns whether the fault has taken this node away from the others. */
+    public boolean isOutageOf(String node) {
+        return targets.contains(node) && (kind().definition().freezesProcess()
+                || spec.facts().has(FaultTrait.ENDS_PROCESS) || spec.facts().has(FaultTrait.CUTS_LINKS));
+    }
+
+    /** Returns how many writes were acknowledged while the fault was in force. */
+    long missedWrites() {
+        return writesAtInjection < 0 ? 0 : (writesAtHeal < 0 ? writes.getAsLong() : writesAtHeal) - writesAtInjection;
+    }
+}
