@@ -1,6 +1,6 @@
 # Workloads that your store does not support are skipped. The faults need no privileges.
 name: pull-request
-description: the leader is cut off, paused and killed, and then all nodes crash
+description: all nodes crash, and then a storm cuts them off, pauses them and kills them
 workloads:
   - {kind: register, share: 3}
   - {kind: readers, rate: 20}
@@ -13,7 +13,6 @@ rate: 150
 timeout: 2s
 duration: 19s
 faults:
-  - {kind: partition, target: leader, at: 2s, for: 4s}
-  - {kind: pause, target: leader, at: 8s, for: 3s}
-  - {kind: kill, target: leader, at: 13s, for: 2s}
-  - {kind: kill, target: all, at: 17s, when: {recovered: true}, for: 500ms}
+  - {kind: kill, target: all, at: 2s, for: 500ms}
+storm:
+  kinds: [partition, pause, kill]

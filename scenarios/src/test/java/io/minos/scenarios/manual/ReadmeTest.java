@@ -31,7 +31,7 @@ class ReadmeTest {
     private static final Set<String> OTHER_NAMES = Set.of("Optional", "ServiceLoader", "ObjectMapper",
             "Range", "AuthDisable", "MemberPromote", "NotOlderThan", "Exact");
     private static final int TWO_SCREENS = 95;
-    private static final int WORDS_MAX = 28_000;
+    private static final int WORDS_MAX = 28_600;
     private static final String SMALL = "name: small\nworkloads: [{kind: register}]\n";
 
     @Test

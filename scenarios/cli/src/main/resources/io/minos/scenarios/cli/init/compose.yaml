@@ -6,7 +6,8 @@ CLUSTER
 workloads: [{kind: WORKLOAD}]
 rate: 50
 duration: 25s
-faults:
-  - {kind: partition, target: leader, at: 3s, for: 4s}
-  - {kind: pause, target: random, at: 10s, for: 2s}
-  - {kind: kill, target: random, at: 16s, for: 2s}
+storm: # random faults that overlap, as fast as your store recovers
+  kinds:
+    - partition
+    - pause
+    - kill

@@ -15,6 +15,6 @@ promises: {reads: linearizable} # what your store's manual says: also sequential
 workloads: [{kind: register}]
 rate: 50
 duration: 20s
-faults:
-  - {kind: partition, target: leader, at: 3s, for: 4s}
-  - {kind: kill, target: random, at: 11s, for: 2s}
+storm: # random faults that overlap, as fast as your store recovers; 'minos faults' lists the kinds
+  kinds: [partition, pause, kill]
+  for: 1ms..2s # the longest should outlast an election

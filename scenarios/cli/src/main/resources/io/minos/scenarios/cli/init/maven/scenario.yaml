@@ -6,6 +6,4 @@ cluster:
 workloads:
   - {kind: com.example.Tally}
 duration: 12s
-faults:
-  - {kind: partition, target: n3, at: 2s, for: 2s}
-  - {kind: kill, target: n1, at: 6s, for: 1s}
+storm: {kinds: [partition, pause, kill], for: 1ms..1s}
