@@ -326,7 +326,9 @@ public final class DrawnRuns implements HuntRunner {
         }
         // Requests that waited for a storm or for another cluster of the hunt say nothing about the machine.
         Path result = directory.resolve(Reports.RESULT);
-        if (alone.get() && !ScenarioFile.hasField(scenarioFile, "storm") && Files.exists(result)) {
+        if (!alone.get()) {
+            speed.observeShared();
+        } else if (!ScenarioFile.hasField(scenarioFile, "storm") && Files.exists(result)) {
             speed.observe(JudgementFile.read(result).performance());
         }
     }

@@ -5,6 +5,7 @@ import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +27,7 @@ final class MachineSpeed {
     private static final double SLOWDOWN_MAX = 8;
 
     private final DoubleSupplier processors;
-    private final Deque<Long> latenciesNanos = new ArrayDeque<>();
+    private final Deque<Long> latenciesNanos = new ArrayDeque<>(Collections.nCopies(RUNS, 0L));
 
     /** @param processors measures how many processors are free */
     MachineSpeed(DoubleSupplier processors) {
@@ -37,16 +38,23 @@ final class MachineSpeed {
     synchronized void observe(List<Performance> run) {
         long most = run.stream().mapToLong(Performance::ok).max().orElse(0);
         run.stream().filter(kind -> kind.ok() > most / 2).mapToLong(Performance::p50Nanos).min()
-                .ifPresent(latenciesNanos::addLast);
-        if (latenciesNanos.size() > RUNS) {
-            latenciesNanos.removeFirst();
-        }
+                .ifPresent(this::note);
+    }
+
+    /** Notes a run beside which there was room for another cluster, so that the slow runs before it are forgotten. */
+    synchronized void observeShared() {
+        note(0);
+    }
+
+    private void note(long latencyNanos) {
+        latenciesNanos.removeFirst();
+        latenciesNanos.addLast(latencyNanos);
     }
 
     /** Returns a whole number from 1 to 8, so that noise does not change the scenarios of an idle machine. */
     synchronized int slowdown() {
         List<Long> sorted = latenciesNanos.stream().sorted().toList();
-        double queueing = sorted.isEmpty() ? 0 : sorted.get((sorted.size() - 1) / 2) / LATENCY_NANOS;
+        double queueing = sorted.get(RUNS / 2) / LATENCY_NANOS;
         double worst = Math.max(queueing, PROCESSORS / processors.getAsDouble());
         return (int) Math.round(Math.max(1, Math.min(SLOWDOWN_MAX, worst)));
     }

@@ -30,4 +30,16 @@ final class MachineSpeedTest {
         }
         assertThat(slowdowns).containsExactly(1, 1, 4, 4, 1);
     }
+
+    @Test
+    void one_slow_run_does_not_count_and_runs_side_by_side_let_slow_runs_be_forgotten() {
+        var speed = new MachineSpeed(() -> 2);
+        speed.observe(run(100));
+        assertThat(speed.slowdown()).isEqualTo(1);
+
+        speed.observe(run(100));
+        speed.observeShared();
+        speed.observeShared();
+        assertThat(speed.slowdown()).isEqualTo(1);
+    }
 }
