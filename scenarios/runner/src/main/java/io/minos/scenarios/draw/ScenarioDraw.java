@@ -115,6 +115,11 @@ public final class ScenarioDraw {
         return new ScenarioDraw(subject, versions, learned);
     }
 
+    /** Returns the theme that a seed's scenario has. */
+    public String theme(long seed) {
+        return profiles.at(seed - 1).choice().text();
+    }
+
     /** Draws the scenario for an idle machine. */
     public DrawnScenario draw(long seed) {
         return draw(seed, 1);
@@ -134,6 +139,8 @@ public final class ScenarioDraw {
         boolean light = dice.apply("light").chance(profile.lightShare) && WorkloadDraw.forLightLoad(dealt).equals(dealt)
                 && WorkloadDraw.forLightLoad(workloads).stream().anyMatch(Workload.Operating.class::isInstance);
         List<Workload> load = load(dice.apply("workloads"), judged, dealt, light, profile).stream()
+                .filter(workload -> profile != RunProfile.SWEEP || !StormDraw.slowsRestarts(workload)
+                        || subject.ownWorkloads().contains(workload))
                 .map(workload -> storm && !subject.ownWorkloads().contains(workload) ? StormDraw.lean(workload) : workload)
                 .map(workload -> WorkloadDraw.slowed(workload, slowdown)).toList();
         List<FaultKind> threats = dealt.stream().flatMap(one -> WorkloadDeal.threats(one).stream()).distinct().toList();

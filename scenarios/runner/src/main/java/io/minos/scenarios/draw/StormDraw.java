@@ -15,10 +15,9 @@ import java.util.List;
 
 /** Draws the storm of a run. Each run leaves some kinds out, so that those which hide a bug do not always come. */
 final class StormDraw {
-    /** The runs of episodes grow with the store's states, and the storms keep their share of the hunt's time. */
-    private static final int SECONDS_PER_STATE = 6;
+    /** Five rounds fit, and so one long calm. */
+    private static final int SECONDS = 54;
     private static final double USUAL_NODES = 3;
-    private static final int STATES_MAX = 20;
     private static final Duration ROUND = Duration.ofSeconds(8);
     private static final int KEYS_MAX = 3;
     private static final double RATE = 20;
@@ -49,9 +48,13 @@ final class StormDraw {
         return setup.has(FaultKind.PARTITION, FaultKind.PAUSE, FaultKind.KILL);
     }
 
-    /** Ballast makes every restart slow, and each election lets every lease begin anew. */
+    static boolean slowsRestarts(Workload workload) {
+        return workload.definition() instanceof BallastWorkload;
+    }
+
+    /** Each election lets every lease begin anew. */
     static boolean suits(Workload workload) {
-        return !(workload.definition() instanceof BallastWorkload)
+        return !slowsRestarts(workload)
                 && !workload.definition().traits().contains(WorkloadDefinition.Trait.NEEDS_MANY_OPERATIONS);
     }
 
@@ -80,10 +83,10 @@ final class StormDraw {
                         new Trigger.Storm(row.weight(), usual.shortest(), RATE, ROUND, usual.calm()),
                         // A node that has crashed stays away for its start too.
                         Duration.ofMillis(recipe.restarts() ? setup.electionMillis() : 0), true))).toList();
-        int states = Math.min(STATES_MAX, DrawnState.of(setup).size());
-        // A fault costs more processor time in a larger cluster, as its links grow with the square of its nodes.
-        double share = Math.min(1, Math.pow(USUAL_NODES / setup.nodes(), 2));
-        long seconds = Math.max(ROUND.toSeconds() + 2, Math.round(SECONDS_PER_STATE * states * share));
+        // A fault costs more in a larger cluster, whose links grow with the square of its nodes, and on recorded disks.
+        double share = !setup.isReplicated() ? 0
+                : Math.min(setup.has(FaultKind.POWER_CUT) ? 0.5 : 1, Math.pow(USUAL_NODES / setup.nodes(), 2));
+        long seconds = Math.max(ROUND.toSeconds() + 2, Math.round(SECONDS * share));
         return new FaultDraw(List.of(), entries, Duration.ofSeconds(seconds), false);
     }
 }

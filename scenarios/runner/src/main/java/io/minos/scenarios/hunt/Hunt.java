@@ -12,6 +12,7 @@ import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignState;
 import io.minos.scenarios.suite.Ending;
 import io.minos.scenarios.suite.Shard;
+import io.minos.scenarios.suite.Suite;
 import io.minos.scenarios.suite.internal.UntestedFaults;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,6 +98,7 @@ public final class Hunt implements AutoCloseable {
     private volatile boolean stopped;
     private volatile String status;
     private final HuntSteps steps;
+    private final SeedOrder order;
     private final List<OpenRun> open = new ArrayList<>();
     private int failuresInARow;
     private boolean foundNew;
@@ -112,6 +114,7 @@ public final class Hunt implements AutoCloseable {
         steps = new HuntSteps(timing);
         HuntState hunt = directory.state();
         baseline = hunt.triage().baseline();
+        order = new SeedOrder(hunt, runner, timing.nanos());
         markNanos = timing.nanos().getAsLong();
         clock = new HuntClock(timing.nanos(), hunt.spent(), limits.time());
         status = HuntText.status(hunt, limits);
@@ -362,13 +365,15 @@ public final class Hunt implements AutoCloseable {
             return again;
         }
         Set<Long> used = new HashSet<>(hunt.runs().stream().map(HuntedRun::seed).toList());
-        return seeds(hunt.firstSeed(), hunt.campaign().shard()).filter(seed -> !used.contains(seed)).findFirst();
+        return limits.runs() == Suite.RUNS_MAX ? OptionalLong.of(order.next(hunt, used))
+                : seeds(hunt.firstSeed(), hunt.campaign().shard()).filter(seed -> !used.contains(seed)).findFirst();
     }
 
     private void begin(long seed) throws IOException {
         Path file = directory.begin(seed).resolve(HuntDirectory.SCENARIO);
         var run = new OpenRun(seed, timing.nanos().getAsLong());
         open.add(run);
+        order.began(seed);
         try {
             DrawnScenario drawn = runner.draw(seed);
             run.scenario = Optional.of(drawn);
@@ -431,6 +436,7 @@ public final class Hunt implements AutoCloseable {
     private void recordEndedRuns() throws IOException {
         for (OpenRun run : open.stream().filter(each -> each.ended).toList()) {
             open.remove(run);
+            order.ended(run.seed);
             measure(run);
             Throwable failure = run.failure;
             if (failure != null) {

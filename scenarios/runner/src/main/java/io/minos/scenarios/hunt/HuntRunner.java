@@ -19,6 +19,11 @@ public interface HuntRunner {
 
     DrawnScenario draw(long seed);
 
+    /** Returns the theme of a seed without drawing its scenario. By default there is none, and seeds run in order. */
+    default String theme(long seed) {
+        return "";
+    }
+
     /**
      * Performs and judges a run, which leaves its {@code result.json} in the directory of the scenario's file.
      *

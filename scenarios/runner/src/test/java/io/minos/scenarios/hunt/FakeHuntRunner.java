@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 
 /** Performs runs that take 20 s of a fake clock. Only the first fault of each takes effect. */
 final class FakeHuntRunner implements HuntRunner {
@@ -52,6 +53,7 @@ final class FakeHuntRunner implements HuntRunner {
     final List<Duration> shrinkBudgets = new CopyOnWriteArrayList<>();
     boolean shrinkingFails;
     boolean sweeps;
+    LongFunction<String> themes = seed -> "";
 
     private static DrawnScenario drawn(String text) {
         return new DrawnScenario(text, ScenarioFile.parse("hunt.yaml", text), Optional.of("swarm"));
@@ -105,7 +107,13 @@ final class FakeHuntRunner implements HuntRunner {
 
     @Override
     public DrawnScenario draw(long seed) {
+        if (!theme(seed).isEmpty()) return new DrawnScenario(DRAWN.text(), DRAWN.scenario(), Optional.of(theme(seed)));
         return sweeps ? drawn(DRAWN.text() + "sweep: 40s\n") : DRAWN;
+    }
+
+    @Override
+    public String theme(long seed) {
+        return themes.apply(seed);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.hunt.HuntSubject.UnsupportedFeature;
 import io.minos.scenarios.suite.CampaignState;
 import io.minos.scenarios.suite.Shard;
+import io.minos.scenarios.suite.Suite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +51,7 @@ abstract class HuntFixture {
     }
 
     static HuntLimits minutes(int time, int shrink) {
-        return new HuntLimits(Optional.of(Duration.ofMinutes(time)), 1000, Duration.ofMinutes(shrink), false);
+        return new HuntLimits(Optional.of(Duration.ofMinutes(time)), Suite.RUNS_MAX, Duration.ofMinutes(shrink), false);
     }
 
     void accept(String... findings) {

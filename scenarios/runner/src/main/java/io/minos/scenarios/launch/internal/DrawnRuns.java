@@ -296,6 +296,17 @@ public final class DrawnRuns implements HuntRunner {
         return draw.draw(seed, speed.slowdown());
     }
 
+    @Override
+    public String theme(long seed) {
+        return draw.theme(seed);
+    }
+
+    /** Prefers a storm, which tries the most faults in a hunt's first minute. */
+    private long freshSeed() {
+        long any = RunRequest.freshSeed();
+        return theme(any + 1).equals("storm") ? any + 1 : any;
+    }
+
     /** Draws without measuring the machine, so that the seed alone decides. */
     public DrawnScenario drawForIdleMachine(long seed) {
         return draw.draw(seed);
@@ -425,7 +436,7 @@ public final class DrawnRuns implements HuntRunner {
         HuntSubject store = described();
         previous.flatMap(aside -> Hunt.makeRoom(directory, store, aside)).ifPresent(line -> print(line, terminal));
         requireSameBuild(directory, store, terminal);
-        try (var hunt = Hunt.open(directory, store, shard, seed, RunRequest::freshSeed, this, limits,
+        try (var hunt = Hunt.open(directory, store, shard, seed, this::freshSeed, this, limits,
                         environment.baseline(), line -> print(line, terminal));
                 var interruption = new Interruption(terminal, () -> stopped(hunt) + resumption);
                 var status = ProgressLine.exclusive(hunt::status, terminal)) {
