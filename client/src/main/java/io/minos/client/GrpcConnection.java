@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One client's connection to one endpoint, made anew whenever a call needs one. gRPC's own reconnection backs off for
  * up to two minutes and fails all calls meanwhile, which would count as the store's downtime; so a channel that has
- * failed is replaced. So is one on which a call timed out, since it may lead nowhere.
+ * failed is replaced. So is one on which a call timed out, since it may lead nowhere, unless it has only just
+ * begun to connect: on a busy machine, clients with a short timeout would otherwise never finish a handshake.
  *
  * <p>All state belongs to one event loop. Only {@link #execute} and {@link #close} may be called by other threads.
  */
@@ -33,6 +34,8 @@ final class GrpcConnection {
     private static final Metadata.Key<String> REQUIRE_LEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
+    private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final GrpcTransport transport;
     private final URI endpoint;
     private final int windowBytes;
@@ -40,6 +43,7 @@ final class GrpcConnection {
     /** Channels that take no new calls, and may still carry streams. */
     private final List<ManagedChannel> draining = new ArrayList<>();
     private @Nullable ManagedChannel channel;
+    private long openedNanos;
     private boolean closed;
 
     GrpcConnection(GrpcTransport transport, URI endpoint, int windowBytes) {
@@ -92,11 +96,16 @@ final class GrpcConnection {
         /** Returns what was observed, and gives up the channel unless the server itself has answered on it. */
         final Failure failure(Status status) {
             Failure failure = progress.failure(status);
-            if (failure instanceof Failure.Broken && used == channel) {
+            if (failure instanceof Failure.Broken && used == channel && !mayStillConnect()) {
                 retireChannel();
             }
             return failure;
         }
+    }
+
+    private boolean mayStillConnect() {
+        return channel != null && channel.getState(false) == ConnectivityState.CONNECTING
+                && System.nanoTime() - openedNanos < HANDSHAKE_NANOS;
     }
 
     private ManagedChannel usableChannel() {
@@ -105,6 +114,7 @@ final class GrpcConnection {
         }
         if (channel == null) {
             channel = transport.channel(endpoint, loop, windowBytes);
+            openedNanos = System.nanoTime();
         }
         return channel;
     }

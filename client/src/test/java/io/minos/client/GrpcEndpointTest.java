@@ -12,8 +12,14 @@ import io.minos.nemesis.network.Ports;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -68,6 +74,27 @@ class GrpcEndpointTest {
 
             assertError(client.call(Rpc.PUT, PUT).get(), "connect-timeout", true);
             assertError(client.call(Rpc.LEASE_KEEP_ALIVE, renewal(1)).get(), "connect-timeout", true);
+        }
+    }
+
+    @Test
+    void a_handshake_that_never_ends_outlasts_short_timeouts_and_is_then_given_up() throws Exception {
+        try (var silent = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+            silent.configureBlocking(false);
+            var client = new GrpcEndpoint(transport, "http://127.0.0.1:" + silent.socket().getLocalPort(),
+                    Duration.ofMillis(20));
+            List<SocketChannel> accepted = new ArrayList<>();
+            long startNanos = System.nanoTime();
+            for (int calls = 0; calls < 1_000 && accepted.size() < 2; calls++) {
+                assertError(client.call(Rpc.PUT, PUT).get(), "connect-timeout", true);
+                Optional.ofNullable(silent.accept()).ifPresent(accepted::add);
+            }
+            for (SocketChannel connection : accepted) {
+                connection.close();
+            }
+
+            assertThat(accepted).hasSize(2);
+            assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThan(Duration.ofSeconds(1));
         }
     }
 
