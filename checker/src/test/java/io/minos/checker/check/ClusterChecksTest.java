@@ -101,6 +101,8 @@ class ClusterChecksTest {
             future;         0 w x 1 @2 | 0 w x 2 @3 | 0 compact 2 | 0! rat x 1 #compacted | 0 rat x 2 1~2 @3 | 0! rat x 3 #future-revision
             valid;          0 w x 1 @2 | 0 w x 2 @3 | 0 compact 2 | 0! rat x 1 #compacted | 0 rat x 2 1~2 @3 | 0! srat x 3 #future-revision
             unknown;        0 w x 1 @2 | 0 rat x 2 1~2 @2
+            unknown;        0 w x 1 @2 | 0 w x 2 @3 | 0 compact 3 | 0! rat x 2 #compacted
+            valid;          0 w x 1 @2 | 0 w x 2 @3 | 0 compact 3 | 0! rat compacted 2 #compacted | 0! rat compacted 3 #timeout
             valid;          0 w x 1 @2 | 0 w x 2 @3 | 0 compact 2 | 0 rat x 2 1~2 @3
             unknown;        0 w x 1 @2 | 0 w x 2 @3 | 0 compact 3 | 0! rat x 2 #compacted
             """)

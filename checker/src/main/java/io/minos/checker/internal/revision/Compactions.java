@@ -21,6 +21,8 @@ import java.util.List;
 public final class Compactions implements Check {
     /** Of the run event: true when members compact of their own accord, so that a refusal needs no compaction in the history. */
     public static final String COMPACTS_ITSELF = "compactsItself";
+    /** The fault {@code compact} reads this key to see its effect. */
+    public static final String PROBED_KEY = "compacted";
     private static final String COMPACTED = "compacted";
     private static final String FUTURE = "future-revision";
 
@@ -31,8 +33,14 @@ public final class Compactions implements Check {
 
     @Override
     public boolean concerns(History history) {
-        List<Operation> reads = history.operations(Action.ReadAt.class);
+        List<Operation> reads = history.operations(Action.ReadAt.class).stream().filter(read -> !isProbe(read) || read.ok()
+                || COMPACTED.equals(read.error()) || refusedAsFuture(read, Told.of(history))).toList();
         return !reads.isEmpty() && !history.operations(Action.Compact.class).isEmpty() || reads.stream().anyMatch(read -> refusedWithoutCause(read, history));
+    }
+
+    /** No workload repeats a probe that another fault has made fail. The fault {@code compact} then lacks its evidence. */
+    private static boolean isProbe(Operation read) {
+        return ((Action.ReadAt) read.action()).key().equals(PROBED_KEY);
     }
 
     /** Returns whether the refusal is wrong in a history without compactions. Another program need not record them. */
@@ -72,7 +80,9 @@ public final class Compactions implements Check {
         ruling.fact("answered", exact);
         if (compactions.stream().noneMatch(Operation::ok)) ruling.tooLittleLoad("no compaction was acknowledged");
         // That none was below a compaction is chance in a short run; the result says how many were.
-        if (exact == 0) ruling.tooLittleLoad("no read of an old revision was answered");
+        if (exact == 0 && (refused == 0 || !history.operations(Action.ReadAt.class).stream().allMatch(Compactions::isProbe))) {
+            ruling.tooLittleLoad("no read of an old revision was answered");
+        }
         return ruling.result(Quantity.of(exact, "read") + " of old revisions exact, " + refused + " below a compaction refused");
     }
 

@@ -2,6 +2,7 @@ package io.minos.scenarios.store.etcd;
 
 import com.google.protobuf.ByteString;
 import io.minos.checker.history.Action;
+import io.minos.checker.internal.revision.Compactions;
 import io.minos.client.EtcdClient;
 import io.minos.client.Outcome;
 import io.minos.client.Rpc;
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
 /** What etcd's operators do while clients write, by the calls that {@code etcdctl} makes. */
 record EtcdOperators(EtcdNodes nodes, Operator operator) implements Operators, CompactionProof.Members {
     /** A key that nobody writes. */
-    private static final String READ = "compacted";
+    private static final String READ = Compactions.PROBED_KEY;
     /** As the start of a range and as its end. */
     private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
     /** The load may take up less than this while a database is defragmented. */
