@@ -53,7 +53,7 @@ public record PlayedRound(double rate, long beganNanos, long healedNanos, long e
                 && fault.injectedNanos() >= rounds.get(0).beganNanos
                 && fault.injectedNanos() <= rounds.get(rounds.size() - 1).healedNanos).count();
         double seconds = rounds.stream().mapToLong(round -> round.healedNanos - round.beganNanos).sum() / 1e9;
-        return Optional.of(String.format(Locale.ROOT, "%s with %s in %.0f s, which is %.2f a second of at most %.2f;"
+        return Optional.of(String.format(Locale.ROOT, "%s with %s in %.0f s, which is %.2f a second where %.2f were requested;"
                         + " the longest calm lasted %.1f s", Quantity.of(rounds.size(), "round"),
                 Quantity.of(faults, "effective fault"), seconds, faults / seconds, rounds.get(0).rate,
                 rounds.stream().mapToLong(round -> round.endedNanos - round.healedNanos).max().orElse(0) / 1e9));

@@ -20,10 +20,18 @@ public record BlastRadius(int nodes, int ofNodes, int clients, int ofClients, bo
         int all = s.cluster().nodes();
         int planned = s.episodes().stream()
                 .mapToInt(episode -> episode.faults().mapToInt(fault -> nodes(fault, all)).sum())
-                .reduce(s.hasStorm() ? all : planned(s.faults(), all), Math::max);
+                .reduce(Math.max(ofStorm(s), planned(s.faults().stream().filter(fault -> !fault.isOfStorm()).toList(), all)), Math::max);
         int nodes = Math.min(s.experiment().nodesMax(), Math.min(all, planned));
         int clients = nodes * (s.concurrency() / all) + Math.min(nodes, s.concurrency() % all); // they take the nodes in turn
         return new BlastRadius(nodes, all, clients, s.concurrency(), s.experiment().isBounded());
+    }
+
+    /** On an existing cluster a storm leaves a majority alone, unless one of its faults names several nodes. */
+    private static int ofStorm(Scenario scenario) {
+        int all = scenario.cluster().nodes();
+        boolean keepsMajority = Endpoints.of(scenario.cluster().target()).isPresent()
+                && scenario.faults().stream().filter(FaultSpec::isOfStorm).allMatch(fault -> nodes(fault, all) == 1);
+        return !scenario.hasStorm() ? 0 : keepsMajority ? Math.max(1, (all - 1) / 2) : all;
     }
 
     /** Nodes that one fault hits at most. */
@@ -65,6 +73,6 @@ public record BlastRadius(int nodes, int ofNodes, int clients, int ofClients, bo
     @Override
     public String toString() {
         return "at most " + nodes + " of " + ofNodes + " nodes under faults at a time, and " + clients + " of " + ofClients + " clients send to " + (nodes == 1 ? "it" : "them")
-                + (bounded ? "" : "; if a fault comes late, more: blastRadius: {nodes: " + nodes + "} rules that out");
+                + (bounded || nodes == ofNodes ? "" : "; if a fault comes late, more: blastRadius: {nodes: " + nodes + "} rules that out");
     }
 }

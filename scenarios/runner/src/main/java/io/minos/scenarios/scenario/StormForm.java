@@ -45,7 +45,7 @@ final class StormForm {
             throw fault.complaint(fault.pathOf("weight"), "must be from 1 to " + WEIGHT_MAX);
         }
         List<Duration> lengths = (fault.has("for") ? fault : storm)
-                .optional("for", "a length or a range such as 10ms..2s, from 1ms to 5m", StormForm::range)
+                .optional("for", "a length or a range such as 10ms..2s, each end with its unit and from 1ms to 5m", StormForm::range)
                 .orElse(List.of(StormTable.DEFAULTS.shortest(), Duration.ZERO));
         var trigger = new Trigger.Storm(weight, lengths.get(0), rate, time(storm, "round", StormTable.DEFAULTS.round()),
                 time(storm, "calm", StormTable.DEFAULTS.calm()));

@@ -106,7 +106,7 @@ final class WorkloadForm {
 
     /** Whatever it has: the kind is what is wrong with it. */
     private static Fields anyFields(Fields.Element element) {
-        List<String> names = new ArrayList<>();
+        List<String> names = new ArrayList<>(element.node().isObject() ? List.of() : List.of("a kind, such as {kind: register}"));
         element.node().fieldNames().forEachRemaining(names::add);
         return Fields.of(element.file(), element.path(), element.node(), names);
     }

@@ -7,6 +7,7 @@ import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.YamlText;
+import io.minos.scenarios.scenario.internal.StormTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,14 +17,21 @@ import java.util.stream.Stream;
  *
  * @param faults planned injections; a repeated fault counts as often as it is due during the load
  * @param settings the number of {@code cluster.flags}
+ * @param stormKinds the entries of its storm, whose injections depend on the store and are not among the faults
  */
-public record ScenarioSize(long faults, long loadMillis, int nodes, int workloads, int clients, int settings) {
+public record ScenarioSize(long faults, long loadMillis, int nodes, int workloads, int clients, int settings,
+        int stormKinds) {
+    public ScenarioSize(long faults, long loadMillis, int nodes, int workloads, int clients, int settings) {
+        this(faults, loadMillis, nodes, workloads, clients, settings, 0);
+    }
+
     public static ScenarioSize of(Scenario scenario) {
-        return new ScenarioSize(scenario.faults().stream().mapToLong(fault -> injections(fault, scenario)).sum()
+        return new ScenarioSize(scenario.faults().stream().filter(fault -> !fault.isOfStorm())
+                .mapToLong(fault -> injections(fault, scenario)).sum()
                 + scenario.episodes().stream().mapToLong(episode -> episode.faults().count() * episode.repeat()).sum(),
                 scenario.expectedLoadTime().toMillis(), scenario.cluster().nodes(),
                 scenario.cluster().isMaelstrom() ? 1 : scenario.workloads().size(), scenario.concurrency(),
-                scenario.cluster().flags().size());
+                scenario.cluster().flags().size(), new StormTable(scenario.faults()).entries().size());
     }
 
     private static long injections(FaultSpec fault, Scenario scenario) {
@@ -57,7 +65,10 @@ public record ScenarioSize(long faults, long loadMillis, int nodes, int workload
 
     /** Returns a line such as {@code 1 fault, 8 s, 3 nodes, 1 workload, 4 clients, 0 settings}. */
     public String line() {
-        return String.join(", ", Quantity.of(faults, "fault"), YamlText.number(loadMillis / 1e3) + " s",
+        String timed = Quantity.of(faults, "fault");
+        String storm = "a storm of " + Quantity.of(stormKinds, "kind");
+        return String.join(", ", stormKinds == 0 ? timed : faults == 0 ? storm : timed + " and " + storm,
+                YamlText.number(loadMillis / 1e3) + " s",
                 Quantity.of(nodes, "node"), Quantity.of(workloads, "workload"), Quantity.of(clients, "client"),
                 Quantity.of(settings, "setting"));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.scenarios.scenario.internal.StormTable;
+import io.minos.scenarios.shrink.ScenarioSize;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,14 @@ class StormFormTest {
         "{kinds: [pause, {kind: kill, target: n9}]}; storm.kinds[1].target"})
     void a_wrong_storm_is_refused(String storm, String complaint) {
         assertThatThrownBy(() -> read("storm: " + storm)).hasMessageContaining(complaint);
+    }
+
+    @Test
+    void a_storm_may_hit_all_nodes_and_has_no_number_of_faults() {
+        Scenario scenario = read("storm: {kinds: [kill, pause]}");
+
+        assertThat(BlastRadius.of(scenario).toString()).startsWith("at most 3 of 3").doesNotContain("more");
+        assertThat(ScenarioSize.of(scenario).line()).startsWith("a storm of 2 kinds, 30 s");
     }
 
     @Test

@@ -99,7 +99,9 @@ public final class TimeLine {
         String again = fault.trigger().repetition().map(every -> ", every " + YamlText.duration(every.period())).orElse("");
         String lasts = fault.duration().isZero() ? " until the load ends" : " for " + YamlText.duration(fault.duration());
         if (fault.trigger() instanceof Trigger.Storm storm) {
-            lasts = " for up to " + YamlText.duration(StormTable.fitted(fault, StormTable.USUAL_ELECTION).duration());
+            lasts = (fault.target() instanceof Target.Any ? " (mostly the leader)" : "") + " for "
+                    + (storm.shortest().equals(fault.duration()) ? "" : YamlText.duration(storm.shortest()) + " to ")
+                    + YamlText.duration(StormTable.fitted(fault, StormTable.USUAL_ELECTION).duration());
             again = ", with weight " + storm.weight() + " among at most " + YamlText.number(storm.rate()) + " a second";
         }
         return fault.kind().text() + " of " + target(fault.target()) + parameters + lasts + moment + again;
