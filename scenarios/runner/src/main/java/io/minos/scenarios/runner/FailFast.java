@@ -6,11 +6,12 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Recorder;
-import io.minos.checker.internal.state.PlayedRound;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
+import io.minos.nemesis.fault.ClusterState;
+import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.runner.internal.UnfinishedHistory;
 import io.minos.scenarios.scenario.Scenario;
@@ -19,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -36,14 +37,15 @@ final class FailFast implements AutoCloseable {
     /** For each 100,000 operations. A check that needs longer waits for the end of the run. */
     private static final Duration TIME_PER_CHECK = Duration.ofSeconds(2);
     private static final long WORDS_MAX = 4L << 20;
+    private static final Duration SERVES_WITHIN = Duration.ofSeconds(10);
 
     private final RunContext run;
     private final Thread thread;
     private final Judge judge;
     private final LongSupplier workClock;
     private final int restPerWork;
-    /** In a storm, this gets a permit at the end of each round. Closing ends the wait for the next. */
-    private final @Nullable Semaphore rounds;
+    /** A storm is judged from its first fault on, so that the history has a round which tells why it has ended. */
+    private final CountDownLatch stormBegan;
     private volatile @Nullable CheckResult violation;
     private volatile @Nullable String failure;
 
@@ -56,9 +58,9 @@ final class FailFast implements AutoCloseable {
         workClock = workloads.stream().anyMatch(CustomWorkload.class::isInstance) ? System::nanoTime
                 : ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime;
         restPerWork = scenario.hasStorm() ? REST_PER_WORK_IN_STORM : REST_PER_WORK;
-        rounds = scenario.hasStorm() ? new Semaphore(0) : null;
+        stormBegan = new CountDownLatch(scenario.hasStorm() ? 1 : 0);
         run.recorder.tell(event -> {
-            if (rounds != null && event.f().equals(PlayedRound.EVENT)) rounds.release();
+            if (event.f().equals(F.FAULT_HEALED)) stormBegan.countDown();
         });
         thread = Daemons.start("fail-fast", this::judgeUntilClosed);
     }
@@ -73,10 +75,10 @@ final class FailFast implements AutoCloseable {
     private void judgeUntilClosed() {
         try {
             long workNanos = 0;
+            stormBegan.await();
             Optional<CheckResult> suspected = Optional.empty();
             while (violation == null) {
                 TimeUnit.NANOSECONDS.sleep(Math.max(REST_MIN.toNanos(), restPerWork * workNanos));
-                if (rounds != null && rounds.drainPermits() == 0) rounds.acquire();
                 long before = workClock.getAsLong();
                 History soFar = run.historySoFar();
                 Optional<CheckResult> crash = UnfinishedHistory.crash(soFar, run.cluster.logs(), judge);
@@ -109,6 +111,16 @@ final class FailFast implements AutoCloseable {
         crash.filter(any -> loaded.whole() || !loaded.foundViolation()).ifPresent(found ->
                 run.recorder.record(Event.RUNNER, null, Event.Type.INFO, F.FAIL_FAST, note(found), null, null));
         return crash.isPresent();
+    }
+
+    /**
+     * Returns whether a storm that a violation has stopped ends likewise, because the cluster does not serve. Only the
+     * recovery tells whether a dead node can start.
+     */
+    static boolean endsWithoutService(RunContext run, LoadPhase.Result loaded, ClusterState state) {
+        return loaded.foundViolation() && !loaded.whole() && !state.equals(ClusterState.UNKNOWN)
+                && run.cluster.nodes().stream().noneMatch(run.cluster::isCrashed)
+                && !Deadline.await(SERVES_WITHIN, state::hasRecovered);
     }
 
     private static ObjectNode note(CheckResult found) {

@@ -131,7 +131,7 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
         long end = clock.nanos() + scenario.duration().toNanos();
         var storm = new StormTable(specs);
         BooleanSupplier stormed = storm.entries().isEmpty() ? () -> true : scheduler.lane("storm", () -> {
-            scheduler.until(EPISODES_MAX, LOOK_MILLIS, () -> timed.arePlayed() || timed.areThrough());
+            scheduler.until(EPISODES_MAX, LOOK_MILLIS, timed::arePlayed);
             playing.rounds().playStorm(storm, end, !isAttached);
         });
         BooleanSupplier isThrough = () -> (timed.areThrough() && stormed.getAsBoolean()) || playing.isOver()

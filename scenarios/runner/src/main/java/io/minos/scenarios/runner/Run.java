@@ -105,7 +105,8 @@ public final class Run {
             } finally {
                 healPhase.perform();
             }
-            if (run.canRecover() && !(options.failFast() && FailFast.endsAtCrash(run, loaded))) {
+            if (run.canRecover() && !(options.failFast() && FailFast.endsAtCrash(run, loaded))
+                    && !(scenario.hasStorm() && FailFast.endsWithoutService(run, loaded, load.state()))) {
                 boolean recovered = RecoveryPhase.perform(run.phases, load);
                 if (recovered && loaded.whole()) evidence.complete();
                 ReadBackPhase.perform(run.phases, load, recovered);

@@ -10,6 +10,7 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Verdict;
 import io.minos.client.CallError;
 import io.minos.client.Outcome;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole runs of a storm on a store in memory, whose n2 falls ill at every heal and is cured by the next fault. */
 @Timeout(180)
 class StormRunTest {
-    private enum Illness { NONE, DIVERGES, DIVERGES_UNTIL_HEAL_PHASE, HANGS }
+    private enum Illness { NONE, DIVERGES, DIVERGES_UNTIL_HEAL_PHASE, HANGS, REFUSES }
 
     @TempDir
     Path directory;
@@ -45,6 +46,7 @@ class StormRunTest {
             @Override
             Outcome<Answer> intercept(String node, Operation operation) {
                 if (!node.equals("n2") || illness == Illness.NONE) return null;
+                if (illness == Illness.REFUSES) return Outcome.of(new CallError("unavailable", true, ""));
                 if (illness == Illness.HANGS) {
                     return operation instanceof Operation.Add ? Outcome.of(new CallError("unavailable", true, "")) : null;
                 }
@@ -94,7 +96,7 @@ class StormRunTest {
 
             @Override
             public void healAll() {
-                if (illness != Illness.DIVERGES) illness = Illness.NONE;
+                if (illness != Illness.DIVERGES && illness != Illness.REFUSES) illness = Illness.NONE;
             }
         };
     }
@@ -118,11 +120,27 @@ class StormRunTest {
     }
 
     @Test
+    void a_storm_waits_for_a_timed_fault_that_outlasts_the_load() throws Exception {
+        List<FaultRecord> faults = run(Illness.NONE, "500ms\nfaults: [{kind: kill, target: n1, for: 3s}]").faults();
+
+        assertThat(faults.get(1).injectedNanos()).isGreaterThan(faults.get(0).healedNanos());
+    }
+
+    @Test
     void a_violation_ends_the_storm() throws Exception {
         Judgement judgement = run(Illness.NONE, "10m", MemoryCluster.Lie.STALE_READ);
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.INVALID);
         assertThat(judgement.run().get(Judge.FAIL_FAST)).asString().contains("rounds ended the load");
+    }
+
+    @Test
+    @Tag("long")
+    void a_violation_also_ends_the_wait_for_a_node_that_does_not_recover() throws Exception {
+        Judgement judgement = run(Illness.REFUSES, "10m", MemoryCluster.Lie.STALE_READ);
+
+        assertThat(judgement.verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(HistoryReader.read(directory.resolve(Reports.HISTORY)).phaseIndex("recovery")).isEmpty();
     }
 
     @Test

@@ -229,9 +229,9 @@ final class Timetable {
         return clock.read().nanos() >= loadNanos || !waits && plan.allHadTheirTurn() && inForce.stream().allMatch(InForce::repeats);
     }
 
-    /** Returns whether no fault is to come, and those in force last until the load ends. */
+    /** Returns whether no fault is to come in the time of the load, and those in force last until the load ends. */
     boolean arePlayed() {
-        return plan.askAgainNanos(0, Duration.ZERO) == Long.MAX_VALUE
+        return (plan.askAgainNanos(0, Duration.ZERO) == Long.MAX_VALUE || areThrough())
                 && inForce.stream().allMatch(fault -> fault.spec().duration().isZero());
     }
 
