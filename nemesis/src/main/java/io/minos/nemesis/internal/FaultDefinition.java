@@ -244,7 +244,7 @@ public final class FaultDefinition {
         return deed;
     }
 
-    private static List<Way> links(Map<String, String> given, List<String> nodes, List<String> targets) {
+    public static List<Way> links(Map<String, String> given, List<String> nodes, List<String> targets) {
         NamedWays named = NamedWays.of(given);
         return named.isEmpty() ? Way.between(targets, nodes) : named.ways(false);
     }

@@ -11,6 +11,7 @@ import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.disk.DiskFull;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NodeAddress;
+import io.minos.nemesis.network.Way;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.Signal;
 import io.minos.nemesis.testkit.FakeCluster;
@@ -476,6 +477,18 @@ final class NemesisTest {
         assertThat(cluster.node("n2").receive("stream", 20_000)).isEqualTo("line tick");
         assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
         assertThat(details(fault, Weight.NOTE)).contains("the buffered traffic has arrived");
+    }
+
+    @Test
+    void a_clog_in_one_direction_lets_the_other_pass() throws Exception {
+        streamFrom1To2();
+        ActiveFault fault = nemesis.inject(spec(FaultKind.CLOG, "n2").with("direction", "in"));
+        assertThat(cluster.node("n2").awaitQuiet("stream", 300)).isEqualTo("silence");
+        assertThat(fault.spec().ways(List.of("n1", "n2", "n3"), fault.targets()))
+                .containsExactly(new Way("n1", "n2"), new Way("n3", "n2"));
+        nemesis.heal(fault);
+        assertThat(cluster.node("n2").receive("stream", 20_000)).isEqualTo("line tick");
+        assertThat(fault.effective()).as(fault.evidence().toString()).isTrue();
     }
 
     @Test

@@ -63,6 +63,19 @@ class ContainersTest {
     }
 
     @Test
+    void a_storm_hits_containers() throws IOException {
+        String output = engine.run(0, """
+                $MINOS init stormy --compose "$ROOT/examples/compose/etcd/compose.yaml"
+                sed -i '/^duration/,$d' stormy/minos.yaml
+                echo 'duration: 4s
+                storm: {kinds: [kill, pause, partition], for: 100ms..400ms}' >>stormy/minos.yaml
+                $MINOS run stormy/minos.yaml --out stormy/run
+                """);
+
+        assertThat(output).contains("The storm had 1 round").containsPattern("faults? +kill n");
+    }
+
+    @Test
     void a_retry_pays_twice_while_the_database_is_paused() throws IOException {
         String output = engine.run(1, """
                 cp -r "$ROOT/examples/compose/payments" .

@@ -7,6 +7,7 @@ import static io.minos.nemesis.internal.Aim.LEADER;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
@@ -14,6 +15,7 @@ import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.NamedWays;
+import io.minos.nemesis.internal.Parameters;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.network.Disturbance;
 import io.minos.nemesis.network.Fabric;
@@ -31,7 +33,10 @@ import java.util.function.Consumer;
 
 /** A cut that loses nothing: what is sent on these ways waits, and arrives when they are open again. Probes that wait with it show that. */
 public final class Clog implements Fault {
-    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Clog::new, NamedWays.LINKS)
+    private static final Parameter<String> DIRECTION = Parameters.oneOf("direction", "both", "both", "out", "in");
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Clog::new, DIRECTION, NamedWays.LINKS)
+            .on((given, nodes, targets) -> DIRECTION.in(given).equals("both") ? FaultDefinition.links(given, nodes, targets)
+                    : Cut.oneWay(given, nodes, targets))
             .needs(Capability.PROXIES)
             .traits(FaultTrait.CUTS_LINKS).by(Mechanism.BLOCKED_LINKS)
             .drawn(Role.OUTAGE.of(2, LEADER, LEADER, FOLLOWER, ALL))

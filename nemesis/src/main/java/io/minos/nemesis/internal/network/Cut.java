@@ -115,7 +115,7 @@ public final class Cut implements Fault {
     }
 
     /** {@code out}: nothing that the targets send arrives; {@code in}: nothing arrives at them. */
-    private static List<Way> oneWay(Map<String, String> given, List<String> nodes, List<String> targets) {
+    static List<Way> oneWay(Map<String, String> given, List<String> nodes, List<String> targets) {
         if (!NamedWays.of(given).isEmpty()) {
             return NamedWays.of(given).ways(true);
         }

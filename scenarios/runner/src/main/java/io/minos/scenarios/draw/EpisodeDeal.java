@@ -65,14 +65,15 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
                 .nCopies(fault.has(FaultTrait.ENDS_PROCESS) ? CRASH_COPIES : 1, Optional.of(fault)).stream())).toList();
     }
 
-    /** A state that takes megabytes or many writes comes only once in a run. */
+    /** A state that takes megabytes or many writes comes only once in every other run. */
     private List<Episode> pairs(Stream<DrawnState> states, int turns, int actionsAtOnce) {
         List<Episode> episodes = new ArrayList<>();
         states.forEach(state -> {
             String name = profile.text() + " " + state.name();
             List<Optional<FaultRecipe>> deck = Dice.of(0, name).shuffled(actions(state));
-            int count = state.bytes() > 0 || state.writes() > MANY_WRITES ? 1 : turns;
-            for (long visit = run * count; visit < (run + 1) * count; visit++) {
+            boolean isCostly = state.bytes() > 0 || state.writes() > MANY_WRITES;
+            long end = isCostly ? Math.floorDiv(run + 1, 2) : (run + 1) * turns;
+            for (long visit = isCostly ? Math.floorDiv(run, 2) : run * turns; visit < end; visit++) {
                 Dice dice = Dice.of(visit, name + " details");
                 Stream<Optional<FaultRecipe>> actions = Stream.concat(Stream.of(deck.get(Math.floorMod(visit, deck.size()))),
                         Stream.generate(() -> dice.pick(deck)).limit(actionsAtOnce - 1L));

@@ -9,8 +9,10 @@ import java.util.List;
 /** The pace of a run's clients. */
 record LoadDraw(double rate, int clients, Duration timeout, Duration compactEvery) {
     private static final long RATE_MIN = 60;
+    private static final long STORM_RATE_MIN = 40;
     private static final long OPERATIONS_MIN = 800;
     private static final long TIMEOUT_MIN_MILLIS = 600;
+    private static final long PATIENT_MILLIS = 4_000;
     private static final long TIMEOUT_MAX_MILLIS = 8_000;
     /** What a request may need on an idle machine. With TLS, each timeout also causes another handshake. */
     private static final long REQUEST_MILLIS = 300;
@@ -25,11 +27,14 @@ record LoadDraw(double rate, int clients, Duration timeout, Duration compactEver
         // A node that starts slowly takes several times as long while the load uses all processors.
         double cost = slowdown * (1 + setup.subject().startMillis() / 1_000.0);
         double rate = setup.light() ? dice.scaled(15, 45)
-                : Math.max(RATE_MIN, Math.round(dice.scaled(storm ? 60 : 80, storm ? 120 : setup.hasLargeValues() ? 200 : 300) / cost));
-        int clients = (int) dice.scaled(10, 48) + WorkloadDraw.waitingClients(setup.workloads());
+                : storm ? Math.max(STORM_RATE_MIN, Math.round(dice.scaled(120, 240) / cost / Math.max(3, setup.nodes())))
+                : Math.max(RATE_MIN, Math.round(dice.scaled(80, setup.hasLargeValues() ? 200 : 300) / cost));
+        int clients = (int) dice.scaled(10, storm ? 30 : 48) + WorkloadDraw.waitingClients(setup.workloads());
         // Clients that wait for longer than an outage lasts all hang in its first moments, and see nothing of the rest.
-        long patience = storm ? Math.min(TIMEOUT_MIN_MILLIS, 3 * setup.electionMillis())
-                : dice.scaled(TIMEOUT_MIN_MILLIS, dice.chance(0.75) ? 1_200 : 4_000);
+        // Half of the storms have such clients all the same, since only they see what a deposed leader answers late.
+        long patience = storm ? dice.oneOf(Math.min(TIMEOUT_MIN_MILLIS, 3 * setup.electionMillis()),
+                Math.min(PATIENT_MILLIS, 5 * setup.electionMillis()))
+                : dice.scaled(TIMEOUT_MIN_MILLIS, dice.chance(0.75) ? 1_200 : PATIENT_MILLIS);
         long needed = Math.round(cost * (tls ? REQUEST_WITH_TLS_MILLIS : REQUEST_MILLIS));
         boolean compacts = dice.chance(0.7) && setup.offer().supports(F.COMPACT);
         return new LoadDraw(rate, clients, Duration.ofMillis(Math.min(TIMEOUT_MAX_MILLIS, Math.max(patience, needed))),

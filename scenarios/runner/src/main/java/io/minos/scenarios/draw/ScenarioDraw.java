@@ -43,7 +43,7 @@ public final class ScenarioDraw {
     private static final int DISK_PER_BALLAST = 36;
     /** Held-back requests make a run several seconds longer, and are there to show a bug that is already known. */
     private static final double KEEPS_HELD_BACK = 0.375;
-    private static final Duration SWEEP = Duration.ofSeconds(40);
+    private static final Duration SWEEP = Duration.ofSeconds(25);
 
     private final Subject subject;
     private final MixedVersions versions;
@@ -83,6 +83,10 @@ public final class ScenarioDraw {
         }
         sizes.getOrDefault(RunProfile.STORM, new ArrayList<>())
                 .removeIf(nodes -> nodes == 1 && Collections.max(subject.sizes()) > 1);
+        // These themes are about what one node does, which further peers only make more costly.
+        int fewest = subject.sizes().stream().filter(nodes -> nodes >= 3).min(Integer::compare).orElse(3);
+        Stream.of(RunProfile.RECOVERY, RunProfile.SWEEP, RunProfile.IO_POINTS, RunProfile.LEAKS).forEach(profile ->
+                sizes.getOrDefault(profile, new ArrayList<>()).replaceAll(nodes -> Math.min(nodes, fewest)));
         int storms = !sizes.containsKey(RunProfile.STORM) ? 0 : sizes.containsKey(RunProfile.ELECTIONS) ? 2 : 1;
         profiles = new Deck<>(sizes.keySet().stream()
                 .flatMap(profile -> Collections.nCopies(profile.weight, profile).stream()).toList(), true,

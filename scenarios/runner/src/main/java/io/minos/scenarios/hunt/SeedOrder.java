@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 final class SeedOrder {
     /** Storms find most of their bugs early, so this much of their time counts only in part. */
     private static final double EARLY_NANOS = Duration.ofMinutes(10).toNanos();
-    private static final double EARLY_DISCOUNT = 2.0 / 3;
+    private static final double EARLY_DISCOUNT = 0.75;
     /** Any so many seeds in a row have every theme. */
     private static final int LOOK_AHEAD = 120;
 

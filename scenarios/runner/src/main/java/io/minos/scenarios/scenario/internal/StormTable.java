@@ -41,22 +41,31 @@ public record StormTable(List<FaultSpec> entries) {
         return trigger(entries.get(0));
     }
 
+    /** Draws an entry by the weights, with its greatest length. */
+    public FaultSpec pick(RandomGenerator random) {
+        int index = 0;
+        long ticket = random.nextLong(entries.stream().mapToLong(entry -> trigger(entry).weight()).sum());
+        for (; ticket >= trigger(entries.get(index)).weight(); index++) {
+            ticket -= trigger(entries.get(index)).weight();
+        }
+        return fitted(entries.get(index), USUAL_ELECTION);
+    }
+
     /** Draws the fault with this number, from 0. The storm begins with each entry once, so that none is left out. */
     public FaultSpec draw(long number, RandomGenerator random) {
-        int index = number < entries.size() ? (int) number : 0;
-        if (number >= entries.size()) {
-            long ticket = random.nextLong(entries.stream().mapToLong(entry -> trigger(entry).weight()).sum());
-            for (; ticket >= trigger(entries.get(index)).weight(); index++) {
-                ticket -= trigger(entries.get(index)).weight();
-            }
-        }
-        FaultSpec entry = fitted(entries.get(index), USUAL_ELECTION);
+        FaultSpec entry = number < entries.size() ? fitted(entries.get((int) number), USUAL_ELECTION) : pick(random);
         double shortest = trigger(entry).shortest().toNanos();
         double longest = entry.duration().toNanos();
         // Lengths of every magnitude meet the races, and those that are spread evenly mostly outlast an election.
         double share = random.nextDouble();
         return entry.lasting(Duration.ofNanos(Math.round(number >= entries.size() && random.nextInt(3) == 0
                 ? shortest * Math.pow(longest / shortest, share) : shortest + share * (longest - shortest))));
+    }
+
+    /** Returns whether a drawn fault is among the shortest of its kind, which by default end before an election. */
+    public boolean isBrief(FaultSpec drawn) {
+        return entries.stream().filter(entry -> entry.kind() == drawn.kind()).allMatch(entry ->
+                drawn.duration().multipliedBy(ELECTIONS_MAX).compareTo(fitted(entry, USUAL_ELECTION).duration()) < 0);
     }
 
     /** Draws the time between two faults. */

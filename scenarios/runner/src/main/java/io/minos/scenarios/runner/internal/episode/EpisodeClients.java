@@ -11,6 +11,9 @@ public interface EpisodeClients {
     /** Sets the rate of the workloads that write, which may be zero. Empty restores the scenario's rate. */
     default void pace(OptionalDouble perSecond) {}
 
+    /** Sets that rate to a multiple of the scenario's, unless the run measures its outages and latencies. */
+    default void scale(double factor) {}
+
     /** Sends one large value through a node, and returns how many bytes the node took. */
     default int pad(String node) {
         return 0;

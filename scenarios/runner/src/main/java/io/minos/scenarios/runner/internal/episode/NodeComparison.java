@@ -8,7 +8,6 @@ import io.minos.client.operation.Operation;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.runner.internal.recovery.FinalState;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
-import io.minos.scenarios.scenario.Abort;
 import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,8 +44,6 @@ public final class NodeComparison {
 
     /** Returns whether the nodes can be compared, and have to agree under all of the scenario's faults. */
     static boolean applies(Scenario scenario, SystemUnderTest system) {
-        // The pause would count as an outage.
-        if (!scenario.limits().isEmpty() || !scenario.experiment().abort().equals(Abort.NEVER)) return false;
         String check = new Convergence().name();
         return system.nodes().size() > 1 && system.answers(F.READ) && !system.notJudged().contains(check)
                 && system.answers(new Operation.FinalRead(SystemUnderTest.OWN_PREFIX, true))

@@ -14,6 +14,7 @@ import io.minos.nemesis.internal.Deadline;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.runner.internal.recovery.ProbeClient;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
+import io.minos.scenarios.scenario.Abort;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
@@ -80,6 +81,16 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
         pace = perSecond;
     }
 
+    @Override
+    public void scale(double factor) {
+        if (!isMeasured()) pace = OptionalDouble.of(factor == 0 ? 0 : factor * scenario.rate());
+    }
+
+    /** A pause of the writes would count as an outage. */
+    private boolean isMeasured() {
+        return !scenario.limits().isEmpty() || !scenario.experiment().abort().equals(Abort.NEVER);
+    }
+
     /** A store with etcd's alarms gets a compare-and-set that fails, which fills its log and not its quota. */
     @Override
     public synchronized int pad(String node) {
@@ -119,7 +130,7 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
 
     @Override
     public NodeComparison.Result compareNodes(FaultScheduler scheduler) {
-        if (!NodeComparison.applies(scenario, system)) return NodeComparison.NONE;
+        if (isMeasured() || !NodeComparison.applies(scenario, system)) return NodeComparison.NONE;
         pace = OptionalDouble.of(0);
         try {
             return new NodeComparison(scenario, system.nodes(), this::ask).perform(scheduler);

@@ -1,6 +1,6 @@
 package io.minos.scenarios.runner.internal.round;
 
-import io.minos.checker.internal.state.GeneralState;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
@@ -14,79 +14,109 @@ import io.minos.scenarios.scenario.internal.StormTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
+import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /**
  * Draws faults from a storm's table, and puts each on a lane of its own. The seed decides the draws, and the store
- * their timing: acknowledged writes earn the faults, so a storm goes at the pace at which its store recovers.
+ * their timing: acknowledged writes earn the faults, so a storm goes at the pace at which its store recovers. Some
+ * faults wait for a sign instead, because chance alone seldom puts a fault right behind an election or into a state.
  */
 final class StormPlay {
     private static final long POLL_MILLIS = 10;
+    private static final long SIGN_POLL_MILLIS = 2;
     private static final Duration ALONE_AT_MOST = Duration.ofSeconds(2);
-    private static final int WRITES_PER_FAULT = 3;
+    private static final int WRITES_PER_FAULT = 2;
     /** So many faults may follow each other without a write in between. */
     private static final int BURST = 3;
-    private static final double AT_LEADER = 0.7;
-    private static final double AT_SEVERAL = 0.08;
-    /** This share of the outages does not wait until a majority is left beside it. */
-    private static final double RECKLESS = 0.15;
-    /** This share of the faults may hit a node that an outage has already taken away. */
-    private static final double STACKED = 0.3;
+    /** This share of the outages begins a series that hits each new leader. */
+    private static final double OF_LEADERS = 1.0 / 6;
+    private static final int LEADERS_MAX = 6;
+    /** The factors of the rate of writes under one leader of a series. */
+    private static final List<Double> LOADS = List.of(0.0, 0.0, 1.0, 1.0, 4.0);
+    /** This share of the crashes waits for a node that enters a state, while other faults go on. */
+    private static final double IN_STATE = 0.3;
+    private static final Duration STATE_WITHIN = Duration.ofSeconds(2);
+
+    private record WaitingCrash(FaultSpec fault, Sensor state, long endNanos, RandomGenerator dice) {}
 
     private final StormTable table;
+    private final StormTable outages;
     private final EpisodeStage stage;
     private final FaultScheduler scheduler;
+    private final StormTargets targets;
     private final RandomGenerator random;
-    private final boolean mayLoseMajority;
-    private final List<String> nodes;
-    private final Optional<Sensor> elections;
-    private final List<ScheduledFault> faults = new ArrayList<>();
-    private List<String> leaders = List.of();
+    private final Set<FaultKind> begun = EnumSet.noneOf(FaultKind.class);
+    private Optional<WaitingCrash> waiting = Optional.empty();
     private long drawn;
     private long writesSpent;
+    private long dueNanos;
+    /** What the last round has left of the gap before the next fault. */
+    private long owedNanos;
 
     StormPlay(StormTable table, EpisodeStage stage, RandomGenerator random, boolean mayLoseMajority) {
         this.table = table;
         this.stage = stage;
         this.scheduler = stage.scheduler();
         this.random = random;
-        this.mayLoseMajority = mayLoseMajority;
-        nodes = Stream.concat(stage.cluster().nodes().stream(), stage.backends().stream()).toList();
-        elections = stage.sensors().declared(GeneralState.JUST_ELECTED.text(), nodes);
+        targets = new StormTargets(stage, mayLoseMajority);
+        outages = new StormTable(table.entries().stream().filter(fault -> mayLoseMajority && followsSigns(fault)).toList());
+    }
+
+    private static boolean followsSigns(FaultSpec fault) {
+        return StormTargets.isOpen(fault) && StormTargets.role(fault.kind()) == DrawRule.Role.OUTAGE;
     }
 
     /** Injects faults for this long, and returns when they are healed. */
     void perform(Duration length) {
+        dueNanos = scheduler.nanos() + owedNanos;
         long endNanos = scheduler.nanos() + length.toNanos();
-        followElections();
-        leaders = stage.cluster().leadingNodes();
+        targets.forgetLeaders();
         writesSpent = Long.MIN_VALUE;
-        for (long dueNanos = scheduler.nanos(); awaitTurn(dueNanos, endNanos); ) {
+        while (awaitTurn(endNanos)) {
             var dice = new SplittableRandom(random.nextLong());
             dueNanos = scheduler.nanos() + table.gap(dice).toNanos();
-            FaultSpec planned = table.draw(drawn, dice);
-            // The first fault of each kind sends probes, which another fault of the links would hold up.
-            boolean isAlone = drawn < table.entries().size() && planned.kind().isBetweenNodes();
-            FaultSpec fault = isAlone ? shortened(planned) : planned;
-            long aim = dice.nextLong();
-            // A fault that has no target even while no other is in force is dropped.
-            if (!await(endNanos, () -> begins(fault, new SplittableRandom(aim)) || faults.isEmpty())) break;
-            drawn++;
-            if (isAlone && !faults.isEmpty()) {
-                await(endNanos, faults.get(faults.size() - 1)::isHealed);
-            } else if (role(fault.kind()) == DrawRule.Role.OPERATION && !faults.isEmpty()) {
-                await(scheduler.nanos() + fault.duration().toNanos(), faults.get(faults.size() - 1)::isInjected);
-            }
+            FaultSpec fault = table.draw(drawn, dice);
+            boolean mayReact = drawn >= table.entries().size() && !outages.entries().isEmpty() && followsSigns(fault);
+            if (!(mayReact && (waitsForState(fault, dice) || hitsLeaders(dice, endNanos)))) begin(fault, dice, endNanos);
         }
-        scheduler.awaitHeals(faults);
+        owedNanos = Math.max(0, dueNanos - scheduler.nanos());
+        waiting = Optional.empty();
+        targets.faults().stream().filter(fault -> StormTargets.role(fault.kind()) == DrawRule.Role.CONDITION)
+                .forEach(ScheduledFault::release);
+        scheduler.awaitHeals(targets.faults());
+    }
+
+    private void begin(FaultSpec planned, RandomGenerator dice, long endNanos) {
+        if (planned.target() instanceof Target.All
+                && targets.faults().stream().anyMatch(other -> other.kind() == planned.kind())) {
+            return;
+        }
+        // The first fault of each kind sends probes, which another fault of the links would hold up.
+        boolean isAlone = planned.kind().isBetweenNodes() && !begun.contains(planned.kind());
+        FaultSpec fault = isAlone ? shortened(planned) : planned;
+        boolean isBrief = !isAlone && table.isBrief(fault) && !fault.facts().has(FaultTrait.ENDS_PROCESS);
+        long aim = dice.nextLong();
+        // A fault that has no target even while no other is in force is dropped.
+        if (!await(endNanos, () -> targets.begin(fault, isBrief, new SplittableRandom(aim)).isPresent()
+                || targets.faults().isEmpty())) {
+            return;
+        }
+        drawn++;
+        begun.add(fault.kind());
+        List<ScheduledFault> faults = targets.faults();
+        if (isAlone && !faults.isEmpty()) {
+            ScheduledFault first = faults.get(faults.size() - 1);
+            await(endNanos, StormTargets.role(fault.kind()) == DrawRule.Role.OUTAGE ? first::isHealed : first::isInjected);
+        } else if (StormTargets.role(fault.kind()) == DrawRule.Role.OPERATION && !faults.isEmpty()) {
+            await(scheduler.nanos() + fault.duration().toNanos(), faults.get(faults.size() - 1)::isInjected);
+        }
     }
 
     private static FaultSpec shortened(FaultSpec fault) {
@@ -94,7 +124,59 @@ final class StormPlay {
         return fault.lasting(Collections.min(List.of(longest, fault.duration())));
     }
 
-    private boolean awaitTurn(long dueNanos, long endNanos) {
+    private boolean waitsForState(FaultSpec fault, RandomGenerator dice) {
+        List<String> states = stage.sensors().loggedInStorms();
+        if (waiting.isPresent() || states.isEmpty() || !fault.facts().has(FaultTrait.CRASHES)
+                || dice.nextDouble() >= IN_STATE) {
+            return false;
+        }
+        waiting = stage.sensors().declared(states.get(dice.nextInt(states.size())), targets.nodes())
+                .map(state -> new WaitingCrash(fault, state, scheduler.nanos() + STATE_WITHIN.toNanos(), dice));
+        return waiting.isPresent();
+    }
+
+    private boolean stillWaits(WaitingCrash crash) {
+        return crash.state().look().flatMap(Moment.Seen::node)
+                .flatMap(node -> targets.hit(crash.fault(), node, crash.dice())).isEmpty()
+                && scheduler.nanos() - crash.endNanos() < 0;
+    }
+
+    /** Each leader returns as its successor is hit, so it may lead again with what it alone has written. */
+    private boolean hitsLeaders(RandomGenerator dice, long endNanos) {
+        if (targets.nodes().size() < 3 || dice.nextDouble() >= OF_LEADERS || targets.leaders().size() != 1
+                || !await(endNanos, () -> targets.leaders().stream().allMatch(targets::leavesMajority))) {
+            return false;
+        }
+        Optional<String> leader = targets.leaders().stream().findFirst();
+        Optional<ScheduledFault> last = Optional.empty();
+        for (int left = dice.nextInt(2, LEADERS_MAX + 1); left > 0 && leader.isPresent(); left--) {
+            String node = leader.get();
+            Optional<ScheduledFault> outage = targets.hit(outages.pick(dice), node, dice);
+            outage.ifPresent(fault -> await(endNanos, SIGN_POLL_MILLIS, fault::isInjected));
+            last.ifPresent(ScheduledFault::release);
+            dueNanos += last.isPresent() ? table.gap(dice).toNanos() : 0;
+            last = outage;
+            stage.clients().scale(LOADS.get(dice.nextInt(LOADS.size())));
+            leader = outage.flatMap(fault -> successor(node, fault, dice, endNanos));
+        }
+        if (scheduler.nanos() - endNanos < 0) last.ifPresent(ScheduledFault::release);
+        stage.clients().pace(OptionalDouble.empty());
+        return true;
+    }
+
+    /** Waits for the next leader, and lets it lead for a part of the time that its election took. */
+    private Optional<String> successor(String leader, ScheduledFault outage, RandomGenerator dice, long endNanos) {
+        long beganNanos = scheduler.nanos();
+        List<String> others = new ArrayList<>();
+        await(endNanos, targets.seesElections() ? SIGN_POLL_MILLIS : POLL_MILLIS, () ->
+                others.addAll(targets.leaders().stream().filter(node -> !node.equals(leader)).toList()) || outage.isHealed());
+        if (others.isEmpty()) return Optional.empty();
+        long reignNanos = Math.round((scheduler.nanos() - beganNanos) * Math.pow(dice.nextDouble(), 2));
+        await(scheduler.nanos() + reignNanos, () -> false);
+        return others.stream().findFirst();
+    }
+
+    private boolean awaitTurn(long endNanos) {
         await(Math.min(dueNanos, endNanos), () -> false);
         writesSpent = Math.max(writesSpent, stage.clients().writes() - BURST * WRITES_PER_FAULT) + WRITES_PER_FAULT;
         return scheduler.nanos() - endNanos < 0 && await(endNanos, () -> stage.clients().writes() >= writesSpent)
@@ -102,67 +184,14 @@ final class StormPlay {
     }
 
     private boolean await(long endNanos, BooleanSupplier sign) {
-        return scheduler.until(Duration.ofNanos(endNanos - scheduler.nanos()), POLL_MILLIS, () -> {
-            faults.removeIf(ScheduledFault::isHealed);
-            followElections();
+        return await(endNanos, waiting.isPresent() ? SIGN_POLL_MILLIS : POLL_MILLIS, sign);
+    }
+
+    private boolean await(long endNanos, long pollMillis, BooleanSupplier sign) {
+        return scheduler.until(Duration.ofNanos(endNanos - scheduler.nanos()), pollMillis, () -> {
+            waiting = waiting.filter(this::stillWaits);
+            targets.refresh();
             return sign.getAsBoolean();
         });
-    }
-
-    private void followElections() {
-        elections.flatMap(Sensor::look).flatMap(Moment.Seen::node).ifPresent(node -> leaders = List.of(node));
-    }
-
-    /** Begins the fault if its targets can have it now. */
-    private boolean begins(FaultSpec fault, RandomGenerator dice) {
-        boolean several = dice.nextDouble() < AT_SEVERAL && mayLoseMajority;
-        boolean reckless = several || (dice.nextDouble() < RECKLESS && mayLoseMajority);
-        boolean isOutage = isOutage(fault.kind());
-        boolean isOperation = role(fault.kind()) == DrawRule.Role.OPERATION;
-        // An operator's request that a fault has swallowed holds its lane until it times out.
-        if (isOperation && faults.stream().anyMatch(other -> isOutage(other.kind()))) return false;
-        boolean stacks = dice.nextDouble() < STACKED;
-        Predicate<String> isReady = node -> faults.stream().filter(other -> other.targets().contains(node))
-                .allMatch(other -> other.isInjected() && (stacks || !isOutage(other.kind())));
-        List<String> free = nodes.stream().filter(node -> (reckless || !isOutage || leavesMajority(node))
-                && isReady.test(node) && scheduler.hasTarget(fault.withTarget(new Target.Named(List.of(node))))).toList();
-        List<String> hit = free.isEmpty() ? free : targets(fault, free, several, dice);
-        if (hit.isEmpty() || !free.containsAll(hit)) return false;
-        FaultSpec aimed = fault.withTarget(new Target.Named(hit));
-        return scheduler.hasTarget(aimed) && faults.add(scheduler.begin(aimed, stage.clients()::writes));
-    }
-
-    private List<String> targets(FaultSpec fault, List<String> free, boolean several, RandomGenerator dice) {
-        boolean isOpen = fault.target() instanceof Target.Any;
-        boolean atLeader = dice.nextDouble() < AT_LEADER && isOpen;
-        if ((atLeader || fault.target().needsLeader()) && (elections.isEmpty() || leaders.isEmpty())) {
-            leaders = stage.cluster().leadingNodes();
-        }
-        if (!isOpen) {
-            boolean lacksRoles = fault.target().needsLeader() && (leaders.isEmpty() || leaders.containsAll(nodes));
-            return lacksRoles ? List.of() : fault.target().chooseAmong(nodes, leaders, dice);
-        }
-        List<String> order = new ArrayList<>(free);
-        Collections.shuffle(order, new Random(dice.nextLong()));
-        if (atLeader) order.sort(Comparator.comparing(node -> !leaders.contains(node)));
-        int most = fault.kind().isBetweenNodes() ? nodes.size() / 2 : nodes.size();
-        return order.stream().limit(several && most > 1 ? dice.nextInt(2, most + 1) : 1).toList();
-    }
-
-    /** Resets and delays may take a node away too, which must not cost an existing cluster its majority. */
-    private boolean isOutage(FaultKind kind) {
-        return !mayLoseMajority || role(kind) == DrawRule.Role.OUTAGE;
-    }
-
-    private static DrawRule.Role role(FaultKind kind) {
-        return kind.definition().drawRule().map(DrawRule::role).orElse(DrawRule.Role.OUTAGE);
-    }
-
-    /** In a cluster of one or two, any one node may be away. */
-    private boolean leavesMajority(String node) {
-        List<String> tier = stage.tierOf(node);
-        return tier.stream().filter(one -> one.equals(node) || faults.stream()
-                .anyMatch(fault -> isOutage(fault.kind()) && fault.targets().contains(one)))
-                .count() <= Math.max(1, (tier.size() - 1) / 2);
     }
 }

@@ -3,6 +3,7 @@ package io.minos.scenarios.runner.internal.schedule;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.runner.Faults;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ public final class ScheduledFault {
     /** A fault without a duration is released by a step, and every step has a deadline. */
     private static final Duration UNTIL_RELEASED = Duration.ofDays(1);
     private static final long RELEASE_POLL_MILLIS = 2;
+    private static final long STORM_POLL_MILLIS = 10;
 
     private final FaultSpec spec;
     private final LongSupplier writes;
@@ -37,7 +39,9 @@ public final class ScheduledFault {
         if (spec.duration().isZero()) {
             scheduler.until(UNTIL_RELEASED, RELEASE_POLL_MILLIS, this::isReleased);
         } else {
-            scheduler.rest(spec.duration());
+            Duration least = spec.trigger() instanceof Trigger.Storm storm ? storm.shortest() : spec.duration();
+            scheduler.rest(least);
+            scheduler.until(spec.duration().minus(least), STORM_POLL_MILLIS, this::isReleased);
         }
         writesAtHeal = writes.getAsLong();
         fault.heal();
@@ -51,7 +55,7 @@ public final class ScheduledFault {
         return targets;
     }
 
-    /** Lets the fault heal, after its duration if it has one. */
+    /** Lets the fault heal, after its duration if it has one, or a storm's shortest length. */
     public void release() {
         released = true;
     }

@@ -2,6 +2,7 @@ package io.minos.scenarios.runner.internal.schedule;
 
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.profile.LogPattern;
+import io.minos.checker.internal.profile.StateCause.Approach;
 import io.minos.checker.internal.profile.StateSign;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.internal.state.GeneralState;
@@ -39,6 +40,8 @@ public final class StateSensors {
     private static final long LEADER_MILLIS = 25;
     private static final long METRICS_MILLIS = 50;
     private static final Duration LEASE_LEFT = Duration.ofMillis(500);
+    private static final Set<Approach> OF_STORMS =
+            Set.of(Approach.LOAD, Approach.LAG, Approach.LAG_AND_RESTART, Approach.ISOLATION);
 
     /**
      * What the general signs are relative to.
@@ -78,6 +81,13 @@ public final class StateSensors {
                         .map(regex -> logs(nodes, among, LogWatch.Sign.of(Pattern.compile(regex)))))
                 .or(() -> declared(step.state(), among))
                 .or(() -> GeneralState.named(step.state()).map(general -> general(general, among, now)));
+    }
+
+    /** Returns the states that begin with a log line, and that outages and a plain load can bring about. */
+    public List<String> loggedInStorms() {
+        return signs.entrySet().stream().filter(sign -> sign.getValue().from().isPresent() && sign.getValue().cause()
+                        .stream().allMatch(cause -> cause.mebibytes() == 0 && OF_STORMS.contains(cause.by())))
+                .map(Map.Entry::getKey).sorted().toList();
     }
 
     /** Returns a sensor for a state's log line, new file or rising metric, if the profile has one. */

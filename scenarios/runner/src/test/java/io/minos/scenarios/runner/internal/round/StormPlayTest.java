@@ -2,19 +2,31 @@ package io.minos.scenarios.runner.internal.round;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.LogFiles;
+import io.minos.nemesis.cluster.Nodes;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.cluster.ClusterLifecycle;
+import io.minos.scenarios.cluster.internal.NodeInspection;
 import io.minos.scenarios.runner.Faults;
+import io.minos.scenarios.runner.internal.episode.EpisodeClients;
 import io.minos.scenarios.runner.internal.episode.EpisodeStage;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.runner.internal.schedule.StateSensors;
 import io.minos.scenarios.runner.internal.schedule.VirtualClock;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.internal.StormTable;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,10 +36,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A storm of 30 s in virtual time, on five nodes that take writes while a majority is free of faults. */
 @Timeout(120)
-class StormPlayTest implements Faults {
+class StormPlayTest implements Faults, EpisodeClients {
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
 
     private final VirtualClock clock = new VirtualClock();
@@ -36,25 +51,40 @@ class StormPlayTest implements Faults {
     private final AtomicLong writes = new AtomicLong();
     private boolean serves = true;
     private long mostAway;
+    private int rounds = 1;
+    private final List<Double> loads = new CopyOnWriteArrayList<>();
+    private volatile String leader = "n2";
+    private Runnable everyTick = () -> {};
+    private Optional<JsonNode> profile = Optional.empty();
+    @TempDir
+    Path logs;
 
     private void play(String storm, boolean mayLoseMajority) throws InterruptedException {
         var cluster = (ClusterLifecycle) java.lang.reflect.Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {ClusterLifecycle.class}, (proxy, method, arguments) -> switch (method.getName()) {
+                new Class<?>[] {ClusterLifecycle.class, NodeInspection.class, Nodes.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
                     case "nodes" -> NODES;
                     case "facts" -> Map.of();
-                    case "leadingNodes" -> List.of("n2");
+                    case "leadingNodes" -> List.of(leader);
+                    case "profile" -> profile;
+                    case "backends" -> List.of();
+                    case "capability" -> Optional.of(proxy);
+                    case "capabilities" -> Capabilities.of((Nodes) proxy)
+                            .with(LogFiles.class, node -> Optional.of(logs.resolve(node)));
                     default -> Optional.empty();
                 });
         var scheduler = new FaultScheduler(this, clock, text -> {});
         var stage = new EpisodeStage(cluster, ClusterState.UNKNOWN, scheduler,
-                new StateSensors(cluster, ClusterState.UNKNOWN, scheduler), writes::get, clock::nanos);
+                new StateSensors(cluster, ClusterState.UNKNOWN, scheduler), this, clock::nanos);
         var table = new StormTable(ScenarioFile.parse("s", "name: s\nworkloads: [{kind: set}]\nstorm: " + storm).faults());
+        var play = new StormPlay(table, stage, new SplittableRandom(1), mayLoseMajority);
         BooleanSupplier over = scheduler.lane("storm", () ->
-                new StormPlay(table, stage, new SplittableRandom(1), mayLoseMajority).perform(Duration.ofSeconds(30)));
+                Collections.nCopies(rounds, Duration.ofSeconds(30).dividedBy(rounds)).forEach(play::perform));
         while (!over.getAsBoolean()) {
             clock.advance(Duration.ofMillis(10));
             long away = inForce.stream().flatMap(fault -> fault.target().named()).distinct().count();
             mostAway = Math.max(mostAway, away);
+            everyTick.run();
             if (serves && away < 3) writes.incrementAndGet();
         }
         assertThat(inForce).as("faults that outlast the storm").isEmpty();
@@ -95,6 +125,56 @@ class StormPlayTest implements Faults {
         play("{rate: 2, for: 10ms, kinds: [{kind: kill, target: leader}]}", true);
 
         assertThat(injected).hasSizeBetween(40, 80).allMatch(fault -> fault.target().equals(Target.parse("n2")));
+    }
+
+    @Test
+    void a_gap_between_two_faults_goes_on_in_the_next_round() throws InterruptedException {
+        rounds = 30;
+        play("{rate: 0.1, for: 10ms, kinds: [kill]}", true);
+
+        assertThat(injected).hasSizeBetween(1, 10);
+    }
+
+    @Test
+    void some_outages_follow_the_leaders_and_end_at_the_next_election() throws InterruptedException {
+        List<Integer> overlaps = new ArrayList<>();
+        everyTick = () -> {
+            if (inForce.stream().anyMatch(fault -> fault.target().equals(Target.parse(leader)))) {
+                leader = NODES.get((NODES.indexOf(leader) + 1) % NODES.size());
+            }
+            overlaps.add((int) inForce.stream().filter(fault -> fault.duration().toMillis() == 400).count());
+        };
+        play("{rate: 5, for: 1ms..400ms, kinds: [pause]}", true);
+
+        // Only the faults of a series are planned with the greatest length.
+        long ofSeries = injected.stream().filter(fault -> fault.duration().toMillis() == 400).count();
+        assertThat(ofSeries).isGreaterThan(20);
+        assertThat(10 * overlaps.stream().mapToLong(Integer::longValue).sum() / ofSeries).isLessThan(100);
+        assertThat(injected).as("the series keep to the rate").hasSizeLessThan(180);
+        assertThat(loads).contains(0.0, 1.0, 4.0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void crashes_hit_the_node_that_logs_a_state_unless_the_cluster_is_an_existing_one(boolean own) throws Exception {
+        profile = Optional.of(new ObjectMapper().readTree("{\"states\": {\"saving\": {\"from\": \"saving\"}}}"));
+        try (var log = new PrintStream(logs.resolve("n5").toFile(), StandardCharsets.UTF_8)) {
+            everyTick = () -> log.println("saving");
+            play("{rate: 10, for: 5ms, kinds: [kill]}", own);
+        }
+
+        long hits = injected.stream().filter(fault -> fault.target().equals(Target.parse("n5"))).count();
+        assertThat(hits > injected.size() / 5).as("%d of %d", hits, injected.size()).isEqualTo(own);
+    }
+
+    @Override
+    public long writes() {
+        return writes.get();
+    }
+
+    @Override
+    public void scale(double factor) {
+        loads.add(factor);
     }
 
     @Override
