@@ -1,11 +1,13 @@
 package io.minos.nemesis.process;
 
+import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -40,6 +42,21 @@ public final class ProcFs {
         } catch (IOException | IndexOutOfBoundsException e) {
             // There is no such process, or it ended while its file was read.
             return Optional.empty();
+        }
+    }
+
+    /** As {@link ProcessHandle#descendants}, which reads every process of the machine, but quick if there are none. */
+    public static List<ProcessHandle> descendants(ProcessHandle root) {
+        String[] threads = new File("/proc/" + root.pid() + "/task").list();
+        return threads != null && Stream.of(threads).allMatch(thread -> isChildless(root.pid(), thread)) ? List.of()
+                : root.descendants().toList();
+    }
+
+    private static boolean isChildless(long pid, String thread) {
+        try (var children = new FileInputStream("/proc/" + pid + "/task/" + thread + "/children")) {
+            return children.read() < 0;
+        } catch (IOException endedOrUnsupported) {
+            return false;
         }
     }
 

@@ -45,10 +45,30 @@ public final class ProcessTable {
 
     /** Those that run, stopped or not. */
     public static ProcessTable now() throws IOException {
+        return without(Set.of());
+    }
+
+    /**
+     * Returns whether a process that has ended may have left others, in its session or with its mark.
+     *
+     * @param unrelated processes that are known not to have come of it
+     */
+    public static boolean mayHaveRemains(long root, String mark, long startTicks, Set<Long> unrelated) {
+        try {
+            ProcessTable table = without(unrelated);
+            return table.rows.stream().anyMatch(row -> row.session() == root
+                    || (row.startTicks() >= startTicks && table.mark(row.pid()).equals(Optional.of(MARK + "=" + mark))));
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    private static ProcessTable without(Set<Long> skipped) throws IOException {
         List<Row> rows = new ArrayList<>();
         try (DirectoryStream<Path> processes = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
             for (Path process : processes) {
                 long pid = Long.parseLong(process.getFileName().toString());
+                if (skipped.contains(pid)) continue;
                 ProcFs.stat(pid).filter(ProcFs::runs).filter(stat -> (Long.parseLong(stat[FLAGS]) & KERNEL_THREAD) == 0)
                         .ifPresent(stat -> rows.add(new Row(pid, Long.parseLong(stat[1]), Long.parseLong(stat[3]),
                                 Long.parseLong(stat[START]))));

@@ -87,6 +87,7 @@ public final class ProcessorMeter implements AutoCloseable {
     private void sample(boolean allThreads) {
         Map<Object, Role> roles = new HashMap<>();
         ROLES.forEach(roles::put);
+        if (!allThreads) roles.values().removeIf(Role.ADAPTERS::equals); // They are many, and seldom end.
         roles.forEach((user, role) -> sample(user, role, allThreads));
     }
 

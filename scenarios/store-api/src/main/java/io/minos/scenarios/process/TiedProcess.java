@@ -1,15 +1,11 @@
 package io.minos.scenarios.process;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.ProcessTable;
 import io.minos.nemesis.process.Signal;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +17,16 @@ import org.jspecify.annotations.Nullable;
 public final class TiedProcess {
     private static final long SECONDS_MAX = 5;
     private static final long POLL_MILLIS = 5;
-    private static final String REAPER = ShellScripts.read(TiedProcess.class, "reap.sh");
 
     private final Process root;
-    private final Process reaper;
+    private final Reaper reaper;
+    private final String mark;
+    private final long startTicks;
     private @Nullable List<String> left;
 
-    private TiedProcess(Process root, Process reaper) {
+    private TiedProcess(Process root, Reaper reaper, String mark) {
+        this.mark = mark;
+        startTicks = ProcFs.startTicks(root.pid()).orElse(0L);
         this.root = root;
         this.reaper = reaper;
     }
@@ -43,33 +42,27 @@ public final class TiedProcess {
     }
 
     private static TiedProcess start(ProcessBuilder builder, boolean input) throws IOException {
-        String mark = UUID.randomUUID().toString();
+        Reaper reaper = Reaper.acquire();
+        String mark = reaper.newMark();
         builder.environment().put(ProcessTable.MARK, mark);
-        Process reaper = reaper(ProcessTable.MARK + "=" + mark);
         try {
             Process root = Tether.start(builder);
-            var started = new TiedProcess(root, reaper);
             if (!input) {
                 root.getOutputStream().close();
             }
-            started.tellReaper();
-            return started;
+            reaper.add(root.pid());
+            return new TiedProcess(root, reaper, mark);
         } catch (IOException e) {
-            reaper.getOutputStream().close(); // ends what may have been started
+            boolean interrupted = Thread.interrupted();
+            try {
+                new Reaper(mark).reap(); // ends what may have been started
+                reaper.release();
+            } catch (InterruptedException again) {
+                interrupted = true;
+            }
+            if (interrupted) Thread.currentThread().interrupt();
             throw e;
         }
-    }
-
-    private void tellReaper() throws IOException {
-        OutputStream pipe = reaper.getOutputStream();
-        pipe.write((root.pid() + "\n").getBytes(StandardCharsets.US_ASCII));
-        pipe.flush();
-    }
-
-    private static Process reaper(String mark) throws IOException {
-        List<String> command = new ArrayList<>(Tether.ownSession());
-        command.addAll(List.of("sh", "-c", REAPER, "minos-reaper", mark));
-        return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
     }
 
     /** The one that was started. Its end is that of all. */
@@ -118,7 +111,7 @@ public final class TiedProcess {
 
     /** They must seem to die at once: one that runs could start another, or respond after it saw its parent's end. */
     private List<ProcessHandle> stopDescendants() {
-        if (!root.isAlive() || root.descendants().findAny().isEmpty()) {
+        if (!root.isAlive() || ProcFs.descendants(root.toHandle()).isEmpty()) {
             return List.of();
         }
         try {
@@ -131,10 +124,17 @@ public final class TiedProcess {
 
     private List<String> reap() throws IOException, InterruptedException {
         boolean rootEnded = root.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
-        reaper.getOutputStream().close();
-        if (!reaper.waitFor(2 * SECONDS_MAX, TimeUnit.SECONDS) || reaper.exitValue() != 0 || !rootEnded) {
-            throw new IOException("pid " + root.pid() + " does not end, or what came of it");
+        Optional<List<String>> found = Optional.of(List.of());
+        if (!rootEnded || ProcessTable.mayHaveRemains(root.pid(), mark, startTicks, reaper.groups())) {
+            var own = new Reaper(mark);
+            own.add(root.pid());
+            found = own.reap();
         }
-        return reaper.inputReader(StandardCharsets.UTF_8).lines().toList();
+        List<String> survivors = found.filter(any -> rootEnded)
+                .orElseThrow(() -> new IOException("pid " + root.pid() + " does not end, or what came of it"));
+        left = survivors; // The reaper is released only once, even if this is interrupted.
+        reaper.remove(root.pid());
+        reaper.release();
+        return survivors;
     }
 }

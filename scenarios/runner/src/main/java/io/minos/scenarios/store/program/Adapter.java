@@ -5,6 +5,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.internal.response.Responses;
 import io.minos.client.CallError;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
+import io.minos.nemesis.process.ProcFs;
 import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.Message;
@@ -60,7 +61,7 @@ final class Adapter implements Closeable {
             nodes.forEach(init.putArray("node_ids")::add);
             adapter.ask(init, BEGINS_WITHIN);
             ProcessHandle root = adapter.program.process().toHandle();
-            adapter.processes = Stream.concat(root.descendants(), Stream.of(root)).toList();
+            adapter.processes = Stream.concat(ProcFs.descendants(root).stream(), Stream.of(root)).toList();
             return adapter;
         } catch (Unanswered e) {
             adapter.close();
