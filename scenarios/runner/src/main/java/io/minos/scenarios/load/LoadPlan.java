@@ -28,9 +28,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * Which client does what next, and when.
@@ -45,6 +47,8 @@ public final class LoadPlan<C> {
     private static final Duration ARREARS_MAX = Duration.ofMillis(200);
     private static final Duration ASK_AGAIN_AFTER = Duration.ofMillis(2);
     private static final int DRAWS_MAX = 100_000;
+    /** A higher rate is meant to keep every client busy. */
+    private static final double RESERVES_UP_TO_RATE = 2_000;
 
     /** The client is busy until it is {@link #ended}. */
     public record Order<C>(C client, Operation operation) {}
@@ -63,6 +67,9 @@ public final class LoadPlan<C> {
     private final Sessions<C> sessions;
     private final HeldLeases leases = new HeldLeases();
     private final FollowUps followUps;
+    private final SpotReads<C> spotReads;
+    /** One for each node, or none in a run without rounds. */
+    private final List<ClientReserve<C>> reserves;
     private final int nodes;
     /** A storm has the next fault before the usual rest is over. */
     private final long restNanosMax;
@@ -112,6 +119,10 @@ public final class LoadPlan<C> {
         this.working = clients.working();
         this.followUps = new FollowUps(scenario);
         this.nodes = scenario.cluster().nodes();
+        this.spotReads = new SpotReads<>(scenario);
+        this.reserves = IntStream.range(0, scenario.hasStorm() || !scenario.episodes().isEmpty() ? nodes : 0)
+                .mapToObj(node -> new ClientReserve<C>((working.size() + nodes - 1 - node) / nodes, scenario.timeout()))
+                .toList();
         this.restNanosMax = (scenario.hasStorm() ? REST_AFTER_FAIL : REST_AFTER_INFO).toNanos();
         this.idle = new ArrayDeque<>(clients.working());
         this.readers = new Readers<>(clients.reading(), Duration.ofSeconds(1).toNanos() / Math.max(1, readsPerSecond(scenario)), nowNanos,
@@ -157,24 +168,51 @@ public final class LoadPlan<C> {
         paused = perSecond == 0;
     }
 
+    /** Reads the objects that were written last through the node with this index, as soon as it has an idle client. */
+    public void readAt(int node, long nowNanos) {
+        spotReads.begin(node, nowNanos);
+    }
+
     /** What is to be done now; empty: nothing, for now. */
     public Optional<Order<C>> next(long nowNanos) {
         wake(nowNanos);
-        Optional<Order<C>> order = Optional.ofNullable(immediate.poll()).or(() -> readers.next(nowNanos, random))
+        Optional<Order<C>> order = Optional.ofNullable(immediate.poll())
+                .or(() -> spotReads.next(nowNanos, node -> takeIdle(other -> other == node)))
+                .or(() -> readers.next(nowNanos, random))
                 .or(() -> paused ? Optional.empty() : sessions.next(nowNanos, random));
         if (order.isEmpty() && !paused && nowNanos >= dueNanos && !idle.isEmpty()) {
             order = work(nowNanos);
-            dueNanos = order.isEmpty() ? nowNanos + ASK_AGAIN_AFTER.toNanos()
+            dueNanos = order.isEmpty() && idle.stream().anyMatch(client -> maySend(client, nowNanos))
+                    ? nowNanos + ASK_AGAIN_AFTER.toNanos()
                     : Math.max(dueNanos, nowNanos - ARREARS_MAX.toNanos()) + pace.intervalNanos(random);
         }
         underWay += order.isPresent() ? 1 : 0;
+        order.map(Order::client).ifPresent(client -> reserve(client).ifPresent(own -> own.sent(client, nowNanos)));
         return order;
+    }
+
+    private Optional<ClientReserve<C>> reserve(C client) {
+        int index = reserves.isEmpty() ? -1 : working.indexOf(client);
+        return index < 0 ? Optional.empty() : Optional.of(reserves.get(index % nodes));
+    }
+
+    private boolean maySend(C client, long nowNanos) {
+        return pace.perSecond() > RESERVES_UP_TO_RATE || reserve(client).map(own -> own.allows(nowNanos)).orElse(true);
+    }
+
+    /** Takes an idle client of such a node, for a request of which no generator learns. */
+    private Optional<C> takeIdle(IntPredicate node) {
+        Optional<C> taken = idle.stream().filter(client -> node.test(working.indexOf(client) % nodes)).findFirst();
+        taken.ifPresent(idle::remove);
+        taken.ifPresent(followingUp::add);
+        return taken;
     }
 
     /** Returns an order for the first idle client that the generators have a request for. */
     private Optional<Order<C>> work(long nowNanos) {
         for (Iterator<C> clients = idle.iterator(); clients.hasNext(); ) {
             C client = clients.next();
+            if (!maySend(client, nowNanos)) continue;
             Optional<Operation> operation = operation(nowNanos, working.indexOf(client));
             if (operation.isPresent()) {
                 clients.remove();
@@ -222,6 +260,8 @@ public final class LoadPlan<C> {
     /** An order was carried out, with this outcome. */
     public void ended(C client, Operation operation, Outcome<Answer> outcome, long nowNanos) {
         underWay--;
+        reserve(client).ifPresent(own -> own.ended(client));
+        spotReads.ended(client, outcome instanceof Outcome.Ok, nowNanos);
         leases.ended(operation, outcome, nowNanos);
         if (outcome instanceof Outcome.Ok<Answer> ok) {
             readers.changed(operation);
@@ -240,6 +280,7 @@ public final class LoadPlan<C> {
         }
         if (!followingUp.remove(client)) {
             generator = generator.observe(operation, outcome);
+            if (!reserves.isEmpty()) outcome.success().ifPresent(answer -> spotReads.observe(operation, answer.told()));
             outcome.success().flatMap(answer -> followUps.after(answer, random)).map(Operation::request).filter(answers)
                     .ifPresent(followUp -> sendElsewhere(followUp, client));
         }
@@ -256,9 +297,7 @@ public final class LoadPlan<C> {
     /** Gives the request to an idle client of another node, in place of the next request that is due. */
     private void sendElsewhere(Operation request, C acknowledged) {
         int node = working.indexOf(acknowledged) % nodes;
-        idle.stream().filter(client -> working.indexOf(client) % nodes != node).findFirst().ifPresent(client -> {
-            idle.remove(client);
-            followingUp.add(client);
+        takeIdle(other -> other != node).ifPresent(client -> {
             immediate.add(new Order<>(client, request));
             dueNanos += pace.intervalNanos(random);
         });

@@ -120,7 +120,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         withoutCorruption = KnownBugTriggers.of(system.profile(), String.valueOf(facts.get("target")),
                 String.valueOf(facts.get("targetVersion"))).withoutCorruption(scenario);
         recovery = new NodeRecovery(scenario.timeout(), system, recorder, ids);
-        finals = new FinalState(system, recovery, scenario.writtenPrefixes(), scenario.ballastPrefixes());
+        finals = new FinalState(system, recovery, scenario.writtenPrefixes(), scenario);
         steering = new SteeredClients(scenario, system, recovery.client(), recorder);
         idle = new IdleConnections(recovery.client());
         apiRequests = new EtcdFinalRequests(system, recovery);
@@ -213,7 +213,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
 
     @Override
     public boolean awaitRecovery() throws InterruptedException {
-        boolean recovered = recovery.awaitRecovery();
+        boolean recovered = recovery.awaitRecovery(steering.failingSinceNanos());
         apiRequests.audit(clients()::audits);
         return recovered;
     }

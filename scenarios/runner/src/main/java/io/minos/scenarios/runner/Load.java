@@ -43,7 +43,8 @@ final class Load implements AutoCloseable {
 
     private final Scenario scenario;
     private final Progress progress;
-    private final LinkedBlockingQueue<ClientProcess.Completion> completions = new LinkedBlockingQueue<>();
+    /** What other threads have for the thread of the load. */
+    private final LinkedBlockingQueue<Runnable> news = new LinkedBlockingQueue<>();
     private final List<ClientProcess> clients = new ArrayList<>();
     private final SharedConnections connections;
     private final LoadPlan<ClientProcess> plan;
@@ -73,7 +74,7 @@ final class Load implements AutoCloseable {
             int ofNode = i / nodes.size();
             clients.add(new ClientProcess(List.of(nodes.get(i % nodes.size())), recorder, ids,
                     node -> vanishing.map(some -> some.wrap(system.connect(node, scenario.timeout())))
-                            .orElseGet(() -> connections.connect(node, ofNode)), completions::add));
+                            .orElseGet(() -> connections.connect(node, ofNode)), this::completed));
         }
         working = Set.copyOf(clients);
         List<ClientProcess> asked = List.copyOf(clients);
@@ -93,12 +94,13 @@ final class Load implements AutoCloseable {
     }
 
     private ClientProcess client(List<String> nodes, SystemUnderTest system, Recorder recorder, ProcessIds ids) {
-        return new ClientProcess(nodes, recorder, ids, node -> system.connect(node, scenario.timeout()), completions::add);
+        return new ClientProcess(nodes, recorder, ids, node -> system.connect(node, scenario.timeout()), this::completed);
     }
 
     /** Lets episodes set the rate from now on. */
     void follow(SteeredClients episodes) {
         steering = episodes;
+        episodes.readWith(node -> news.add(() -> plan.readAt(node, System.nanoTime())));
     }
 
     /** Continues the load for a second, and returns when every operation has ended. */
@@ -138,11 +140,13 @@ final class Load implements AutoCloseable {
 
     /** Takes completions: waits for the first, then all that are there. */
     private void take(long waitNanos) throws InterruptedException {
-        ClientProcess.Completion completion = completions.poll(Math.max(1, waitNanos), TimeUnit.NANOSECONDS);
-        while (completion != null) {
-            accept(completion);
-            completion = completions.poll();
+        for (Runnable next = news.poll(Math.max(1, waitNanos), TimeUnit.NANOSECONDS); next != null; next = news.poll()) {
+            next.run();
         }
+    }
+
+    private void completed(ClientProcess.Completion completion) {
+        news.add(() -> accept(completion));
     }
 
     private void accept(ClientProcess.Completion completion) {

@@ -25,6 +25,12 @@ public interface EpisodeClients {
     /** Reads some keys that were written during the episode, through a node. */
     default void readBack(String node) {}
 
+    /** Has the load read the objects that were written last through a node, and returns at once. */
+    default void readAt(String node) {}
+
+    /** Notes that the nodes have been probed since this time, by {@link System#nanoTime}, and did not all serve. */
+    default void probedInVain(long sinceNanos) {}
+
     /** Pauses the writes, and compares what the nodes hold. */
     default NodeComparison.Result compareNodes(FaultScheduler scheduler) {
         return NodeComparison.NONE;

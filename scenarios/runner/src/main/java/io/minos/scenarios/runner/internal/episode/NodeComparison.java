@@ -7,6 +7,7 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.runner.internal.recovery.FinalState;
+import io.minos.scenarios.runner.internal.recovery.LastingDifference;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;
@@ -32,12 +33,14 @@ public final class NodeComparison {
     private final BiFunction<String, Operation, Optional<Answer>> ask;
     private final List<String> unsettled;
     private final Duration patience;
+    private final boolean linearizable;
     private int keys;
     private String difference = "";
 
     NodeComparison(Scenario scenario, List<String> nodes, BiFunction<String, Operation, Optional<Answer>> ask) {
         this.nodes = nodes;
         this.ask = ask;
+        linearizable = LastingDifference.isProvable(scenario);
         unsettled = new ArrayList<>(scenario.writtenPrefixes());
         patience = FinalState.ALIKE_WITHIN.plus(scenario.promises().waitBeforeFinalReads());
     }
@@ -60,6 +63,10 @@ public final class NodeComparison {
             waited = Duration.ofNanos(scheduler.nanos() - startNanos);
             difference = "";
             unsettled.removeIf(this::agreeOn);
+            if (linearizable && !difference.isEmpty()
+                    && unsettled.stream().anyMatch(prefix -> LastingDifference.isShown(nodes, prefix, ask::apply))) {
+                break;
+            }
         }
         return new Result(unsettled.isEmpty() ? keys : 0, difference);
     }

@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
 
 /** Lets episodes steer a generated load, which reports its responses here and asks for its rate. Thread-safe. */
 public final class SteeredClients implements EpisodeClients, AutoCloseable {
@@ -45,6 +47,8 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
     private final Set<String> written = ConcurrentHashMap.newKeySet();
     private final Map<String, Store> connections = new ConcurrentHashMap<>();
     private volatile OptionalDouble pace = OptionalDouble.empty();
+    private volatile IntConsumer spotReads = node -> { };
+    private volatile OptionalLong failingSinceNanos = OptionalLong.empty();
     private String padding = "";
     /** The writes of padding that were sent since the last {@link #endPadding}, and those that were acknowledged. */
     private long paddingSent;
@@ -65,6 +69,25 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
                 && registers.stream().anyMatch(one.key()::startsWith)) {
             written.add(one.key());
         }
+    }
+
+    /** @param load takes the index of a node, on any thread */
+    public void readWith(IntConsumer load) {
+        spotReads = load;
+    }
+
+    @Override
+    public void readAt(String node) {
+        if (!isMeasured() && system.nodes().contains(node)) spotReads.accept(system.nodes().indexOf(node));
+    }
+
+    @Override
+    public void probedInVain(long sinceNanos) {
+        failingSinceNanos = OptionalLong.of(sinceNanos);
+    }
+
+    public OptionalLong failingSinceNanos() {
+        return failingSinceNanos;
     }
 
     public OptionalDouble rate() {

@@ -12,6 +12,7 @@ import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.FinalReads;
 import io.minos.scenarios.runner.LoadDriver;
+import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.workload.internal.FinalOperations;
 import io.minos.scenarios.workload.internal.RetryingClient;
 import java.time.Duration;
@@ -44,6 +45,7 @@ public final class FinalState implements LoadDriver {
     private final NodeRecovery recovery;
     private final ProbeClient client;
     private final boolean shared;
+    private final boolean linearizable;
     private final List<String> prefixes;
     private final List<String> ballast;
     private final Map<String, Long> lastRevisions = new ConcurrentHashMap<>();
@@ -51,12 +53,17 @@ public final class FinalState implements LoadDriver {
 
     /** @param prefixes of all keys that were written, besides those that the recovery writes */
     public FinalState(SystemUnderTest system, NodeRecovery recovery, Collection<String> prefixes) {
-        this(system, recovery, prefixes, List.of());
+        this(system, recovery, prefixes, List.of(), false);
     }
 
-    /** @param ballast the prefixes of further keys, which are many and were written long ago */
-    public FinalState(SystemUnderTest system, NodeRecovery recovery, Collection<String> prefixes,
-            List<String> ballast) {
+    /** Also reads the scenario's ballast, whose keys are many and were written long ago. */
+    public FinalState(SystemUnderTest system, NodeRecovery recovery, Collection<String> prefixes, Scenario scenario) {
+        this(system, recovery, prefixes, scenario.ballastPrefixes(), LastingDifference.isProvable(scenario));
+    }
+
+    private FinalState(SystemUnderTest system, NodeRecovery recovery, Collection<String> prefixes,
+            List<String> ballast, boolean linearizable) {
+        this.linearizable = linearizable;
         this.ballast = ballast;
         this.system = system;
         this.recovery = recovery;
@@ -191,6 +198,8 @@ public final class FinalState implements LoadDriver {
         long restMillis = ProbeClient.REST_MILLIS;
         long alikeDeadline = System.nanoTime() + ALIKE_WITHIN.toNanos();
         states.values().removeIf(this::agree);
+        nodesDiffer |= linearizable && states.entrySet().removeIf(state ->
+                LastingDifference.isShown(state.getValue().keySet(), state.getKey(), this::readOnce));
         for (boolean last = false; !states.isEmpty() && !last; states.values().removeIf(this::agree)) {
             Thread.sleep(restMillis);
             restMillis = Math.min(REREAD_MILLIS, 2 * restMillis);

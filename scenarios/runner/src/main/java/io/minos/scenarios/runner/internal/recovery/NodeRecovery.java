@@ -14,9 +14,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Waits until the nodes serve, and knows which of them never did. */
 public final class NodeRecovery {
@@ -35,6 +38,8 @@ public final class NodeRecovery {
     private final Map<String, Integer> crashesBefore = new HashMap<>();
     /** Whether the recovery has ended with a node in a crash loop. */
     private volatile boolean hasDeadNode;
+    /** By node, when the first probe after its last successful one had failed. */
+    private final Map<String, Long> failingSinceNanos = new ConcurrentHashMap<>();
     private int written;
 
     /** @param timeout of a request that goes by the way clients go */
@@ -58,15 +63,24 @@ public final class NodeRecovery {
      * @return whether every node served
      */
     public boolean awaitRecovery() throws InterruptedException {
+        return awaitRecovery(OptionalLong.empty());
+    }
+
+    /** @param probedSinceNanos since when {@link #pollRecovery} has failed with all faults healed, which counts too */
+    public boolean awaitRecovery(OptionalLong probedSinceNanos) throws InterruptedException {
         hasDeadNode = false;
         reads.settle();
         recovery.begin(system.nodes());
+        Map<String, Long> failing = Map.copyOf(failingSinceNanos);
         down.forEach(node -> crashesBefore.put(node, system.crashesNanos(node).size()));
         probe();
         // The bound counts from the first attempt, and the last one has to begin after it.
-        long deadline = System.nanoTime() + RecoveryCheck.BOUND.toNanos();
-        long otherKeyNanos = System.nanoTime() + OTHER_KEY_EVERY.toNanos();
-        while (collect() && System.nanoTime() - deadline < 0 && !cannotRecover()) {
+        long beganNanos = System.nanoTime();
+        Predicate<String> hasTime = node -> System.nanoTime() - RecoveryCheck.BOUND.toNanos()
+                < Math.max(probedSinceNanos.orElse(beganNanos), failing.getOrDefault(node, beganNanos));
+        long otherKeyNanos = beganNanos + OTHER_KEY_EVERY.toNanos();
+        if (probedSinceNanos.isPresent() && system.answers(F.READ)) otherKeys.pollRound(down);
+        while (collect() && down.stream().anyMatch(hasTime) && !cannotRecover()) {
             probe();
             if (System.nanoTime() - otherKeyNanos > 0 && system.answers(F.READ)) {
                 otherKeys.collect();
@@ -131,7 +145,14 @@ public final class NodeRecovery {
 
     /** Sends a write and a read together, so that the history shows for how long each of them has failed. */
     private CompletableFuture<Boolean> serves(String node) {
-        return serves(node, SystemUnderTest.OWN_PREFIX + node);
+        return serves(node, SystemUnderTest.OWN_PREFIX + node).thenApply(served -> {
+            if (served) {
+                failingSinceNanos.remove(node);
+            } else {
+                failingSinceNanos.putIfAbsent(node, System.nanoTime());
+            }
+            return served;
+        });
     }
 
     private CompletableFuture<Boolean> servesNewKey(String node) {

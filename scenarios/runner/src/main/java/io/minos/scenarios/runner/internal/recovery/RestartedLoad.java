@@ -28,7 +28,7 @@ public final class RestartedLoad implements LoadDriver {
         this.recovery = recovery;
         this.settle = settle;
         this.restart = restart;
-        finals = new FinalState(system, recovery, prefixesAfter(earlier, scenario, system), scenario.ballastPrefixes());
+        finals = new FinalState(system, recovery, prefixesAfter(earlier, scenario, system), scenario);
         for (WorkloadDefinition workload : scenario.definitions()) {
             if (workload instanceof CustomWorkload custom) ofOwnWorkloads.add(new FinalOperations(custom));
         }

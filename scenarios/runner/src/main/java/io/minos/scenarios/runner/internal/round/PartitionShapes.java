@@ -25,6 +25,16 @@ final class PartitionShapes {
         };
     }
 
+    /** Cuts the first so many nodes off from the others. */
+    static FaultSpec minority(FaultSpec partition, List<String> nodes, int size) {
+        return cutting(partition, nodes, (low, high) -> low < size && high >= size);
+    }
+
+    /** Cuts the first node off, and lets the others reach only the second, so that no other can win an election. */
+    static FaultSpec star(FaultSpec partition, List<String> nodes) {
+        return cutting(partition, nodes, (low, high) -> low != 1);
+    }
+
     private static FaultSpec cutting(FaultSpec partition, List<String> nodes, BiPredicate<Integer, Integer> isCut) {
         var links = new StringJoiner(",");
         for (int low = 0; low < nodes.size(); low++) {

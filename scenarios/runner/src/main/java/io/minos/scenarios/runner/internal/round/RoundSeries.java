@@ -144,8 +144,10 @@ public final class RoundSeries {
         boolean recovered = scheduler.until(canProbe ? EASED_AFTER : LEAD, PROBE_MILLIS, serves);
         if (recovered || !canProbe) return recovered;
         stage.clients().pace(OptionalDouble.of(EASED_RATE));
+        long sinceNanos = System.nanoTime();
         recovered = scheduler.until(RecoveryCheck.BOUND, PROBE_MILLIS, () -> stage.hasDeadNode() || serves.getAsBoolean());
         stage.clients().pace(OptionalDouble.empty());
+        if (!recovered && !scheduler.hasFault()) stage.clients().probedInVain(sinceNanos);
         return recovered && !stage.hasDeadNode();
     }
 }

@@ -10,6 +10,7 @@ import io.minos.scenarios.runner.internal.episode.EpisodeStage;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.runner.internal.schedule.ScheduledFault;
 import io.minos.scenarios.runner.internal.schedule.Sensor;
+import io.minos.scenarios.scenario.internal.Odds;
 import io.minos.scenarios.scenario.internal.StormTable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,14 +35,9 @@ final class StormPlay {
     private static final Duration ALONE_AT_MOST = Duration.ofSeconds(2);
     private static final int WRITES_PER_FAULT = 2;
     /** So many faults may follow each other without a write in between. */
-    private static final int BURST = 3;
-    /** This share of the outages begins a series that hits each new leader. */
-    private static final double OF_LEADERS = 1.0 / 6;
-    private static final int LEADERS_MAX = 6;
-    /** The factors of the rate of writes under one leader of a series. */
-    private static final List<Double> LOADS = List.of(0.0, 0.0, 1.0, 1.0, 4.0);
-    /** This share of the crashes waits for a node that enters a state, while other faults go on. */
-    private static final double IN_STATE = 0.3;
+    private static final int IN_A_ROW = 3;
+    private static final int BURST_WRITES_MAX = 30;
+    private static final double BURST_FACTOR = 5;
     private static final Duration STATE_WITHIN = Duration.ofSeconds(2);
 
     private record WaitingCrash(FaultSpec fault, Sensor state, long endNanos, RandomGenerator dice) {}
@@ -56,6 +52,7 @@ final class StormPlay {
     private Optional<WaitingCrash> waiting = Optional.empty();
     private long drawn;
     private long writesSpent;
+    private long burstEndWrites = Long.MAX_VALUE;
     private long dueNanos;
     /** What the last round has left of the gap before the next fault. */
     private long owedNanos;
@@ -86,6 +83,7 @@ final class StormPlay {
             boolean mayReact = drawn >= table.entries().size() && !outages.entries().isEmpty() && followsSigns(fault);
             if (!(mayReact && (waitsForState(fault, dice) || hitsLeaders(dice, endNanos)))) begin(fault, dice, endNanos);
         }
+        endBurst();
         owedNanos = Math.max(0, dueNanos - scheduler.nanos());
         waiting = Optional.empty();
         targets.faults().stream().filter(fault -> StormTargets.role(fault.kind()) == DrawRule.Role.CONDITION)
@@ -109,6 +107,10 @@ final class StormPlay {
             return;
         }
         drawn++;
+        if (followsSigns(fault) && !outages.entries().isEmpty() && !isBrief && Odds.FAULT_WITH_BURST.draw(dice)) {
+            burstEndWrites = stage.clients().writes() + dice.nextInt(BURST_WRITES_MAX / 3, BURST_WRITES_MAX);
+            stage.clients().scale(BURST_FACTOR);
+        }
         begun.add(fault.kind());
         List<ScheduledFault> faults = targets.faults();
         if (isAlone && !faults.isEmpty()) {
@@ -127,7 +129,7 @@ final class StormPlay {
     private boolean waitsForState(FaultSpec fault, RandomGenerator dice) {
         List<String> states = stage.sensors().loggedInStorms();
         if (waiting.isPresent() || states.isEmpty() || !fault.facts().has(FaultTrait.CRASHES)
-                || dice.nextDouble() >= IN_STATE) {
+                || !Odds.CRASH_WAITS_FOR_STATE.draw(dice)) {
             return false;
         }
         waiting = stage.sensors().declared(states.get(dice.nextInt(states.size())), targets.nodes())
@@ -141,26 +143,18 @@ final class StormPlay {
                 && scheduler.nanos() - crash.endNanos() < 0;
     }
 
-    /** Each leader returns as its successor is hit, so it may lead again with what it alone has written. */
     private boolean hitsLeaders(RandomGenerator dice, long endNanos) {
-        if (targets.nodes().size() < 3 || dice.nextDouble() >= OF_LEADERS || targets.leaders().size() != 1
+        Odds odds = targets.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.LATENCY)
+                ? Odds.SERIES_OF_LEADERS_UNDER_LATENCY : Odds.SERIES_OF_LEADERS;
+        if (targets.nodes().size() < 3 || !odds.draw(dice) || targets.leaders().size() != 1
                 || !await(endNanos, () -> targets.leaders().stream().allMatch(targets::leavesMajority))) {
             return false;
         }
-        Optional<String> leader = targets.leaders().stream().findFirst();
-        Optional<ScheduledFault> last = Optional.empty();
-        for (int left = dice.nextInt(2, LEADERS_MAX + 1); left > 0 && leader.isPresent(); left--) {
-            String node = leader.get();
-            Optional<ScheduledFault> outage = targets.hit(outages.pick(dice), node, dice);
-            outage.ifPresent(fault -> await(endNanos, SIGN_POLL_MILLIS, fault::isInjected));
-            last.ifPresent(ScheduledFault::release);
-            dueNanos += last.isPresent() ? table.gap(dice).toNanos() : 0;
-            last = outage;
-            stage.clients().scale(LOADS.get(dice.nextInt(LOADS.size())));
-            leader = outage.flatMap(fault -> successor(node, fault, dice, endNanos));
-        }
-        if (scheduler.nanos() - endNanos < 0) last.ifPresent(ScheduledFault::release);
-        stage.clients().pace(OptionalDouble.empty());
+        endBurst();
+        long pollMillis = targets.seesElections() ? SIGN_POLL_MILLIS : POLL_MILLIS;
+        int hits = new LeaderSeries(stage, targets, outages, dice, (end, sign) -> await(end, pollMillis, sign))
+                .perform(endNanos);
+        for (int further = 1; further < hits; further++) dueNanos += table.gap(dice).toNanos();
         return true;
     }
 
@@ -178,7 +172,7 @@ final class StormPlay {
 
     private boolean awaitTurn(long endNanos) {
         await(Math.min(dueNanos, endNanos), () -> false);
-        writesSpent = Math.max(writesSpent, stage.clients().writes() - BURST * WRITES_PER_FAULT) + WRITES_PER_FAULT;
+        writesSpent = Math.max(writesSpent, stage.clients().writes() - IN_A_ROW * WRITES_PER_FAULT) + WRITES_PER_FAULT;
         return scheduler.nanos() - endNanos < 0 && await(endNanos, () -> stage.clients().writes() >= writesSpent)
                 && !scheduler.isStopped();
     }
@@ -191,7 +185,13 @@ final class StormPlay {
         return scheduler.until(Duration.ofNanos(endNanos - scheduler.nanos()), pollMillis, () -> {
             waiting = waiting.filter(this::stillWaits);
             targets.refresh();
+            if (stage.clients().writes() >= burstEndWrites || !targets.hasOutage()) endBurst();
             return sign.getAsBoolean();
         });
+    }
+
+    private void endBurst() {
+        if (burstEndWrites != Long.MAX_VALUE) stage.clients().pace(OptionalDouble.empty());
+        burstEndWrites = Long.MAX_VALUE;
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.scenarios.runner.internal.round;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.state.GeneralState;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -10,6 +11,8 @@ import io.minos.scenarios.runner.internal.episode.EpisodeStage;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.runner.internal.schedule.ScheduledFault;
 import io.minos.scenarios.runner.internal.schedule.Sensor;
+import io.minos.scenarios.scenario.internal.Odds;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,13 +24,8 @@ import java.util.stream.Stream;
 
 /** Knows a storm's leaders and its faults in force, and aims each further fault. For one lane. */
 final class StormTargets {
-    private static final double AT_LEADER = 0.7;
-    private static final double AT_SEVERAL = 0.08;
-    /** This share of the outages does not wait until a majority is left beside it. */
-    private static final double RECKLESS = 0.15;
-    /** This share of the faults may hit a node that an outage has already taken away. */
-    private static final double STACKED = 0.3;
-    private static final double SHAPED = 0.25;
+    /** A read has reached its node by then, ahead of the messages that the heal lets through. */
+    private static final Duration HEAD_START = Duration.ofMillis(3);
 
     private final EpisodeStage stage;
     private final FaultScheduler scheduler;
@@ -36,6 +34,7 @@ final class StormTargets {
     private final Optional<Sensor> elections;
     private final List<ScheduledFault> faults = new ArrayList<>();
     private List<String> leaders = List.of();
+    private List<String> lastHit = List.of();
 
     StormTargets(EpisodeStage stage, boolean mayLoseMajority) {
         this.stage = stage;
@@ -56,7 +55,12 @@ final class StormTargets {
 
     void refresh() {
         faults.removeIf(ScheduledFault::isHealed);
-        elections.flatMap(Sensor::look).flatMap(Moment.Seen::node).ifPresent(node -> leaders = List.of(node));
+        elections.flatMap(Sensor::look).flatMap(Moment.Seen::node).ifPresent(node -> elected(List.of(node)));
+    }
+
+    private void elected(List<String> now) {
+        now.stream().filter(node -> seesElections() || !leaders.contains(node)).forEach(stage.clients()::readAt);
+        leaders = now;
     }
 
     boolean seesElections() {
@@ -65,7 +69,7 @@ final class StormTargets {
 
     /** Asks the nodes only if their logs have not told. */
     List<String> leaders() {
-        if (!seesElections() || leaders.isEmpty()) leaders = stage.cluster().leadingNodes();
+        if (!seesElections() || leaders.isEmpty()) elected(stage.cluster().leadingNodes());
         return leaders;
     }
 
@@ -81,12 +85,13 @@ final class StormTargets {
 
     /** Begins the fault if its targets can have it now. A brief fault need not leave a majority. */
     Optional<ScheduledFault> begin(FaultSpec fault, boolean isBrief, RandomGenerator dice) {
-        boolean several = dice.nextDouble() < AT_SEVERAL && mayLoseMajority;
-        boolean reckless = several || ((dice.nextDouble() < RECKLESS || isBrief) && mayLoseMajority);
+        boolean several = (fault.facts().has(FaultTrait.LOSES_UNSYNCED_DATA) ? Odds.POWER_CUT_AT_SEVERAL
+                : Odds.FAULT_AT_SEVERAL).draw(dice) && mayLoseMajority;
+        boolean reckless = several || ((Odds.FAULT_RECKLESS.draw(dice) || isBrief) && mayLoseMajority);
         boolean isOutage = isOutage(fault.kind());
         // An operator's request that a fault has swallowed holds its lane until it times out.
         if (role(fault.kind()) == DrawRule.Role.OPERATION && hasOutage()) return Optional.empty();
-        boolean stacks = dice.nextDouble() < STACKED;
+        boolean stacks = Odds.FAULT_STACKED.draw(dice);
         List<String> free = nodes.stream().filter(node -> (reckless || !isOutage || leavesMajority(node))
                 && isReady(node, stacks) && scheduler.hasTarget(fault.withTarget(new Target.Named(List.of(node))))).toList();
         List<String> hit = free.isEmpty() ? free : targets(fault, free, several, dice);
@@ -97,13 +102,28 @@ final class StormTargets {
         FaultSpec aimed = fault.withTarget(new Target.Named(hit));
         List<String> tier = stage.tierOf(hit.get(0));
         if (fault.kind() == FaultKind.PARTITION && isOpen(fault) && mayLoseMajority && tier.size() > 2 && !hasOutage()
-                && dice.nextDouble() < SHAPED) {
+                && Odds.PARTITION_SHAPED.draw(dice)) {
             aimed = PartitionShapes.shaped(aimed, shuffled(tier, hit, dice), dice);
         }
+        return beginAimed(aimed);
+    }
+
+    /** Begins a fault with named targets, unless another fault is in its way. */
+    Optional<ScheduledFault> beginAimed(FaultSpec aimed) {
         if (!scheduler.hasTarget(aimed)) return Optional.empty();
-        ScheduledFault begun = scheduler.begin(aimed, stage.clients()::writes);
+        List<String> away = role(aimed.kind()) == DrawRule.Role.OUTAGE ? aimed.target().named().toList() : List.of();
+        ScheduledFault begun = scheduler.begin(aimed, stage.clients()::writes, () -> {
+            away.forEach(stage.clients()::readAt);
+            if (!away.isEmpty()) scheduler.rest(HEAD_START);
+        });
         faults.add(begun);
+        if (!away.isEmpty()) lastHit = away;
         return Optional.of(begun);
+    }
+
+    /** Returns the targets of the last outage. */
+    List<String> lastHit() {
+        return lastHit;
     }
 
     /** Returns whether the scenario leaves the fault's nodes to the storm. */
@@ -111,7 +131,7 @@ final class StormTargets {
         return fault.target() instanceof Target.Any && !fault.namesItsNodes();
     }
 
-    private boolean hasOutage() {
+    boolean hasOutage() {
         return faults.stream().anyMatch(fault -> isOutage(fault.kind()));
     }
 
@@ -125,12 +145,12 @@ final class StormTargets {
             boolean lacksRoles = fault.target().needsLeader() && (leaders().isEmpty() || leaders.containsAll(nodes));
             return lacksRoles ? List.of() : fault.target().chooseAmong(nodes, leaders, dice);
         }
-        List<String> order = shuffled(free, dice.nextDouble() < AT_LEADER ? leaders() : List.of(), dice);
+        List<String> order = shuffled(free, Odds.FAULT_AT_LEADER.draw(dice) ? leaders() : List.of(), dice);
         int most = fault.kind().isBetweenNodes() ? nodes.size() / 2 : nodes.size();
         return order.stream().limit(several && most > 1 ? dice.nextInt(2, most + 1) : 1).toList();
     }
 
-    private static List<String> shuffled(List<String> all, List<String> first, RandomGenerator dice) {
+    static List<String> shuffled(List<String> all, List<String> first, RandomGenerator dice) {
         List<String> order = new ArrayList<>(all);
         Collections.shuffle(order, new Random(dice.nextLong()));
         order.sort(Comparator.comparing(node -> !first.contains(node)));

@@ -110,7 +110,12 @@ public final class FaultScheduler implements Faults {
 
     /** Injects a fault on a lane of its own, and returns at once. */
     public ScheduledFault begin(FaultSpec spec, LongSupplier writes) {
-        return new ScheduledFault(spec, this, writes);
+        return begin(spec, writes, () -> { });
+    }
+
+    /** @param atReturn runs just before the heal, or right after a heal that starts the nodes */
+    public ScheduledFault begin(FaultSpec spec, LongSupplier writes, Runnable atReturn) {
+        return new ScheduledFault(spec, this, writes, atReturn);
     }
 
     @Override

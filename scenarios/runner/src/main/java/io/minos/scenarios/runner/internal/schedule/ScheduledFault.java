@@ -25,14 +25,14 @@ public final class ScheduledFault {
     private volatile long writesAtInjection = -1;
     private volatile long writesAtHeal = -1;
 
-    ScheduledFault(FaultSpec spec, FaultScheduler scheduler, LongSupplier writes) {
+    ScheduledFault(FaultSpec spec, FaultScheduler scheduler, LongSupplier writes, Runnable atReturn) {
         this.spec = spec;
         this.writes = writes;
         targets = spec.namesItsNodes() ? spec.namedNodes() : spec.target().named().toList();
-        healed = scheduler.lane(spec.kind().text(), () -> live(scheduler));
+        healed = scheduler.lane(spec.kind().text(), () -> live(scheduler, atReturn));
     }
 
-    private void live(FaultScheduler scheduler) {
+    private void live(FaultScheduler scheduler, Runnable atReturn) {
         Faults.Injected fault = scheduler.inject(spec);
         targets = fault.targets();
         writesAtInjection = writes.getAsLong();
@@ -44,7 +44,10 @@ public final class ScheduledFault {
             scheduler.until(spec.duration().minus(least), STORM_POLL_MILLIS, this::isReleased);
         }
         writesAtHeal = writes.getAsLong();
+        boolean restarts = spec.facts().has(FaultTrait.ENDS_PROCESS);
+        if (!restarts) atReturn.run();
         fault.heal();
+        if (restarts) atReturn.run();
     }
 
     public FaultKind kind() {

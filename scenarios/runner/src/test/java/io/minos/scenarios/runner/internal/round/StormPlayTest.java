@@ -54,6 +54,7 @@ class StormPlayTest implements Faults, EpisodeClients {
     private int rounds = 1;
     private final List<Double> loads = new CopyOnWriteArrayList<>();
     private volatile String leader = "n2";
+    private final List<String> readWhileAway = new CopyOnWriteArrayList<>();
     private Runnable everyTick = () -> {};
     private Optional<JsonNode> profile = Optional.empty();
     @TempDir
@@ -154,6 +155,29 @@ class StormPlayTest implements Faults, EpisodeClients {
         assertThat(loads).contains(0.0, 1.0, 4.0);
     }
 
+    @Test
+    void a_series_of_cuts_favours_earlier_leaders_and_holds_single_links() throws InterruptedException {
+        everyTick = () -> {
+            if (inForce.stream().anyMatch(fault -> fault.kind() == FaultKind.CLOG && fault.target().equals(Target.parse(leader)))) {
+                leader = NODES.get((NODES.indexOf(leader) + 1) % NODES.size());
+            }
+        };
+
+        play("{rate: 20, for: 1ms..100ms, kinds: [clog, {kind: clog, parameters: {direction: in}}]}", true);
+
+        // Of the ten links, a star leaves three and a leader with one follower four.
+        assertThat(injected).filteredOn(FaultSpec::namesItsNodes)
+                .extracting(fault -> fault.parameters().get("links").split(",", -1).length).contains(7, 6, 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pause", "kill"})
+    void a_read_waits_at_a_paused_node_before_it_resumes(String kind) throws InterruptedException {
+        play("{rate: 1, for: 50ms, kinds: [{kind: " + kind + ", target: n4}]}", true);
+
+        assertThat(readWhileAway).hasSize(kind.equals("pause") ? injected.size() : 0);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void crashes_hit_the_node_that_logs_a_state_unless_the_cluster_is_an_existing_one(boolean own) throws Exception {
@@ -175,6 +199,11 @@ class StormPlayTest implements Faults, EpisodeClients {
     @Override
     public void scale(double factor) {
         loads.add(factor);
+    }
+
+    @Override
+    public void readAt(String node) {
+        if (inForce.stream().anyMatch(fault -> fault.target().equals(Target.parse(node)))) readWhileAway.add(node);
     }
 
     @Override
