@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,25 +111,28 @@ class HuntCommandTest {
     @Tag("long")
     void a_drawn_run_is_an_ordinary_run_that_can_be_replayed_and_merged() throws IOException {
         Path out = directory.resolve("hunt");
-        Path scenario = out.resolve("runs/hunt-12/scenario.yaml");
 
         Path oneNode = Files.writeString(directory.resolve("one.yaml"),
                 "name: one\ncluster: {nodes: 1}\nworkloads: [{kind: register}]\nduration: 1s\n"
                         + "faults: [{kind: pause, target: n1, at: 200ms, for: 200ms}]\n");
 
-        // This seed draws the shortest load, only registers, and the file's pauses, which need no restart.
-        int exit = minos("hunt", oneNode, "--runs", 1, "--seed", 12, "--shrink", "0s", "--out", out);
+        // This theme has the shortest load.
+        DrawnRuns runs = DrawnRuns.of(CommandLineEnvironment.INSTANCE, Optional.of(oneNode.toString()), List.of(),
+                Overrides.none(), false, false);
+        long seed = LongStream.range(1, 100).filter(one -> runs.theme(one).equals("contention")).findFirst().orElseThrow();
+        Path scenario = out.resolve("runs/hunt-" + seed + "/scenario.yaml");
+        int exit = minos("hunt", oneNode, "--runs", 1, "--seed", seed, "--shrink", "0s", "--out", out);
 
         assertThat(exit).as(printed).isZero();
-        assertThat(printed).contains("seed 12  ", "never reached").doesNotContain("node-logs  ");
+        assertThat(printed).contains("seed " + seed + "  ", "never reached").doesNotContain("node-logs  ");
         assertThat(scenario.resolveSibling(DrawnRuns.TRANSCRIPT)).content().contains("node-logs  ");
         if (FaultKind.IO_POINT.missing().isEmpty()) {
             assertThat(IoPoints.read(out.resolve(IoPointLearning.FILE)).points()).extracting(IoPoints.Point::activity)
                     .contains(IoActivity.LOAD, IoActivity.START);
         }
         Judgement judgement = JudgementFile.read(scenario.resolveSibling("result.json"));
-        assertThat(judgement.run().get("command")).asString().endsWith(" run " + scenario + " --seed 12");
-        assertThat(minos("run", scenario, "--seed", 12, "--dry-run")).as(printed).isZero();
+        assertThat(judgement.run().get("command")).asString().endsWith(" run " + scenario + " --seed " + seed);
+        assertThat(minos("run", scenario, "--seed", seed, "--dry-run")).as(printed).isZero();
         assertThat(minos("merge", out, "--out", directory.resolve("whole"))).as(printed).isEqualTo(exit);
         assertThat(directory.resolve("whole/hunt.html")).content().contains("Never reached");
     }

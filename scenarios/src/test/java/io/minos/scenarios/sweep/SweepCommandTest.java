@@ -110,6 +110,32 @@ class SweepCommandTest {
         assertThat(printed).contains("Lost writes were not checked");
     }
 
+    @Test
+    @Tag("programs")
+    void a_sweep_goes_on_beside_a_violation_of_its_recorded_run_only_if_that_is_known() throws IOException {
+        assumeRecorder();
+        Files.writeString(directory.resolve("start.sh"), "echo 'panic: planted'\nexec python3 \"$@\" atomic-write true\n");
+        Path file = Files.writeString(directory.resolve("noisy.yaml"), """
+                name: noisy
+                cluster:
+                  nodes: 1
+                  start: sh start.sh '%1$s/store.py' {host} {port} {data}
+                  adapter: python3 '%1$s/adapter.py' {host} {port}
+                workloads: [{kind: register}]
+                concurrency: 2
+                duration: 1s
+                sweep: 100ms
+                """.formatted(STORE.toAbsolutePath().getParent()));
+        Path baseline = directory.resolve("baseline.yaml");
+
+        assertThat(minos("run", file, "--out", directory.resolve("new"))).as(printed).isEqualTo(1);
+        assertThat(printed).doesNotContain("crash point");
+        minos("accept", directory.resolve("new"), "--baseline", baseline, "--reason", "planted");
+
+        assertThat(minos("run", file, "--baseline", baseline, "--out", directory.resolve("known"))).as(printed).isZero();
+        assertThat(printed).contains("crash point");
+    }
+
     private int loggingStore(String command, String order, String log, Object... more) {
         assumeRecorder();
         return minos(Stream.concat(Stream.of(command, "src/test/testdata/sweep/store.yaml", "--set", "order=" + order,

@@ -29,6 +29,8 @@ public final class OutsideFiles {
     /** These describe a process and not its data, so a newer one does a recovery no harm. */
     private static final Pattern OF_PROCESS = Pattern.compile("\\.(pid|lock)$|/hsperfdata_|/__pycache__/");
 
+    private static final Pattern OF_RUNTIME = Pattern.compile("/hsperfdata_|/__pycache__");
+
     private final Path disk;
     private final UnaryOperator<Path> fromHere;
     private final Path run;
@@ -36,6 +38,7 @@ public final class OutsideFiles {
     private final Set<Path> synced = new TreeSet<>();
     private final Set<Path> watched = new HashSet<>();
     private final Map<Path, Optional<String>> afterSetUp = new HashMap<>();
+    private Optional<Path> shared = Optional.empty();
 
     /**
      * @param disk the node's file system, as the node sees it
@@ -52,6 +55,10 @@ public final class OutsideFiles {
         try {
             Path file = Path.of(renames ? event.other() : event.path());
             boolean syncs = renames ? synced.remove(Path.of(event.path())) : event.kind() == DiskEvent.Kind.OUTSIDE_SYNC;
+            if (shared.isEmpty() && !file.startsWith(run) && !file.startsWith(disk.resolveSibling(""))
+                    && !disk.startsWith(file) && !OF_RUNTIME.matcher(file.toString()).find()) {
+                shared = Optional.of(file);
+            }
             if (renames) {
                 written.remove(Path.of(event.path()));
             }
@@ -66,6 +73,11 @@ public final class OutsideFiles {
     private boolean mayHoldState(Path file) {
         boolean isOutput = file.startsWith(run) && !file.startsWith(disk.resolveSibling(""));
         return !isOutput && !disk.startsWith(file) && !OF_PROCESS.matcher(file.toString()).find();
+    }
+
+    /** Returns a file that the node has written at any time, and that a node of another run may write too. */
+    public synchronized Optional<Path> shared() {
+        return shared;
     }
 
     /** A start script may write the same configuration at every start, so contents are compared and not times. */

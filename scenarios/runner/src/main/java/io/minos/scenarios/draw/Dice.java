@@ -1,6 +1,7 @@
 package io.minos.scenarios.draw;
 
 import io.minos.checker.workload.Choices;
+import io.minos.scenarios.scenario.internal.Odds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +18,10 @@ public record Dice(RandomGenerator random) implements Choices {
     @Override
     public boolean chance(double probability) {
         return random.nextDouble() < probability;
+    }
+
+    boolean chance(Odds odds) {
+        return odds.draw(random);
     }
 
     /** Returns a number from {@code min} to {@code max}, both included. */

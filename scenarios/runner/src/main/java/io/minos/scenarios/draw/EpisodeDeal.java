@@ -2,18 +2,20 @@ package io.minos.scenarios.draw;
 
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.profile.StateCause.Approach;
-import io.minos.checker.internal.state.GeneralState;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.internal.Aim;
 import io.minos.nemesis.internal.DrawRule.Role;
+import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
+import io.minos.scenarios.scenario.internal.Odds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +33,7 @@ import java.util.stream.Stream;
 record EpisodeDeal(RunProfile profile, long run, Setup setup) {
     private static final int IO_POINTS = 10;
     private static final int EXCLUSIVE_FAULTS = 4;
+    private static final int TOURED_STATES = 2;
     private static final int LASTING_MAX = 2;
     private static final int MANY_WRITES = 500;
     private static final int FEW_STATES = 4;
@@ -44,14 +47,22 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
         int turns = usual.size() <= FEW_STATES ? 4 : 1;
         return switch (profile) {
             case RECOVERY -> pairs(usual.stream().filter(state -> !state.isAboutLeadership()), turns, 1);
-            case ELECTIONS -> pairs(Stream.concat(serving, usual.stream()
-                    .filter(state -> state.isAboutLeadership() || state.is(GeneralState.CATCHING_UP))), Math.max(2, turns), 1);
+            case TOUR -> Stream.concat(threats(ofOtherFamilies(), 1).stream(), pairs(usual.stream()
+                    .filter(state -> state.isAboutLeadership() && setup.hasLeases()), 1, 1).stream()
+                    .limit(TOURED_STATES)).toList();
             case SWARM -> pairs(Stream.concat(serving, usual.stream()), (turns + 1) / 2, 2);
             case IO_POINTS -> ioPoints();
             case OPERATIONS -> exclusive(pairs(states.stream().filter(state -> !usual.contains(state)), 3, 1));
             case FILE -> setup.ownEpisodes();
-            case STORM, SWEEP, LEAKS -> List.of();
+            case STORM, CONTENTION, SWEEP, LEAKS -> List.of();
         };
+    }
+
+    /** Returns one fault of each family that storms seldom have, such as those of disks and clocks. */
+    private List<FaultRecipe> ofOtherFamilies() {
+        return EnumSet.complementOf(EnumSet.of(FaultDefinition.Part.PROCESS, FaultDefinition.Part.LINKS)).stream()
+                .flatMap(part -> FaultRecipes.some(dice(part.name()), 1, setup.recipes(recipe -> !recipe.isExclusive()
+                        && !recipe.isOwn() && recipe.kind().definition().part() == part)).stream()).toList();
     }
 
     /** Returns a deck of every action. The empty one is a burst of requests. */
@@ -88,7 +99,7 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
         Dice dice = dice("points");
         return LongStream.range(run * IO_POINTS, (run + 1) * IO_POINTS).filter(any -> setup.points().hasPoints())
                 .mapToObj(position -> EpisodeDraw.alone(setup.points().dealt(position),
-                        dice.chance(0.7) ? Aim.FOLLOWER : Aim.LEADER, 200, dice, setup)).toList();
+                        dice.chance(Odds.IO_POINT_AT_FOLLOWER) ? Aim.FOLLOWER : Aim.LEADER, 200, dice, setup)).toList();
     }
 
     /** These faults stay within the guarantees only while all other nodes are well, so they meet no state. */
@@ -128,10 +139,10 @@ record EpisodeDeal(RunProfile profile, long run, Setup setup) {
         }).toList();
     }
 
-    /** Returns an episode for each fault that threatens the run's workloads. A condition comes in two draws. */
-    List<Episode> threats(List<FaultRecipe> faults) {
+    /** Returns an episode for each fault that threatens the run's workloads. A condition comes in so many draws. */
+    List<Episode> threats(List<FaultRecipe> faults, int draws) {
         Dice dice = dice("threats");
-        return faults.stream().flatMap(fault -> Collections.nCopies(fault.role() == Role.CONDITION ? 2 : 1, fault).stream())
+        return faults.stream().flatMap(fault -> Collections.nCopies(fault.role() == Role.CONDITION ? draws : 1, fault).stream())
                 .map(fault -> EpisodeDraw.alone(fault, dice.pick(fault.aims()), switch (fault.role()) {
                     case CONDITION -> 1_000;
                     case OPERATION -> 0;

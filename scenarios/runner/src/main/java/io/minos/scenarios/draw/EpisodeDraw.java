@@ -18,6 +18,7 @@ import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
+import io.minos.scenarios.scenario.internal.Odds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ final class EpisodeDraw {
         this.state = state;
         this.dice = dice;
         this.setup = setup;
-        quiet = dice.chance(0.3) && setup.subject().generatesLoad();
+        quiet = dice.chance(Odds.EPISODE_PAUSES_WRITES) && setup.subject().generatesLoad();
     }
 
     /** @param actions come one after the other and overlap; without any, the action is a burst of requests */
@@ -61,7 +62,7 @@ final class EpisodeDraw {
             default -> dice.oneOf(Aim.LEADER, Aim.FOLLOWER, Aim.FOLLOWER);
         });
         if (!state.equals(DrawnState.SERVING)) {
-            if (dice.chance(0.4)) draw.holdOpen(actions);
+            if (dice.chance(Odds.EPISODE_HOLDS_STATE_OPEN)) draw.holdOpen(actions);
             draw.approach(actions);
         }
         if (actions.isEmpty()) draw.writes((int) dice.scaled(20, 200));
@@ -90,7 +91,7 @@ final class EpisodeDraw {
     private void holdOpen(List<FaultRecipe> actions) {
         if (state.bytes() > 0 || Set.of(Approach.RESTART, Approach.STALL, Approach.ISOLATION).contains(state.by())) return;
         if (state.isAboutLeadership() || state.by() == Approach.MEMBER_CHANGE
-                || (state.lags() && dice.chance(0.5))) {
+                || (state.lags() && dice.chance(Odds.EPISODE_SLOWS_LINKS))) {
             setup.recipesOf(LATENCY).forEach(latency -> inject(
                     latency.with("latency", Math.max(1, Math.min(100, setup.electionMillis() / 10)) + "ms"),
                     state.isAboutLeadership() ? EVERY_NODE : Episode.NODE, 0));
@@ -115,11 +116,11 @@ final class EpisodeDraw {
         inject(means, Episode.NODE, 0);
         switch (state.by()) {
             case LAG, LAG_AND_RESTART, RESTART -> {
-                if (setup.isReplicated() && (state.lags() || dice.chance(0.3))) {
+                if (setup.isReplicated() && (state.lags() || dice.chance(Odds.EPISODE_RESTART_MISSES_WRITES))) {
                     if (!setup.hasRoles()) rest(election); // The node may be the leader.
                     volume((int) dice.scaled(3, 150));
                 }
-                if (state.by() == Approach.LAG_AND_RESTART && dice.chance(0.8)) {
+                if (state.by() == Approach.LAG_AND_RESTART && dice.chance(Odds.EPISODE_RESTARTS_PEERS)) {
                     any(setup.recipesOf(KILL), Episode.PEERS, 10);
                 }
                 pause(actions);
@@ -141,13 +142,13 @@ final class EpisodeDraw {
             case ELECTION -> {
                 pause(actions);
                 await(Episode.PEERS, election);
-                if (dice.chance(0.5)) heal(means);
+                if (dice.chance(Odds.EPISODE_RETURNS_OLD_LEADER)) heal(means);
             }
             case DEPOSITION -> {
                 pause(actions); // The successor's log then stays the shorter one.
                 await(Episode.NODE, election);
-                if (dice.chance(0.7)) writes((int) dice.scaled(1, 30));
-                if (setup.hasLeases() && means.kind() == PAUSE && dice.chance(0.5)) rest(LEASE_MILLIS);
+                if (dice.chance(Odds.EPISODE_SUCCESSOR_WRITES)) writes((int) dice.scaled(1, 30));
+                if (setup.hasLeases() && means.kind() == PAUSE && dice.chance(Odds.EPISODE_OUTLASTS_LEASE)) rest(LEASE_MILLIS);
                 if (means.kind() != PAUSE || actions.stream().noneMatch(action -> action.kind().isBetweenNodes())) {
                     heal(means);
                 }
@@ -163,18 +164,19 @@ final class EpisodeDraw {
         boolean unfit = (state.by() == Approach.RESTART || state.by() == Approach.STOP) && !crash
                 && !action.kind().isBetweenNodes() && !(state.by() == Approach.RESTART && action.kind() == ROLLING_RESTART);
         Target target = Episode.NODE;
-        if (setup.isReplicated() && (unfit || !first || dice.chance(0.15))) {
+        if (setup.isReplicated() && (unfit || !first || dice.chance(Odds.EPISODE_AT_PEER))) {
             target = Episode.PEER;
         } else if (unfit || (!first && action.role() == Role.OUTAGE)) {
             steps.add(new EpisodeStep.Heal(Optional.empty()));
-        } else if (action.role() == Role.CONDITION && action.aims().contains(Aim.ALL) && dice.chance(0.3)) {
+        } else if (action.role() == Role.CONDITION && action.aims().contains(Aim.ALL) && dice.chance(Odds.EPISODE_AT_ALL)) {
             target = EVERY_NODE;
         }
-        if (crash && first && dice.chance(0.5)) { // Work goes on after its sign, and commits up to 100 ms later.
+        if (crash && first && dice.chance(Odds.EPISODE_CRASHES_LATE)) { // Work goes on after its sign, and commits up to 100 ms later.
             rest(dice.scaled(2, state.by() == Approach.RESTART ? 400 + setup.subject().startMillis() : 150));
         }
         boolean outlastsElection = !action.restarts() && dice.chance(state.isAboutLeadership()
-                || state.equals(DrawnState.SERVING) ? 0.5 : 0.15);
+                || state.equals(DrawnState.SERVING)
+                ? Odds.EPISODE_OF_LEADER_OUTLASTS_ELECTION : Odds.EPISODE_OUTLASTS_ELECTION);
         inject(action, target, switch (action.role()) {
             case OPERATION -> 0;
             case CONDITION -> dice.scaled(400, 1_200);
@@ -190,14 +192,12 @@ final class EpisodeDraw {
             open.stream().filter(kind -> kind != PARTITION)
                     .forEach(kind -> steps.add(new EpisodeStep.Heal(Optional.of(kind))));
             any(setup.recipesOf(KILL, PAUSE), Episode.PEER, setup.elections(dice, 250, 350));
-        } else if (dice.chance(0.5) && state.by() != Approach.MEMBER_CHANGE) {
+        } else if (dice.chance(Odds.EPISODE_WITH_SEQUEL) && state.by() != Approach.MEMBER_CHANGE) {
             steps.add(new EpisodeStep.Heal(Optional.empty()));
-            if (dice.chance(0.5)) writes((int) dice.scaled(1, 10));
-            switch (dice.between(0, 5)) {
+            if (dice.chance(Odds.EPISODE_WRITES_BEFORE_SEQUEL)) writes((int) dice.scaled(1, 10));
+            switch (dice.between(0, 4)) {
                 case 0, 1 -> any(setup.crashes(), Episode.NODE, dice.scaled(10, 200));
                 case 2 -> any(setup.crashes(), EVERY_NODE, dice.scaled(10, 200));
-                case 3 -> any(setup.isReplicated() ? setup.recipesOf(PARTITION, KILL) : List.of(), Episode.PEER,
-                        setup.elections(dice, 180, 300));
                 default -> any(setup.recipesOf(TRANSFER_LEADER), Episode.NODE, 0);
             }
         }

@@ -8,10 +8,12 @@ import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
+import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
+import io.minos.scenarios.scenario.internal.Odds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +37,9 @@ record FaultDraw(List<Episode> episodes, List<FaultSpec> faults, Duration load, 
     private static final int EPISODES_PER_CALM = 8;
     private static final Duration CALM = Duration.ofSeconds(4);
 
+    /** Its rate keeps every client busy. */
+    static final EpisodeStep CONTENTION = new EpisodeStep.Writes(3_000, Duration.ofSeconds(3));
+
     private interface Script {
         void write(FaultTimetable faults, Dice dice, Setup setup);
 
@@ -52,6 +57,9 @@ record FaultDraw(List<Episode> episodes, List<FaultSpec> faults, Duration load, 
     static FaultDraw of(RunProfile profile, long run, Setup setup, List<FaultKind> threats) {
         if (profile == RunProfile.STORM) {
             return StormDraw.of(Dice.of(run, "storm"), setup, threats);
+        } else if (profile == RunProfile.CONTENTION) {
+            return new FaultDraw(List.of(new Episode(profile.text(), new Target.Any(), List.of(CONTENTION), true)),
+                    List.of(), Duration.ofMillis(LAST_MILLIS), false);
         } else if (profile == RunProfile.LEAKS) {
             FaultTimetable round = Script.draw(TimedFaults::failedRequests, run, "failed-requests", setup);
             return new FaultDraw(List.of(), placed(round, FIRST_MILLIS, false, false, setup),
@@ -63,8 +71,10 @@ record FaultDraw(List<Episode> episodes, List<FaultSpec> faults, Duration load, 
         // A node with damaged files may refuse to serve, so it must not be needed for a majority.
         boolean damages = met.stream().anyMatch(kind -> kind.definition().has(FaultTrait.DAMAGES_FILES));
         episodes.addAll(deal.threats(setup.recipesOf(threats.toArray(FaultKind[]::new)).stream()
-                .filter(recipe -> recipe.role() == Role.CONDITION || !(damages || met.contains(recipe.kind()))).toList()));
-        for (int index = EPISODES_PER_CALM - 1; index < episodes.size(); index += EPISODES_PER_CALM) {
+                .filter(recipe -> recipe.role() == Role.CONDITION || !(damages || met.contains(recipe.kind()))).toList(),
+                profile == RunProfile.TOUR ? 1 : 2));
+        for (int index = EPISODES_PER_CALM - 1; profile != RunProfile.TOUR && index < episodes.size();
+                index += EPISODES_PER_CALM) {
             episodes.set(index, episodes.get(index).with(Stream.concat(episodes.get(index).steps().stream(),
                     Stream.of(new EpisodeStep.Heal(Optional.empty()), new EpisodeStep.Wait(CALM))).toList()));
         }
@@ -74,8 +84,8 @@ record FaultDraw(List<Episode> episodes, List<FaultSpec> faults, Duration load, 
             timetables.add(Script.draw(TimedFaults::ownFault, run * OWN_FAULTS + own, "own-fault", setup));
         }
         Dice dice = Dice.of(run, profile.text() + " ending");
-        boolean rests = dice.chance(0.5);
-        boolean majority = dice.chance(0.5) && !damages && setup.nodes() >= 3 && !setup.subject().hasBackends()
+        boolean rests = dice.chance(Odds.RUN_RESTS_BEFORE_END) && profile != RunProfile.TOUR;
+        boolean majority = dice.chance(Odds.RUN_ENDS_WITH_MAJORITY) && !damages && setup.nodes() >= 3 && !setup.subject().hasBackends()
                 && setup.has(PARTITION, PAUSE, KILL) && setup.subject().isAvailableWithMajority();
         timetables.add(Script.draw(majority ? TimedFaults::majorityHeals : TimedFaults::finalRestart,
                 dice.random().nextLong(), "ending", setup));

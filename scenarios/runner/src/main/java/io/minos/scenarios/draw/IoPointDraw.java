@@ -11,6 +11,7 @@ import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.internal.Aim;
 import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.IoPointSpec;
+import io.minos.scenarios.scenario.internal.Odds;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -107,12 +108,12 @@ final class IoPointDraw {
                 "file", point.file(), "action", action.text(),
                 "count", Long.toString(dice.scaled(1, countMax))));
         boolean crash = action == IoAction.KILL || action == IoAction.POWER_CUT;
-        if ((crash || action == IoAction.DELAY) && dice.chance(0.5)) {
+        if ((crash || action == IoAction.DELAY) && dice.chance(Odds.IO_POINT_AFTER_CALL)) {
             parameters.put("position", "after");
         }
         if (action == IoAction.DELAY) {
             parameters.put("delay", dice.scaled(20, 3 * Math.max(20, setup.electionMillis())) + "ms");
-        } else if (crash && dice.chance(0.4)) {
+        } else if (crash && dice.chance(Odds.IO_POINT_CRASHES_LATE)) {
             parameters.put("delay", dice.scaled(5, 200) + "ms");
         }
         if (activity == IoActivity.COMPACTION) {

@@ -2,6 +2,8 @@ package io.minos.scenarios.draw;
 
 import io.minos.checker.history.F;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.internal.Odds;
+import io.minos.scenarios.scenario.internal.StorePace;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -10,6 +12,9 @@ import java.util.List;
 record LoadDraw(double rate, int clients, Duration timeout, Duration compactEvery) {
     private static final long RATE_MIN = 60;
     private static final long STORM_RATE_MIN = 40;
+    private static final long RATE_OF_SLOW_STORE = 15;
+    /** What all clients of a run together may take to connect. */
+    private static final long CONNECTING_MILLIS = 4_000;
     private static final long OPERATIONS_MIN = 800;
     private static final long TIMEOUT_MIN_MILLIS = 600;
     private static final long PATIENT_MILLIS = 4_000;
@@ -26,17 +31,20 @@ record LoadDraw(double rate, int clients, Duration timeout, Duration compactEver
         }
         // A node that starts slowly takes several times as long while the load uses all processors.
         double cost = slowdown * (1 + setup.subject().startMillis() / 1_000.0);
-        double rate = setup.light() ? dice.scaled(15, 45)
-                : storm ? Math.max(STORM_RATE_MIN, Math.round(dice.scaled(120, 240) / cost / Math.max(3, setup.nodes())))
+        StorePace pace = setup.subject().pace();
+        double drawn = setup.light() ? dice.scaled(15, 45)
+                : storm ? Math.max(STORM_RATE_MIN, Math.round(dice.scaled(55, 110) / cost))
                 : Math.max(RATE_MIN, Math.round(dice.scaled(80, setup.hasLargeValues() ? 200 : 300) / cost));
-        int clients = (int) dice.scaled(10, storm ? 30 : 48) + WorkloadDraw.waitingClients(setup.workloads());
-        // Clients that wait for longer than an outage lasts all hang in its first moments, and see nothing of the rest.
-        // Half of the storms have such clients all the same, since only they see what a deposed leader answers late.
-        long patience = storm ? dice.oneOf(Math.min(TIMEOUT_MIN_MILLIS, 3 * setup.electionMillis()),
-                Math.min(PATIENT_MILLIS, 5 * setup.electionMillis()))
-                : dice.scaled(TIMEOUT_MIN_MILLIS, dice.chance(0.75) ? 1_200 : PATIENT_MILLIS);
-        long needed = Math.round(cost * (tls ? REQUEST_WITH_TLS_MILLIS : REQUEST_MILLIS));
-        boolean compacts = dice.chance(0.7) && setup.offer().supports(F.COMPACT);
+        double rate = pace.throughput() == 0 ? drawn : Math.min(drawn, Math.max(RATE_OF_SLOW_STORE, pace.throughput() / 2));
+        long affordable = Math.max(2L * setup.nodes(), CONNECTING_MILLIS / Math.max(1, pace.connectMillis()));
+        int clients = (int) Math.min(affordable, storm ? Math.max(2, setup.nodes()) * dice.scaled(6, 12) : dice.scaled(10, 48))
+                + WorkloadDraw.waitingClients(setup.workloads());
+        // Only a client that waits for longer than an outage lasts sees what a deposed leader answers late.
+        long patience = storm ? Math.min(PATIENT_MILLIS, dice.oneOf(5, 8) * setup.electionMillis())
+                : dice.scaled(TIMEOUT_MIN_MILLIS, dice.chance(Odds.RUN_WITH_IMPATIENT_CLIENTS) ? 1_200 : PATIENT_MILLIS);
+        long needed = Math.round(cost * (tls ? REQUEST_WITH_TLS_MILLIS : REQUEST_MILLIS))
+                + 2 * pace.connectMillis(); // A client that has given up connects again.
+        boolean compacts = dice.chance(Odds.RUN_COMPACTS) && setup.offer().supports(F.COMPACT);
         return new LoadDraw(rate, clients, Duration.ofMillis(Math.min(TIMEOUT_MAX_MILLIS, Math.max(patience, needed))),
                 Duration.ofMillis(compacts ? dice.scaled(200, 6_000) : 0));
     }

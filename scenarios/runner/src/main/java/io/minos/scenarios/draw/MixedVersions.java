@@ -6,6 +6,7 @@ import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
+import io.minos.scenarios.scenario.internal.Odds;
 import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreProgram;
 import java.time.Duration;
@@ -59,7 +60,7 @@ record MixedVersions(List<String> targets, List<StoreProgram> programs) {
     }
 
     List<Episode> upgrades(Dice dice, Setup setup) {
-        if (targets.isEmpty() || dice.chance(0.5)) {
+        if (targets.isEmpty() || dice.chance(Odds.RUN_ON_ONE_VERSION)) {
             return List.of();
         }
         var nodes = new Target.Named(dice.some(setup.names(), dice.between(1, Math.max(1, setup.nodes() - 1))));

@@ -11,15 +11,16 @@ import java.util.function.Predicate;
 enum RunProfile {
     /** Two are dealt before each other run, or one if the store has no replicas. */
     STORM(0, 0, Set.of("register", "set", "readers"), StormDraw::applies),
+    /** It has no fault, and so no restart that would release what a vanished client holds. */
+    CONTENTION(2, 0, Set.of("register", "counter", "txn", "vanishing"), setup -> setup.subject().generatesLoad()),
     RECOVERY(4, 0.3, Set.of("set"), Setup::canCrash),
     /** {@link SweepScenario} has the faults of the run whose crash states are tried. */
     SWEEP(2, 0, Set.of("set"), setup -> setup.has(FaultKind.KILL) && setup.points().hasPoints()
             && !setup.subject().hasTestCommands() && setup.workloads().stream().anyMatch(Plan::canSweep)
             && Plan.missingForSweep(setup.offer()).isEmpty()),
     IO_POINTS(2, 0.3, Set.of(), setup -> setup.points().hasPoints()),
-    /** Its workloads depend on what a node holds only in memory: its read index, lease timers and watchers. */
-    ELECTIONS(2, 0, Set.of("register", "readers", "lease", "watch"),
-            setup -> setup.isReplicated() && setup.has(FaultKind.PARTITION, FaultKind.PAUSE)),
+    /** A short run with the workloads and the families of faults that storms leave out, such as leases and clocks. */
+    TOUR(2, 0, Set.of("register", "readers"), setup -> setup.subject().generatesLoad()),
     SWARM(2, 0, Set.of(), setup -> true),
     /** A set's elements are never overwritten, so the final reads still show damage to an old record. */
     OPERATIONS(2, 0, Set.of("set"), setup -> !setup.recipes(recipe -> recipe.isExclusive() && !recipe.isOwn()).isEmpty()),
@@ -44,8 +45,8 @@ enum RunProfile {
     /** Returns the chance of faults that need recorded disks, with which a cluster costs about half as much again. */
     double recordedShare() {
         return switch (this) {
-            case ELECTIONS -> 0;
-            case STORM -> 0.25;
+            case TOUR, CONTENTION -> 0;
+            case STORM -> 0.3;
             case RECOVERY, SWARM, OPERATIONS -> 0.4;
             case SWEEP, IO_POINTS, LEAKS, FILE -> 1;
         };

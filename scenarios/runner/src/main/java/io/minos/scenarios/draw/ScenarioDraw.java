@@ -3,6 +3,7 @@ package io.minos.scenarios.draw;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.internal.durability.BallastWorkload;
 import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.shape.Shape;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -16,6 +17,8 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.internal.Odds;
+import io.minos.scenarios.scenario.internal.StorePace;
 import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreProgram;
@@ -41,8 +44,6 @@ public final class ScenarioDraw {
     private static final long SMALL_DISK_BYTES = 256L << 20;
     /** The quota is a twelfth of the disk, and a value may take three times its size there. */
     private static final int DISK_PER_BALLAST = 36;
-    /** Held-back requests make a run several seconds longer, and are there to show a bug that is already known. */
-    private static final double KEEPS_HELD_BACK = 0.375;
     private static final Duration SWEEP = Duration.ofSeconds(25);
 
     private final Subject subject;
@@ -82,12 +83,13 @@ public final class ScenarioDraw {
                     .forEach(profile -> sizes.computeIfAbsent(profile, none -> new ArrayList<>()).add(nodes));
         }
         sizes.getOrDefault(RunProfile.STORM, new ArrayList<>())
-                .removeIf(nodes -> nodes == 1 && Collections.max(subject.sizes()) > 1);
+                .replaceAll(nodes -> nodes == 1 ? Collections.max(subject.sizes()) : nodes);
         // These themes are about what one node does, which further peers only make more costly.
         int fewest = subject.sizes().stream().filter(nodes -> nodes >= 3).min(Integer::compare).orElse(3);
-        Stream.of(RunProfile.RECOVERY, RunProfile.SWEEP, RunProfile.IO_POINTS, RunProfile.LEAKS).forEach(profile ->
-                sizes.getOrDefault(profile, new ArrayList<>()).replaceAll(nodes -> Math.min(nodes, fewest)));
-        int storms = !sizes.containsKey(RunProfile.STORM) ? 0 : sizes.containsKey(RunProfile.ELECTIONS) ? 2 : 1;
+        Stream.of(RunProfile.RECOVERY, RunProfile.SWEEP, RunProfile.IO_POINTS, RunProfile.LEAKS, RunProfile.TOUR)
+                .forEach(profile -> sizes.getOrDefault(profile, new ArrayList<>())
+                        .replaceAll(nodes -> Math.min(nodes, fewest)));
+        int storms = !sizes.containsKey(RunProfile.STORM) ? 0 : isReplicated() ? 2 : 1;
         profiles = new Deck<>(sizes.keySet().stream()
                 .flatMap(profile -> Collections.nCopies(profile.weight, profile).stream()).toList(), true,
                 Collections.nCopies(storms, RunProfile.STORM));
@@ -119,9 +121,34 @@ public final class ScenarioDraw {
         return new ScenarioDraw(subject, versions, learned);
     }
 
-    /** Returns the theme that a seed's scenario has. */
+    /** Returns a draw whose lengths, rates and clients follow these measurements. */
+    public ScenarioDraw with(StorePace pace) {
+        return new ScenarioDraw(new Subject(subject.scenario(), subject.nodeCounts(), subject.program(), subject.offer(),
+                pace), versions, learned);
+    }
+
+    private boolean isReplicated() {
+        return widest(Collections.max(subject.sizes())).isReplicated();
+    }
+
+    /** Returns the theme that a seed's scenario has, or {@code late} if it has ballast or one node of a replicated store. */
     public String theme(long seed) {
-        return profiles.at(seed - 1).choice().text();
+        Deck.Card<RunProfile> card = profiles.at(seed - 1);
+        return hasBallast(seed) || (nodes(card) == 1 && Collections.max(subject.sizes()) > 1) ? "late" : card.choice().text();
+    }
+
+    private boolean hasBallast(long seed) {
+        return deal.at(seed - 1).stream().anyMatch(StormDraw::slowsRestarts);
+    }
+
+    private int nodes(Deck.Card<RunProfile> card) {
+        return Dice.of(card.visit(), card.choice().text() + " nodes").pick(sizes.get(card.choice()));
+    }
+
+    /** Returns the first run of a hunt, which also injects these faults, one after the other. */
+    public Scenario first(List<FaultSpec> recording) {
+        Setup setup = widest(subject.scenario().cluster().nodes());
+        return FirstScenario.of(setup, judged(setup.subject().promises()), recording);
     }
 
     /** Draws the scenario for an idle machine. */
@@ -135,29 +162,33 @@ public final class ScenarioDraw {
         RunProfile profile = card.choice();
         boolean storm = profile == RunProfile.STORM;
         Function<String, Dice> dice = aspect -> Dice.of(card.visit(), profile.text() + " " + aspect);
-        int nodes = dice.apply("nodes").pick(sizes.get(profile));
-        Map<String, String> flags = settings.any(dice.apply("settings"), slowdown, storm);
+        int nodes = nodes(card);
+        Map<String, String> flags = flags(profile, dice.apply("settings"), hasBallast(seed), slowdown);
         Subject configured = subject.with(flags);
-        List<Workload> judged = judged(configured.promises());
-        List<Workload> dealt = deal.at(seed - 1).stream().filter(judged::contains).toList();
+        List<Workload> dealt = deal.at(seed - 1).stream().filter(judged(configured.promises())::contains).toList();
+        boolean dropsWatch = dice.apply("watch").chance(Odds.RUN_DROPS_WATCH) && !profile.workloads.contains("watch")
+                && subject.program().filter(store -> RunShapes.acceptedBy(store).has(Shape.REPEATED_KEYS)).isPresent();
+        List<Workload> judged = judged(configured.promises()).stream()
+                .filter(one -> !(dropsWatch && one instanceof Workload.Watch) || dealt.contains(one)).toList();
         boolean light = dice.apply("light").chance(profile.lightShare) && WorkloadDraw.forLightLoad(dealt).equals(dealt)
                 && WorkloadDraw.forLightLoad(workloads).stream().anyMatch(Workload.Operating.class::isInstance);
         List<Workload> load = load(dice.apply("workloads"), judged, dealt, light, profile).stream()
-                .filter(workload -> profile != RunProfile.SWEEP || !StormDraw.slowsRestarts(workload)
+                .filter(workload -> hasBallast(seed) || !StormDraw.slowsRestarts(workload)
                         || subject.ownWorkloads().contains(workload))
-                .map(workload -> storm && !subject.ownWorkloads().contains(workload) ? StormDraw.lean(workload) : workload)
+                .map(workload -> (storm && !subject.ownWorkloads().contains(workload))
+                        || profile == RunProfile.CONTENTION ? StormDraw.lean(workload) : workload)
                 .map(workload -> WorkloadDraw.slowed(workload, slowdown)).toList();
         List<FaultKind> threats = dealt.stream().flatMap(one -> WorkloadDeal.threats(one).stream()).distinct().toList();
         Setup full = setup(configured, nodes, load, light);
         boolean recorded = !full.isReplicated() || !full.has(FaultKind.KILL)
                 || (dice.apply("recorded").chance(profile.recordedShare())
-                        && (!storm || nodes == Collections.min(sizes.get(profile))));
+                        && (!storm || nodes <= Collections.min(sizes.get(profile)) + 1));
         Setup setup = recorded ? full : full.withoutRecordedDisks();
         FaultDraw drawn = FaultDraw.of(profile, card.visit(), setup, threats);
         boolean leaks = profile == RunProfile.LEAKS;
         // A member that joins would run the first version, which an upgraded cluster may refuse.
         List<FaultSpec> faults = drawn.allFaults();
-        boolean mixes = !leaks && profile != RunProfile.OPERATIONS && faults.stream().noneMatch(fault ->
+        boolean mixes = !leaks && !faults.isEmpty() && profile != RunProfile.OPERATIONS && faults.stream().noneMatch(fault ->
                 fault.kind().definition().has(FaultTrait.CHANGES_MEMBERS, FaultTrait.DAMAGES_FILES, FaultTrait.RUNS_COMMAND));
         List<Episode> episodes = new ArrayList<>(mixes ? versions.upgrades(dice.apply("versions"), setup) : List.of());
         episodes.addAll(drawn.episodes());
@@ -170,24 +201,37 @@ public final class ScenarioDraw {
                 + (slowdown > 1 ? " for a slowdown of " + slowdown : "");
         Scenario whole = new Scenario(NAME, description, cluster, setup.workloads(), drawn.faults(),
                 pace.duration(drawn, setup), pace.rate(), pace.clients(), pace.timeout(), pace.compactEvery(),
-                // Limits are meant for single faults, and those of a storm prolong each other's outages.
-                List.of(), storm ? Map.of() : base.limits(), OptionalLong.of(seed), Experiment.NONE,
+                // Limits are meant for single faults, and not for a storm or a saturated store.
+                List.of(), storm || faults.isEmpty() ? Map.of() : base.limits(),
+                OptionalLong.of(seed), Experiment.NONE,
                 subject.with(cluster.flags()).promises(nodes), base.avoidKnownBugs())
                 .withLeaks(leaks).withMajorityFirst(drawn.majorityFirst()).withEpisodes(episodes);
         whole = whole.withShapes(shapes(dice.apply("shapes"), whole));
         Scenario scenario = profile == RunProfile.SWEEP && profile.applies.test(setup)
                 ? SweepScenario.of(whole, setup.offer(), Duration.ofMillis(setup.electionMillis())).withSweep(SWEEP)
-                : dice.apply("held-back").chance(KEEPS_HELD_BACK) ? whole
+                : dice.apply("held-back").chance(Odds.RUN_KEEPS_HELD_BACK) ? whole
                 : knownBugs.isPresent() ? knownBugs.get().withoutCorruption(whole) : whole;
         return new DrawnScenario(ScenarioText.of(scenario).toString(), scenario, Optional.of(profile.text()));
+    }
+
+    private Map<String, String> flags(RunProfile profile, Dice choice, boolean hasBallast, int slowdown) {
+        return switch (profile) {
+            case STORM -> settings.any(choice, slowdown, true, choice.chance(Odds.STORM_WITH_FREQUENT_SNAPSHOTS)
+                    ? SettingsDraw.Frequency.HIGHEST : SettingsDraw.Frequency.SECOND);
+            case SWEEP -> choice.chance(Odds.SWEEP_WITH_FIRST_SETTINGS) && slowdown == 1 ? settings.safest()
+                    : settings.any(choice, slowdown, false, SettingsDraw.Frequency.ANY);
+            default -> settings.any(choice, slowdown, profile == RunProfile.TOUR,
+                    hasBallast ? SettingsDraw.Frequency.LOWER : SettingsDraw.Frequency.ANY);
+        };
     }
 
     /** Some runs go up to the store's limits. Some have no shapes, so that a bug of one shape hides no other bug. */
     private Optional<List<String>> shapes(Dice dice, Scenario drawn) {
         Shapes accepted = subject.program().map(RunShapes::acceptedBy).orElse(Shapes.NONE);
         if (subject.scenario().shapes().isPresent() || accepted.equals(Shapes.NONE)) return subject.scenario().shapes();
-        if (dice.chance(0.2)) return Optional.of(List.of());
-        boolean toLimits = dice.chance(0.5) && !drawn.hasStorm() && RunShapes.hasRoomForLargeValues(drawn);
+        if (dice.chance(Odds.RUN_WITHOUT_SHAPES)) return Optional.of(List.of());
+        boolean toLimits = dice.chance(Odds.RUN_UP_TO_LIMITS) && !drawn.hasStorm() && !drawn.allFaults().isEmpty()
+                && RunShapes.hasRoomForLargeValues(drawn);
         return Optional.of((toLimits ? accepted : RunShapes.of(drawn, accepted)).words());
     }
 
@@ -220,7 +264,8 @@ public final class ScenarioDraw {
         }
         List<Workload> few = judged.stream().filter(one -> dealt.contains(one) || subject.ownWorkloads().contains(one)
                 || profile.workloads.contains(one.kind()) || (typicalWorkloads.contains(one.kind()) && StormDraw.suits(one))).toList();
-        if (profile == RunProfile.STORM && few.stream().anyMatch(Workload.Operating.class::isInstance)) {
+        if ((profile == RunProfile.STORM || profile == RunProfile.CONTENTION)
+                && few.stream().anyMatch(Workload.Operating.class::isInstance)) {
             return WorkloadDraw.of(dice, few, subject.ownWorkloads(), profile.workloads, typicalWorkloads, dealt);
         }
         return WorkloadDraw.of(dice, light ? WorkloadDraw.forLightLoad(judged) : judged, subject.ownWorkloads(),
@@ -248,12 +293,12 @@ public final class ScenarioDraw {
 
     private Connections connections(Dice dice, Setup setup) {
         Connections connections = subject.scenario().cluster().connections();
-        if (dice.chance(0.08) && mayUseTls()) {
+        if (dice.chance(Odds.RUN_WITH_TLS) && mayUseTls()) {
             return connections.withTls();
         }
         boolean mayUseGateway = connections.gatewayPercent().isEmpty() && !setup.hasLargeValues()
                 && subject.program().filter(StoreProgram::hasGateway).isPresent();
-        return dice.chance(0.12) && mayUseGateway ? connections.withGateway("25%") : connections;
+        return dice.chance(Odds.RUN_WITH_GATEWAY) && mayUseGateway ? connections.withGateway("25%") : connections;
     }
 
     /** Test commands bring their own clients, which have no certificates. */
@@ -300,7 +345,7 @@ public final class ScenarioDraw {
         Map<String, String> reasons = new TreeMap<>();
         subject.program().ifPresent(program -> {
             var equipped = new Subject(subject.scenario(), subject.nodeCounts(), subject.program(),
-                    Plan.offerOfStoreAndPlace(subject.scenario().cluster(), program));
+                    Plan.offerOfStoreAndPlace(subject.scenario().cluster(), program), subject.pace());
             Set<Feature> wanted = new ScenarioDraw(equipped, versions, learned).possible();
             Stream.of(FaultKind.values()).filter(kind -> wanted.contains(Feature.of(kind))).forEach(kind ->
                     subject.offer().lacks(kind).ifPresent(lack -> reasons.put(kind.text(), lack.reason())));

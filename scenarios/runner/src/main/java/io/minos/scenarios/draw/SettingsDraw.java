@@ -12,13 +12,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.LongStream;
 
 /** Draws a store's flags: those of the subject's file, and one choice from each range that the store declares. */
 record SettingsDraw(Subject subject, List<SettingRange> ranges) {
     /** With a shorter election timeout for each unit of slowdown, a cluster spends its run in elections. */
     private static final long ELECTION_MIN_MILLIS = 100;
     /** A state that takes fewer writes is no longer rare, and a node that is away in a storm seldom misses more. */
-    private static final long WRITES_MIN = 5;
+    private static final long WRITES_MIN = 3;
     private static final long WRITES_MAX = 15;
 
     /** A store lists its safest settings first. */
@@ -26,13 +27,29 @@ record SettingsDraw(Subject subject, List<SettingRange> ranges) {
         return flags(choices -> choices.get(0));
     }
 
-    /** @param quick whether to keep to the shortest timeouts, and to settings whose states a brief outage reaches */
-    Map<String, String> any(Dice dice, int slowdown, boolean quick) {
+    /** How often a run is to reach the states that take a number of writes, such as a snapshot. */
+    enum Frequency {
+        ANY,
+        /** A brief outage reaches them. */
+        HIGHEST,
+        SECOND,
+        /** A node that installs a large snapshot would never catch up if the next one were due by then. */
+        LOWER
+    }
+
+    /** @param quick whether to keep to the shortest timeouts */
+    Map<String, String> any(Dice dice, int slowdown, boolean quick, Frequency frequency) {
         return flags(choices -> {
             long longest = choices.stream().mapToLong(this::electionMillis).max().orElseThrow();
             long needed = slowdown == 1 ? 0 : Math.min(longest, slowdown * ELECTION_MIN_MILLIS);
             List<Map<String, String>> fit = choices.stream().filter(choice -> electionMillis(choice) >= needed).toList();
-            return dice.pick(quick ? least(least(fit, this::electionMillis), this::distanceFromOutage) : fit);
+            List<Map<String, String>> timed = quick ? least(fit, this::electionMillis) : fit;
+            List<Map<String, String>> highest = least(timed, this::distanceFromOutage);
+            List<Map<String, String>> lower = timed.stream().filter(choice -> writes(choice).sum() > writes(highest.get(0)).sum())
+                    .toList();
+            return dice.pick(frequency == Frequency.HIGHEST ? highest
+                    : frequency == Frequency.ANY || lower.isEmpty() ? timed
+                    : frequency == Frequency.SECOND ? least(lower, this::distanceFromOutage) : lower);
         });
     }
 
@@ -43,11 +60,14 @@ record SettingsDraw(Subject subject, List<SettingRange> ranges) {
 
     /** Returns how far the writes that the profile's states take with this choice are from those of an outage. */
     private double distanceFromOutage(Map<String, String> choice) {
+        return writes(choice).map(writes -> Math.max(0, Math.max(WRITES_MIN - writes, writes - WRITES_MAX))).sum();
+    }
+
+    private LongStream writes(Map<String, String> choice) {
         Map<String, String> flags = safest();
         flags.putAll(choice);
         return subject.causes().values().stream().filter(cause -> !Collections.disjoint(cause.writes(), choice.keySet()))
-                .mapToLong(cause -> cause.writesWith(flags).orElse(Integer.MAX_VALUE))
-                .map(writes -> Math.max(0, Math.max(WRITES_MIN - writes, writes - WRITES_MAX))).sum();
+                .mapToLong(cause -> cause.writesWith(flags).orElse(Integer.MAX_VALUE));
     }
 
     private long electionMillis(Map<String, String> choice) {

@@ -8,11 +8,13 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.scenario.internal.Odds;
 import io.minos.scenarios.scenario.internal.StormTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Draws the storm of a run. Each run leaves some kinds out, so that those which hide a bug do not always come. */
 final class StormDraw {
@@ -39,8 +41,8 @@ final class StormDraw {
     private static final List<Row> TABLE = List.of(
             new Row(FaultKind.PARTITION, 1, 8),
             new Row(FaultKind.PAUSE, 0.9, 6),
-            new Row(FaultKind.KILL, 1, 14),
-            new Row(FaultKind.POWER_CUT, 1, 6),
+            new Row(FaultKind.KILL, 1, 20),
+            new Row(FaultKind.POWER_CUT, 1, 10),
             new Row(FaultKind.PARTITION_ONE_WAY, 0.5, 2, "in"),
             new Row(FaultKind.PARTITION_ONE_WAY, 0.5, 2, "out"),
             new Row(FaultKind.CLOG, 0.6, 3),
@@ -62,10 +64,13 @@ final class StormDraw {
         return workload.definition() instanceof BallastWorkload;
     }
 
-    /** Each election lets every lease begin anew. */
     static boolean suits(Workload workload) {
-        return !slowsRestarts(workload)
-                && !workload.definition().traits().contains(WorkloadDefinition.Trait.NEEDS_MANY_OPERATIONS);
+        return !slowsRestarts(workload) && !needsCalm(workload);
+    }
+
+    /** Each election lets every lease begin anew. */
+    static boolean needsCalm(Workload workload) {
+        return workload.definition().traits().contains(WorkloadDefinition.Trait.NEEDS_MANY_OPERATIONS);
     }
 
     /** Leaves the processors to elections and restarts. Few registers are soon used up, so each round has fresh ones. */
@@ -103,9 +108,13 @@ final class StormDraw {
     private static FaultSpec entry(Row row, FaultRecipe recipe, Dice dice, Setup setup) {
         Trigger.Storm usual = StormTable.DEFAULTS;
         boolean slows = row.kind() == FaultKind.LATENCY;
+        Map<String, String> parameters = new TreeMap<>(
+                row.direction().isEmpty() ? recipe.draw(dice, setup) : Map.of("direction", row.direction()));
+        if (slows && dice.chance(Odds.STORM_WITH_JITTER)) parameters.put("jitter", parameters.get("latency"));
         return new FaultSpec(row.kind(), slows ? new Target.All() : new Target.Any(),
-                row.direction().isEmpty() ? recipe.draw(dice, setup) : Map.of("direction", row.direction()),
+                parameters,
                 new Trigger.Storm(row.weight(), usual.shortest(), RATE, ROUND, usual.calm()),
-                slows ? ROUND : Duration.ofMillis(recipe.restarts() ? setup.electionMillis() : 0), true);
+                slows ? ROUND : Duration.ofMillis(
+                        setup.electionMillis() * (recipe.restarts() ? 1 : StormTable.ELECTIONS_MAX)), true);
     }
 }

@@ -16,6 +16,8 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.scenario.internal.StorePace;
+import io.minos.scenarios.scenario.internal.StormTable;
 import io.minos.scenarios.store.ClusterShape;
 import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreProgram;
@@ -39,16 +41,18 @@ import java.util.stream.Collectors;
  * @param nodeCounts those that the scenario's file allows; empty if there is no file, and the scenario only names the store
  * @param program empty for a Maelstrom program
  */
-record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgram> program, Offer offer) {
+record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgram> program, Offer offer,
+        StorePace pace) {
     /** Maelstrom's own tests have these. Its programs need not keep their state, so others are drawn only if named. */
     private static final Set<FaultKind> OF_MAELSTROM = EnumSet.of(FaultKind.PARTITION, FaultKind.PARTITION_ONE_WAY,
             FaultKind.FLAPPING, FaultKind.LATENCY, FaultKind.PAUSE);
+    private static final long ELECTION_MIN_MILLIS = 150;
 
     /** @throws ScenarioException if the store cannot be started here */
     static Subject of(Scenario scenario, List<Integer> nodeCounts) {
         Scenario.Cluster cluster = scenario.cluster();
         if (cluster.isMaelstrom()) {
-            return new Subject(scenario, nodeCounts, Optional.empty(), new MaelstromOffer());
+            return new Subject(scenario, nodeCounts, Optional.empty(), new MaelstromOffer(), StorePace.UNKNOWN);
         } else if (Endpoints.of(cluster.target()).isPresent()) {
             throw new ScenarioException("scenarios can be drawn only for nodes that Minos starts");
         }
@@ -56,7 +60,7 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
             StoreProgram program = Stores.program(cluster.target());
             Scenario sized = program.isSingleNode() ? scenario.onFirstNode() : scenario;
             return new Subject(sized, nodeCounts, Optional.of(program),
-                    Plan.offer(scenario.name(), sized.cluster(), program, true));
+                    Plan.offer(scenario.name(), sized.cluster(), program, true), StorePace.UNKNOWN);
         } catch (IOException e) {
             throw new ScenarioException(String.valueOf(e.getMessage()));
         }
@@ -77,8 +81,14 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
 
     /** Returns the store's time scale, by which faults are timed: how long its nodes wait for a silent leader. */
     long electionMillis() {
-        return program.flatMap(store -> store.electionTimeout(scenario.cluster().flags()))
-                .orElse(Duration.ofSeconds(1)).toMillis();
+        // An election takes about one and a half timeouts. A store without leaders goes on at once.
+        return statedElection().map(Duration::toMillis).orElse(pace.electionMillis() == 0
+                ? StormTable.USUAL_ELECTION.toMillis() : Math.max(ELECTION_MIN_MILLIS, pace.electionMillis() * 2 / 3));
+    }
+
+    /** The profile's timeout goes before the measured one, because it follows the drawn flags. */
+    Optional<Duration> statedElection() {
+        return program.flatMap(store -> store.electionTimeout(scenario.cluster().flags()));
     }
 
     /** Returns what brings about each state of the store's profile. */
@@ -90,7 +100,7 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
     }
 
     long startMillis() {
-        return program.map(StoreProgram::startTime).orElse(Duration.ZERO).toMillis();
+        return program.map(store -> store.startTime().toMillis()).filter(stated -> stated > 0).orElse(pace.restartMillis());
     }
 
     /** Returns whether the clients are Minos's own, which can repeat their load and probe single nodes. */
@@ -162,7 +172,7 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
 
     /** Returns the same store with these flags, on which its guarantees may depend. */
     Subject with(Map<String, String> flags) {
-        return new Subject(scenario.withFlags(flags), nodeCounts, program, offer);
+        return new Subject(scenario.withFlags(flags), nodeCounts, program, offer, pace);
     }
 
     /** Returns the store's ranges, without those of which the scenario has set a flag. */

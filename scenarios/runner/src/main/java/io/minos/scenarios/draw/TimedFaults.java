@@ -12,6 +12,7 @@ import static io.minos.nemesis.internal.Aim.LEADER;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.DrawRule.Role;
+import io.minos.scenarios.scenario.internal.Odds;
 import java.time.Duration;
 import java.util.List;
 
@@ -31,7 +32,7 @@ final class TimedFaults {
         long start = faults.end() + 50;
         long back = faults.add(dice.oneOf(LEADER, FOLLOWER), start + 50, faults.elections(50, 300),
                 PARTITION, PAUSE, setup.isReplicated() ? KILL : PAUSE);
-        if (dice.chance(0.5)) { // The transfers by which that node catches up fail at first.
+        if (dice.chance(Odds.RUN_FOR_LEAKS_FAILS_TRANSFERS)) { // The transfers by which that node catches up fail at first.
             faults.add(ALL, start, back - start + dice.scaled(500, 1_500), FaultKind.DATA_LIMIT);
         }
     }
@@ -48,7 +49,7 @@ final class TimedFaults {
      * which shows whether a node acknowledges them too soon.
      */
     static void finalRestart(FaultTimetable faults, Dice dice, Setup setup) {
-        boolean slowDisks = (dice.chance(0.6) || !setup.isReplicated()) && setup.has(SLOW_DISK);
+        boolean slowDisks = (dice.chance(Odds.RUN_ENDS_WITH_SLOW_DISKS) || !setup.isReplicated()) && setup.has(SLOW_DISK);
         long crash = slowDisks ? faults.add(FOLLOWERS, 0, dice.scaled(800, 1_300), SLOW_DISK) - 10 : 0;
         faults.crash(faults.targets(ALL), crash);
     }

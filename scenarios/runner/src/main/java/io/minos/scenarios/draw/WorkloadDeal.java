@@ -5,6 +5,7 @@ import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.Workload;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 
 /**
@@ -34,12 +35,15 @@ final class WorkloadDeal {
     List<Workload> at(long position) {
         Deck.Card<RunProfile> card = profiles.at(position);
         if (card.choice() == RunProfile.SWEEP) {
-            return hand(workloads.stream().filter(Plan::canSweep)
+            return hand(workloads.stream().filter(Plan::canSweep).filter(workload -> !StormDraw.slowsRestarts(workload))
                     .filter(workload -> threats(workload).contains(FaultKind.POWER_CUT)).toList(),
                     card.visit(), HANDS_OF_SWEEPS);
         }
-        if (card.choice() == RunProfile.STORM) {
-            return hand(workloads.stream().filter(StormDraw::suits).toList(), card.visit(), HANDS);
+        if (card.choice() == RunProfile.TOUR) return workloads.stream().filter(StormDraw::needsCalm).toList();
+        if (card.choice() == RunProfile.STORM || card.choice() == RunProfile.CONTENTION) {
+            // Under contention, a store may have discarded every old revision that a session asks for.
+            return hand(workloads.stream().filter(StormDraw::suits).filter(workload -> card.choice() == RunProfile.STORM
+                    || !(workload instanceof Workload.Sessions)).toList(), card.visit(), HANDS);
         }
         return !takesTurn(card.choice()) ? List.of()
                 : hand(workloads, profiles.countBefore(position, WorkloadDeal::takesTurn), HANDS);
@@ -47,7 +51,8 @@ final class WorkloadDeal {
 
     /** The faults of a sweep and of a search for leaks are fixed, so they cannot have a workload's threats. */
     private static boolean takesTurn(RunProfile profile) {
-        return profile != RunProfile.SWEEP && profile != RunProfile.LEAKS && profile != RunProfile.STORM;
+        return !EnumSet.of(RunProfile.SWEEP, RunProfile.LEAKS, RunProfile.STORM, RunProfile.CONTENTION,
+                RunProfile.TOUR).contains(profile);
     }
 
     private static List<Workload> hand(List<Workload> all, long turn, int hands) {

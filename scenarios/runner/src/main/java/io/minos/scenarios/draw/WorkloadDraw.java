@@ -6,6 +6,7 @@ import io.minos.checker.internal.workload.register.ReadersWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.scenario.internal.Odds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,10 +25,6 @@ final class WorkloadDraw {
     /** More would leave each workload too few operations in a short run. */
     private static final int SHARING_MAX = 6;
 
-    /** The chance that a run has the file's workloads with the file's parameters. */
-    private static final double AS_WRITTEN = 0.75;
-    /** The chance that such a run has no others, which would take most of the load. */
-    private static final double ALONE = 0.5;
     /** The least chance of a workload that is typical of the store. */
     private static final double TYPICAL = 0.5;
 
@@ -43,9 +40,9 @@ final class WorkloadDraw {
     static List<Workload> of(Dice dice, List<Workload> supported, List<Workload> own, Set<String> always,
             Set<String> typical, List<Workload> dealt) {
         List<WorkloadDefinition> written = own.stream().filter(supported::contains).map(Workload::definition).toList();
-        boolean asWritten = !written.isEmpty() && dice.chance(AS_WRITTEN);
+        boolean asWritten = !written.isEmpty() && dice.chance(Odds.WORKLOADS_AS_WRITTEN);
         Map<String, WorkloadDefinition> byKind = new LinkedHashMap<>();
-        if (!(asWritten && dice.chance(ALONE) && always.isEmpty() && sharing(written) > 0)) {
+        if (!(asWritten && dice.chance(Odds.WORKLOADS_ALONE) && always.isEmpty() && sharing(written) > 0)) {
             registered(dice, supported.stream().map(Workload::kind).collect(Collectors.toSet()), always, typical)
                     .forEach(workload -> byKind.put(workload.kind(), workload));
         }

@@ -16,6 +16,8 @@ final class FreeProcessors implements IntPredicate {
     /** A cluster that has ended leaves its share to the next one, unless the processors were all busy. */
     private static final double IDLE_MIN_TO_REPLACE = 0.1;
     private static final int CLUSTERS_MAX = 32;
+    /** A cluster that waits for a timeout or for a dead node takes almost no processor time. */
+    private static final long CLUSTERS_PER_PROCESSOR = 3;
 
     private final int clustersMax;
     private final DoubleSupplier idle;
@@ -35,7 +37,7 @@ final class FreeProcessors implements IntPredicate {
         int processors = Runtime.getRuntime().availableProcessors();
         long byHeap = Runtime.getRuntime().maxMemory() / HEAP_PER_CLUSTER;
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        return new FreeProcessors((int) Math.min(CLUSTERS_MAX, Math.min(processors, byHeap)), () -> {
+        return new FreeProcessors((int) Math.min(CLUSTERS_MAX, Math.min(CLUSTERS_PER_PROCESSOR * processors, byHeap)), () -> {
             double load = system.getCpuLoad();
             return load < 0 ? 0 : processors * (1 - load);
         }, System::nanoTime);

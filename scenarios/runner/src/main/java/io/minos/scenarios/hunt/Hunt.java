@@ -5,6 +5,7 @@ import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.Triage;
 import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -97,6 +98,7 @@ public final class Hunt implements AutoCloseable {
     private volatile HuntClock clock;
     private volatile boolean stopped;
     private volatile String status;
+    private volatile List<String> findings = List.of();
     private final HuntSteps steps;
     private final SeedOrder order;
     private final List<OpenRun> open = new ArrayList<>();
@@ -178,6 +180,16 @@ public final class Hunt implements AutoCloseable {
     /** Returns whether the runs under way have to end their loads. Any thread may ask. */
     public boolean isTimeUp() {
         return clock.isTimeUp();
+    }
+
+    /** Returns whether a run that had ended when the latest one began has this as a new finding. Any thread may ask. */
+    public boolean hasFinding(String id) {
+        return findings.contains(id);
+    }
+
+    /** Returns whether a run that prepared the hunt counts already, so that a second one would have no place. */
+    public boolean hasAdopted() {
+        return directory.isJudged(PREPARATION_SEED);
     }
 
     public boolean hasTimeToPrepare() {
@@ -268,7 +280,14 @@ public final class Hunt implements AutoCloseable {
 
     /** Does the same with as many clusters as the free processors allow. */
     public Optional<HuntResult> performOnFreeProcessors() throws IOException, InterruptedException {
-        return perform(FreeProcessors.ofThisMachine());
+        // A cluster that hangs may spin, so a run that is overdue does not keep the next one from starting.
+        return perform(FreeProcessors.ofThisMachine().or(running -> running == 1 && shrinking == null
+                && open.stream().filter(run -> run.hasNodes).allMatch(this::isOverdue)));
+    }
+
+    private boolean isOverdue(OpenRun run) {
+        return run.scenario.map(DrawnScenario::scenario)
+                .filter(planned -> since(run.startNanos).compareTo(planned.expectedRunTime()) > 0).isPresent();
     }
 
     /** @param jobs says whether a cluster may start beside so many others */
@@ -374,6 +393,7 @@ public final class Hunt implements AutoCloseable {
         var run = new OpenRun(seed, timing.nanos().getAsLong());
         open.add(run);
         order.began(seed);
+        findings = directory.state().triage().fresh().stream().map(Triage.Item::id).toList();
         try {
             DrawnScenario drawn = runner.draw(seed);
             run.scenario = Optional.of(drawn);
@@ -436,7 +456,6 @@ public final class Hunt implements AutoCloseable {
     private void recordEndedRuns() throws IOException {
         for (OpenRun run : open.stream().filter(each -> each.ended).toList()) {
             open.remove(run);
-            order.ended(run.seed);
             measure(run);
             Throwable failure = run.failure;
             if (failure != null) {
@@ -444,6 +463,7 @@ public final class Hunt implements AutoCloseable {
             } else if (run.late && directory.judgement(run.seed)
                     .map(judged -> !judged.failed() && judged.toConfirm().isEmpty()
                             && baseline.verdict(judged) == Verdict.UNKNOWN).orElse(run.cut)) {
+                order.ended(run.seed, false);
                 directory.drop(run.seed, sinceMark());
                 console.accept("The time ran out before seed " + run.seed + " had a verdict, so it does not count.");
                 continue;
@@ -453,7 +473,9 @@ public final class Hunt implements AutoCloseable {
             HuntText.ofRun(recorded, since(run.startNanos), after, directory.path()).forEach(console);
             status = HuntText.status(after, limits);
             failuresInARow = recorded.ending() == Ending.FAILED ? failuresInARow + 1 : 0;
-            foundNew |= !HuntText.newFindings(recorded, after).isEmpty();
+            boolean isNew = !HuntText.newFindings(recorded, after).isEmpty();
+            order.ended(run.seed, isNew);
+            foundNew |= isNew;
         }
     }
 

@@ -80,9 +80,9 @@ final class HuntText {
         return lines;
     }
 
-    /** The faults of the learning run only record calls, but one of them kills and starts the node. */
+    /** The first run may have faults that only record calls, of which one kills and starts the node. */
     private static String withoutFaults(HuntedRun run) {
-        return run.seed() == Hunt.PREPARATION_SEED ? "learning run, with a restart" : "no faults";
+        return run.seed() == Hunt.PREPARATION_SEED ? "first run" : "no faults";
     }
 
     private static String nodes(HuntedRun run) {

@@ -1,7 +1,7 @@
 package io.minos.scenarios.hunt;
 
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.draw.Feature;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -9,85 +9,102 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
- * Divides a hunt's time among storms, sweeps and episodes. Their runs take from seconds to minutes, depending on the
- * store, so the time that they have really taken decides which seed comes next. For one thread.
+ * Divides a hunt's time among its themes. Their runs take from seconds to minutes, depending on the store, so the time
+ * that they have really taken decides which seed comes next. For one thread.
  */
 final class SeedOrder {
     /** Storms find most of their bugs early, so this much of their time counts only in part. */
-    private static final double EARLY_NANOS = Duration.ofMinutes(10).toNanos();
-    private static final double EARLY_DISCOUNT = 0.75;
+    private static final double EARLY_SECONDS = 900;
+    private static final double EARLY_DISCOUNT = 0.6;
+    /** A run that has just begun counts as this long, so that the next cluster may get another theme. */
+    private static final double OPEN_SECONDS_MIN = 15;
+    /** Storms soon have tried all that they can on a single node. */
+    private static final double UNREPLICATED_HASTE = 0.4;
+    private static final double SHARE_IF_FOUND = 0.25;
     /** Any so many seeds in a row have every theme. */
-    private static final int LOOK_AHEAD = 120;
+    private static final int LOOK_AHEAD = 140;
 
-    /** The percentages of the time, for a store with elections and for any other. */
+    /**
+     * The percentages of the time, for a replicated store and for any other, and the seconds of all runs after which
+     * the theme is first due.
+     */
     private enum Share {
-        STORMS(50, 10), SWEEPS(12, 40), EPISODES(38, 50);
+        STORM(46, 8, 0), SWEEP(18, 34, 0), CONTENTION(2, 4, 60), TOUR(4, 2, 100), IO_POINTS(5, 12, 400), FILE(4, 8, 450),
+        OPERATIONS(5, 6, 500), RECOVERY(7, 13, 600), SWARM(4, 7, 700), LATE(4, 5, 800), LEAKS(1, 1, 1_000);
 
-        private final int withElections;
+        private final int replicated;
         private final int otherwise;
+        private final int firstSeconds;
 
-        Share(int withElections, int otherwise) {
-            this.withElections = withElections;
+        Share(int replicated, int otherwise, int firstSeconds) {
+            this.replicated = replicated;
             this.otherwise = otherwise;
+            this.firstSeconds = firstSeconds;
+        }
+
+        static Share of(String theme) {
+            return Stream.of(values()).filter(share -> share.name().equalsIgnoreCase(theme.replace('-', '_')))
+                    .findFirst().orElse(CONTENTION);
         }
     }
 
     private final HuntRunner runner;
-    private final boolean hasElections;
+    private final boolean isReplicated;
     private final LongSupplier nanos;
     private final Map<Long, Share> shares = new HashMap<>();
-    private final Map<Share, Long> spentNanos = new EnumMap<>(Share.class);
+    private final Map<Share, Double> spentSeconds = new EnumMap<>(Share.class);
     private final Map<Long, Long> startNanos = new HashMap<>();
 
     SeedOrder(HuntState resumed, HuntRunner runner, LongSupplier nanos) {
         this.runner = runner;
         this.nanos = nanos;
-        hasElections = resumed.subject().possible().contains(new Feature(Feature.PROFILE, "elections"));
-        resumed.runs().forEach(run -> spentNanos.merge(
-                ofTheme(String.join("", RunFeatures.values(run.features().drawn(), Feature.PROFILE))),
-                TimeUnit.MILLISECONDS.toNanos(run.features().millis()), Long::sum));
+        isReplicated = resumed.subject().possible().contains(Feature.of(FaultKind.PARTITION));
+        resumed.runs().forEach(run -> spentSeconds.merge(
+                Share.of(String.join("", RunFeatures.values(run.features().drawn(), Feature.PROFILE))),
+                run.features().millis() / 1e3, Double::sum));
     }
 
-    /** Returns the lowest unused seed of the share that is furthest behind. The hunt's first seed comes first. */
+    /** Returns the lowest unused seed of the theme that is furthest behind. */
     long next(HuntState hunt, Set<Long> used) {
-        long highest = used.stream().mapToLong(Long::longValue).max().orElse(0);
-        long count = hunt.campaign().shard().count();
-        long last = highest < hunt.firstSeed() || used.isEmpty() ? hunt.firstSeed() + count - 1
-                : highest + LOOK_AHEAD * count;
+        long last = Math.max(hunt.firstSeed(), used.stream().mapToLong(Long::longValue).max().orElse(0))
+                + (long) LOOK_AHEAD * hunt.campaign().shard().count();
         Map<Share, Long> lowest = new EnumMap<>(Share.class);
         Hunt.seeds(hunt.firstSeed(), hunt.campaign().shard()).takeWhile(seed -> seed <= last)
                 .filter(seed -> !used.contains(seed)).forEach(seed -> lowest.putIfAbsent(share(seed), seed));
-        return Collections.min(lowest.entrySet(), Comparator.comparingDouble(one -> progress(one.getKey()))).getValue();
+        long first = Hunt.seeds(hunt.firstSeed(), hunt.campaign().shard()).findFirst().orElseThrow();
+        return !used.contains(first) ? first
+                : Collections.min(lowest.entrySet(), Comparator.comparingDouble(one -> due(one.getKey()))).getValue();
     }
 
     void began(long seed) {
         startNanos.put(seed, nanos.getAsLong());
     }
 
-    void ended(long seed) {
-        spentNanos.merge(share(seed), nanos.getAsLong() - Objects.requireNonNull(startNanos.remove(seed)), Long::sum);
+    /** A run with a new finding costs its theme little, because that finding may have hidden the next one. */
+    void ended(long seed, boolean foundNew) {
+        double seconds = since(Objects.requireNonNull(startNanos.remove(seed)));
+        spentSeconds.merge(share(seed), foundNew ? seconds * SHARE_IF_FOUND : seconds, Double::sum);
     }
 
-    private double progress(Share share) {
-        double spent = spentNanos.getOrDefault(share, 0L) + startNanos.entrySet().stream()
-                .filter(run -> share(run.getKey()) == share).mapToDouble(run -> nanos.getAsLong() - run.getValue()).sum();
-        double discount = share == Share.STORMS ? EARLY_DISCOUNT * Math.min(spent, EARLY_NANOS) : 0;
-        return (spent - discount) / (hasElections ? share.withElections : share.otherwise);
+    private double since(long beganNanos) {
+        return (nanos.getAsLong() - beganNanos) / 1e9;
+    }
+
+    /** Returns after how many seconds of all runs the theme has no more than its share. */
+    private double due(Share share) {
+        double spent = spentSeconds.getOrDefault(share, 0.0) + startNanos.entrySet().stream()
+                .filter(run -> share(run.getKey()) == share)
+                .mapToDouble(run -> Math.max(OPEN_SECONDS_MIN, since(run.getValue()))).sum();
+        double discount = share == Share.STORM ? EARLY_DISCOUNT * Math.min(spent, EARLY_SECONDS) : 0;
+        return share.firstSeconds * (isReplicated ? 1 : UNREPLICATED_HASTE)
+                + 100 * (spent - discount) / (isReplicated ? share.replicated : share.otherwise);
     }
 
     private Share share(long seed) {
-        return shares.computeIfAbsent(seed, unknown -> ofTheme(runner.theme(seed)));
-    }
-
-    private static Share ofTheme(String theme) {
-        return switch (theme) {
-            case "storm" -> Share.STORMS;
-            case "sweep" -> Share.SWEEPS;
-            default -> Share.EPISODES;
-        };
+        return shares.computeIfAbsent(seed, unknown -> Share.of(runner.theme(seed)));
     }
 }

@@ -48,7 +48,7 @@ final class IoPointDrawTest {
     @ValueSource(strings = {"", "cluster: {target: etcd}", "cluster: {nodes: 1}"})
     void each_run_of_the_profile_continues_where_the_last_one_ended(String subject) {
         var learned = new IoPoints(IntStream.range(0, 80).mapToObj(file -> new Point(IoActivity.LOAD, "write", "f" + file, 9)).toList());
-        List<Scenario> all = scenarios(subject, learned, 45);
+        List<Scenario> all = scenarios(subject, learned, 51);
 
         assertThat(sweeps(all)).flatMap(IoPointDrawTest::ioFaults).map(fault -> fault.get("file"))
                 .hasSizeBetween(60, 80).doesNotHaveDuplicates();

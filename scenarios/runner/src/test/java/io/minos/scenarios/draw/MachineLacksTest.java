@@ -24,7 +24,8 @@ class MachineLacksTest {
             }
         };
         var subject = new Subject(here.scenario(), List.of(), here.program(),
-                Plan.offerOfStoreAndPlace(here.scenario().cluster(), here.program().orElseThrow()).and(machine));
+                Plan.offerOfStoreAndPlace(here.scenario().cluster(), here.program().orElseThrow()).and(machine),
+                here.pace());
         return new ScenarioDraw(subject, MixedVersions.of(subject, List.of()), IoPoints.NONE).machineLacks();
     }
 

@@ -11,9 +11,11 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;
 import io.minos.nemesis.fault.Target;
+import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.KnownBugTriggers;
+import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
@@ -22,6 +24,7 @@ import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
+import io.minos.scenarios.scenario.internal.StorePace;
 import io.minos.scenarios.store.Stores;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +42,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 class ScenarioDrawTest {
@@ -127,7 +131,7 @@ class ScenarioDrawTest {
         ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of());
         Set<Feature> reached = new TreeSet<>();
         drawn("cluster: {target: etcd}").forEach(scenario -> reached.addAll(Feature.of(scenario)));
-        LongStream.rangeClosed(1, 45)
+        LongStream.rangeClosed(1, 51)
                 .forEach(seed -> reached.add(new Feature(Feature.PROFILE, draw.draw(seed).profile().orElseThrow())));
         reached.removeIf(feature -> feature.dimension().equals(Feature.MOMENT));
         assertThat(reached).containsExactlyElementsOf(draw.possible());
@@ -202,7 +206,8 @@ class ScenarioDrawTest {
 
     @Test
     void any_four_runs_with_drawn_faults_have_every_workload() {
-        List<Scenario> runs = drawn("").stream().filter(run -> !run.leaks() && run.sweep().isZero()).toList();
+        List<Scenario> runs = drawn("").stream().filter(run -> !run.leaks() && run.sweep().isZero()
+                && !run.description().matches("profile (tour|contention).*")).toList();
         List<String> kinds = runs.stream().flatMap(run -> run.workloads().stream()).map(Workload::kind).distinct()
                 .toList();
 
@@ -235,12 +240,42 @@ class ScenarioDrawTest {
     void the_reference_node_and_etcd_get_the_same_profiles_in_the_proportions_of_their_weights() {
         List<List<String>> profiles = Stream.of("", "cluster: {target: etcd}")
                 .map(rest -> ScenarioDraw.of(subject(rest), List.of()))
-                .map(draw -> LongStream.rangeClosed(1, 15).mapToObj(run -> draw.draw(3 * run))
+                .map(draw -> LongStream.rangeClosed(1, 17).mapToObj(run -> draw.draw(3 * run))
                         .map(run -> run.profile().orElseThrow()).toList()).toList();
 
         assertThat(profiles.get(0)).isEqualTo(profiles.get(1)).containsExactlyInAnyOrder("recovery", "recovery",
-                "recovery", "io-points", "io-points", "elections", "elections", "swarm", "swarm", "operations",
+                "recovery", "io-points", "io-points", "tour", "tour", "contention", "contention", "swarm", "swarm", "operations",
                 "operations", "recovery", "leaks", "sweep", "sweep");
+    }
+
+    @Test
+    void a_tour_has_the_families_and_the_workloads_that_storms_leave_out() {
+        assertThat(drawn("cluster: {target: etcd}")).filteredOn(run -> run.description().startsWith("profile tour"))
+                .isNotEmpty().allSatisfy(run -> {
+                    assertThat(run.workloads()).map(Workload::kind).contains("lease", "lock", "auth");
+                    assertThat(run.faultKinds()).map(kind -> kind.definition().part().name())
+                            .contains("CLIENTS", "CLOCK", "MEMBERSHIP");
+                });
+    }
+
+    @Test
+    void no_fault_releases_what_a_client_holds_when_it_vanishes_under_contention() {
+        assertThat(drawn("")).filteredOn(run -> run.description().startsWith("profile contention")).isNotEmpty()
+                .allMatch(run -> run.allFaults().isEmpty())
+                .allSatisfy(run -> assertThat(run.workloads()).map(Workload::kind).contains("vanishing"));
+    }
+
+    @Test
+    void a_storm_follows_the_measured_pace_where_the_profile_states_none(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("store.yaml"),
+                "name: mine\ncluster: {start: sleep 1, adapter: sleep 1}\nworkloads: [{kind: register}]\n");
+        Scenario storm = ScenarioDraw.of(Catalogue.find(file.toString(), Overrides.none()), List.of(3), List.of())
+                .with(new StorePace(50, 450, 100, 500)).draw(1).scenario();
+
+        assertThat(storm.rate()).isEqualTo(25);
+        assertThat(storm.concurrency()).isEqualTo(8);
+        assertThat(storm.faults()).filteredOn(fault -> fault.kind() == FaultKind.KILL).map(FaultSpec::duration)
+                .containsExactly(Duration.ofMillis(300));
     }
 
     @Test
@@ -319,7 +354,7 @@ class ScenarioDrawTest {
         assumeTrue(KnownBugs.of("etcd", Stores.program("etcd").version()).names().contains("etcd issue 18667"),
                 "needs an etcd with issue 18667");
 
-        assertThat(drawn("cluster: {target: etcd}")).filteredOn(holdsBack).hasSizeBetween(SEEDS / 12, SEEDS / 6);
+        assertThat(drawn("cluster: {target: etcd}")).filteredOn(holdsBack).hasSizeBetween(SEEDS / 16, SEEDS / 6);
         assertThat(drawn("")).filteredOn(holdsBack).hasSizeGreaterThan(SEEDS / 4);
     }
 

@@ -4,16 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Verdict;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Every run takes 20 s unless a test prolongs it, and the store has no elections. */
+/** Every run takes 20 s unless a test prolongs it, and the store has replicas. */
 @Timeout(120)
 class SeedOrderTest extends HuntFixture {
     @BeforeEach
     void dealThemes() {
-        runner.themes = seed -> seed % 10 == 0 ? "sweep" : seed % 2 == 0 ? "swarm" : "storm";
+        runner.themes = seed -> seed % 10 == 0 ? "sweep" : seed % 2 == 0 ? "io-points" : "storm";
     }
 
     @Test
@@ -32,10 +33,26 @@ class SeedOrderTest extends HuntFixture {
         });
         hunt(minutes(2, 0));
         hunt(minutes(4, 0));
+
         assertThat(runner.performed).hasSize(9).contains(10L).doesNotContain(20L);
 
-        hunt(minutes(5, 0));
+        hunt(minutes(14, 0));
+
         assertThat(runner.performed).contains(20L).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void leaks_and_ballast_come_after_the_first_five_minutes() throws Exception {
+        List<String> themes = List.of("leaks", "storm", "late", "sweep", "tour", "contention", "io-points", "recovery", "file");
+        runner.themes = seed -> themes.get((int) (seed % themes.size()));
+
+        hunt(minutes(5, 0));
+
+        assertThat(runner.performed).map(runner::theme).contains("tour", "contention").doesNotContain("leaks", "late");
+
+        hunt(minutes(30, 0));
+
+        assertThat(runner.performed).map(runner::theme).containsAll(themes);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.minos.scenarios.launch.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Fingerprint;
@@ -21,7 +22,6 @@ import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.draw.ScenarioDraw;
-import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.hunt.Hunt;
 import io.minos.scenarios.hunt.HuntLimits;
@@ -71,11 +71,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +111,7 @@ public final class DrawnRuns implements HuntRunner {
     private String command = "";
     private OptionalInt jobs = OptionalInt.empty();
     private BooleanSupplier isTimeUp = () -> false;
+    private Predicate<String> isKnown = id -> false;
 
     private DrawnRuns(RunEnvironment environment, Scenario subject, List<Integer> nodeCounts,
             List<String> otherVersions, Map<String, String> set, boolean failFast) {
@@ -228,64 +229,40 @@ public final class DrawnRuns implements HuntRunner {
         return Executables.filesOf(words, programs.directory()).stream().filter(file -> !executable.contains(file)).toList();
     }
 
-    /** Aims the faults {@code io-point} at the store's points, which are learned once for each build. */
-    private void learnIoPoints(Hunt hunt, HuntSubject store, Path directory, Consumer<String> console)
+    /** Performs the first run, unless the hunt has its results. The I/O points are learned once for each build. */
+    private void prepare(Hunt hunt, HuntSubject store, HuntLimits limits, Path directory, Consumer<String> console)
             throws IOException, InterruptedException {
-        if (!draw.possible().contains(Feature.of(FaultKind.IO_POINT))) {
-            return; // the hunt lists it among what it cannot reach, with the reason
-        }
+        if (subject.cluster().isMaelstrom()) return;
         Path file = directory.resolve(IoPointLearning.FILE);
         // Without the files of a build, a changed store could not be told from the one that was traced.
         Optional<IoPointCache> cache = environment.program(subject.cluster().target()).files().isEmpty()
                 ? Optional.empty() : IoPointCache.of(System.getenv(),
                         Version.MINOS + store.sha256() + builds().get(0).sha256() + store.possible());
-        Optional<IoPoints> kept = Files.exists(file) ? Optional.empty() : cache.flatMap(IoPointCache::read);
+        boolean lacksPoints = !Files.exists(file) && draw.possible().contains(Feature.of(FaultKind.IO_POINT));
+        Optional<IoPoints> kept = lacksPoints ? cache.flatMap(IoPointCache::read) : Optional.empty();
         if (kept.isPresent()) {
             console.accept("Using the I/O points that an earlier hunt learned from this build.");
             kept.get().write(file);
-        } else if (!Files.exists(file) && !hunt.hasTimeToPrepare()) {
+        }
+        boolean learns = lacksPoints && kept.isEmpty();
+        boolean measures = limits.runs() == Suite.RUNS_MAX && FirstRun.read(directory).isEmpty() && !hunt.hasAdopted();
+        if ((learns || measures) && hunt.hasTimeToPrepare()) {
+            boolean clean = new FirstRun(environment, subject, directory, console)
+                    .perform(hunt, draw, learns, !isBuiltIn() && canObserveClusters());
+            // A violation may have cut the run short, and the next hunt must be able to find it too.
+            if (clean && learns && Files.exists(file) && cache.isPresent()) cache.get().write(IoPoints.read(file));
+        } else if (learns) {
             console.accept("There is too little time to learn the store's I/O points, so io-point aims at any call.");
-        } else if (!Files.exists(file)) {
-            console.accept("Learning the store's I/O points, which takes about 15 s.");
-            long startNanos = System.nanoTime();
-            try {
-                IoPoints learned = hunt.prepare(directory.resolve(IoPointLearning.RUN), subject,
-                        () -> IoPointLearning.cached(environment, subject, directory));
-                // A violation may have cut the run short, and the next hunt must be able to find it too.
-                if (!isInvalid(directory.resolve(IoPointLearning.RUN).resolve(Reports.RESULT))) {
-                    cache.ifPresent(entry -> entry.write(learned));
-                }
-            } catch (ExecutionException | RuntimeException e) {
-                console.accept("No I/O points were learned, so io-point aims at any call: " + FailureLog.line(e));
-            }
-            clearLearningRun(hunt, directory, Duration.ofNanos(System.nanoTime() - startNanos));
         }
         useIoPoints(directory);
     }
 
-    private static boolean isInvalid(Path result) {
-        return Files.exists(result) && JudgementFile.read(result).verdict() == Verdict.INVALID;
-    }
-
-    /** The run counts for the hunt only if it shows a violation. Otherwise a gate must not find it. */
-    private static void clearLearningRun(Hunt hunt, Path directory, Duration took) throws IOException {
-        Path run = directory.resolve(IoPointLearning.RUN);
-        Path result = run.resolve(Reports.RESULT);
-        if (isInvalid(result)) {
-            hunt.adopt(run, took);
-        } else if (Files.exists(directory.resolve(IoPointLearning.FILE))) {
-            FileTrees.delete(run);
-        } else { // its logs say why nothing was learned
-            Files.deleteIfExists(result);
-            Files.deleteIfExists(run.resolve(Reports.HISTORY));
-        }
-    }
-
-    /** Takes the points that a hunt in this directory has learned, if there are any. */
+    /** Takes the points and the pace that a hunt in this directory has learned, if there are any. */
     public void useIoPoints(Path directory) {
         Path file = directory.resolve(IoPointLearning.FILE);
         try {
             draw = Files.exists(file) ? draw.with(IoPoints.read(file)) : draw;
+            FirstRun.read(directory).ifPresent(first -> draw = draw.with(first.pace()));
         } catch (IOException e) {
             throw new ScenarioException(FailureLog.line(e));
         }
@@ -331,7 +308,7 @@ public final class DrawnRuns implements HuntRunner {
             if (!usesOtherHosts()) nodesStopped.run();
         };
         try (var transcript = PlainText.on(Console.on(Files.newOutputStream(directory.resolve(TRANSCRIPT)), UTF_8))) {
-            run.perform(directory, transcript, new RunControl(stopped, isTimeUp, true));
+            run.perform(directory, transcript, new RunControl(stopped, isTimeUp, true, isKnown, Optional.empty()));
         } finally {
             running.remove(seed);
         }
@@ -344,10 +321,29 @@ public final class DrawnRuns implements HuntRunner {
         }
     }
 
-    /** A user's store or commands may use fixed ports and files, and a hunt that fails fast wants its first verdict. */
-    private boolean canShareMachine() {
-        return !failFast && !usesOtherHosts() && nodeCounts.isEmpty()
-                && StoreProfile.bundled(subject.cluster().target().split(":", 2)[0]).isPresent();
+    /** A hunt that fails fast wants its first verdict. */
+    private boolean canShareMachine(Path directory, PrintWriter terminal) {
+        if (failFast || usesOtherHosts()) return false;
+        if (isBuiltIn() || !canObserveClusters()) return isBuiltIn();
+        Optional<String> whyAlone = FirstRun.read(directory).map(FirstRun.Result::whyAlone);
+        whyAlone.filter(why -> !why.isEmpty()).ifPresent(why -> print(PlainText.line("One cluster runs at a time, because "
+                + why + ". If its clusters cannot disturb each other, give " + environment.parameter("--jobs") + "."), terminal));
+        return whyAlone.filter(String::isEmpty).isPresent();
+    }
+
+    private boolean isBuiltIn() {
+        return nodeCounts.isEmpty() && StoreProfile.bundled(subject.cluster().target().split(":", 2)[0]).isPresent();
+    }
+
+    /** Minos does not see what containers, Java code and the commands of faults and tests touch. */
+    private boolean canObserveClusters() {
+        String target = subject.cluster().target();
+        if (subject.cluster().isMaelstrom() || usesOtherHosts() || subject.faultKinds().contains(FaultKind.COMMAND)
+                || TestCommandsWorkload.in(subject.definitions()).isPresent()) {
+            return false;
+        }
+        return !target.startsWith(Programs.TARGET) ? StoreProfile.bundled(target.split(":", 2)[0]).isPresent()
+                : !(environment.program(target) instanceof ComposeProgram);
     }
 
     /** The ports, files and packet filters of other hosts belong to one run until its very end. */
@@ -446,8 +442,10 @@ public final class DrawnRuns implements HuntRunner {
             hunt.offer(command, Objects.requireNonNullElse(ClassPath.option(() -> subject), ""));
             hunt.countStartUp(Duration.ofNanos(System.nanoTime() - createdNanos));
             isTimeUp = hunt::isTimeUp;
-            learnIoPoints(hunt, store, directory, line -> print(line, terminal));
-            result = jobs.isEmpty() && canShareMachine() ? hunt.performOnFreeProcessors() : hunt.perform(jobs.orElse(1));
+            isKnown = hunt::hasFinding;
+            prepare(hunt, store, limits, directory, line -> print(line, terminal));
+            result = jobs.isEmpty() && canShareMachine(directory, terminal) ? hunt.performOnFreeProcessors()
+                    : hunt.perform(jobs.orElse(1));
         }
         result.ifPresent(ended -> concluded(ended, terminal));
         return result.orElse(new HuntResult(ExitCodes.HARNESS_FAILED, List.of()));

@@ -11,6 +11,7 @@ import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.nemesis.internal.IoPointSpec;
 import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.cluster.internal.ClusterFootprint;
 import io.minos.scenarios.draw.ScenarioDraw;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.hunt.Hunt;
@@ -71,14 +72,25 @@ public final class IoPointLearning {
         Scenario placed = program.isSingleNode() ? subject.onFirstNode() : subject;
         Offer offer = Plan.offer(subject.name(), placed.cluster(), program, false);
         Plan.require(FaultKind.IO_POINT, offer);
-        Scenario scenario = scenario(configured(placed), nodeWithData(program), offer);
+        perform(environment, scenario(configured(placed), nodeWithData(program), offer), run, Optional.empty());
+        return points(run);
+    }
+
+    /** Performs a run silently, under the seed of a hunt's first run. */
+    static void perform(RunEnvironment environment, Scenario scenario, Path run, Optional<ClusterFootprint> footprint)
+            throws IOException {
+        StoreProgram program = environment.program(scenario.cluster().target());
         FileTrees.delete(run); // of an attempt that was interrupted
         Path file = Files.writeString(Destination.empty(run).resolve("scenario.yaml"), ScenarioText.of(scenario).toString());
         String again = environment.line("run", file.toString()).with("--classpath", ClassPath.option(() -> scenario))
                 .toString();
         new PlannedRun(environment, Plan.of(scenario, program, false), 1, SEED, again, program, Optional.empty(), false,
                 false, RunRequest.TIME_PER_CHECK, scenario)
-                .perform(run, new PrintWriter(Writer.nullWriter()), RunControl.ABANDONABLE);
+                .perform(run, new PrintWriter(Writer.nullWriter()), RunControl.abandonable(footprint));
+    }
+
+    /** @throws ScenarioException if the run has recorded no change of a file */
+    static IoPoints points(Path run) throws IOException {
         IoPoints points = IoPoints.ofTraces(run.resolve("commands"));
         if (points.points().stream().noneMatch(point -> IoRule.CALLS.contains(point.call()))) {
             throw new ScenarioException("the store changed no file in the data directory that Minos gave it; see " + run);
@@ -87,7 +99,7 @@ public final class IoPointLearning {
     }
 
     /** A stateless store keeps its files on its backends, and the nodes that clients reach may write none. */
-    private static String nodeWithData(StoreProgram program) {
+    static String nodeWithData(StoreProgram program) {
         return ClusterShape.of(program).isStateless() ? "b1" : "n1";
     }
 

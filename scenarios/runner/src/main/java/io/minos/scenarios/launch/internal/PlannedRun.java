@@ -94,7 +94,8 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
         if (sweeps && segments > 1) {
             throw new ScenarioException("a long run cannot be swept; remove sweep, or shorten the run");
         }
-        return BypassRestart.perform(sweeps ? spec.withPowerCuts() : spec, terminal::println,
+        return BypassRestart.perform(sweeps || control.footprint().isPresent() ? spec.withPowerCuts() : spec,
+                terminal::println,
                 cluster -> supervise(control, () -> sweeps ? sweep(cluster, directory, terminal, control)
                         : run(cluster, options(directory), terminal, control), cluster),
                 inNamespaces -> placeCluster(inNamespaces, directory, terminal, control));
@@ -113,6 +114,7 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
         var progress = ProgressLine.withNotices(terminal);
         progress.whenNodesStop(control.nodesStopped());
         progress.endLoadWhen(control.isTimeUp());
+        control.footprint().ifPresent(footprint -> footprint.observe(cluster.capabilities()));
         try (var printer = ProgressLine.printer(progress::line, terminal)) {
             if (segments > 1) {
                 return new LongRun(plan, options, segments, cluster, progress, line -> {
@@ -130,6 +132,7 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
                 new RecoverySweep.Limits(plan.scenario().sweep(), RecoverySweep.STATES_MAX, true, false),
                 environment.baseline(), new SweepConsole(terminal));
         sweep.endWhen(control.isTimeUp());
+        sweep.goOnBeside(control.isKnown());
         sweep.perform(cluster);
         cluster.close();
         return sweep.moveTo(directory);

@@ -1,6 +1,9 @@
 package io.minos.scenarios.launch.internal;
 
+import io.minos.scenarios.cluster.internal.ClusterFootprint;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * What a search has to say in one of its runs.
@@ -8,8 +11,14 @@ import java.util.function.BooleanSupplier;
  * @param nodesStopped may be called before the judgement, as soon as another cluster can start
  * @param isTimeUp ends the load, or a sweep, early
  * @param mayAbandon whether the result of an interrupted run is of no use, so that its nodes are killed at once
+ * @param isKnown says of a finding's id whether the search has it already, so that a sweep goes on beside it
+ * @param footprint is to observe the cluster
  */
-public record RunControl(Runnable nodesStopped, BooleanSupplier isTimeUp, boolean mayAbandon) {
-    static final RunControl NONE = new RunControl(() -> { }, () -> false, false);
-    static final RunControl ABANDONABLE = new RunControl(() -> { }, () -> false, true);
+public record RunControl(Runnable nodesStopped, BooleanSupplier isTimeUp, boolean mayAbandon, Predicate<String> isKnown,
+        Optional<ClusterFootprint> footprint) {
+    static final RunControl NONE = new RunControl(() -> { }, () -> false, false, id -> false, Optional.empty());
+
+    static RunControl abandonable(Optional<ClusterFootprint> footprint) {
+        return new RunControl(() -> { }, () -> false, true, id -> false, footprint);
+    }
 }

@@ -12,6 +12,7 @@ import io.minos.scenarios.store.StoreProgram;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Performs the runs of a shrink as {@code minos run} would, without printing anything. */
 public record ShrinkRuns(RunEnvironment environment) implements ScenarioRunner {
@@ -19,7 +20,7 @@ public record ShrinkRuns(RunEnvironment environment) implements ScenarioRunner {
     public Judgement run(Path file, Path directory, boolean failFast) {
         RunRequest request = new RunRequest(environment).failFast(failFast);
         return request.unsegmented(file.toString(), request.scenario(file.toString()).seed().orElseThrow())
-                .perform(directory, new PrintWriter(Writer.nullWriter()), RunControl.ABANDONABLE);
+                .perform(directory, new PrintWriter(Writer.nullWriter()), RunControl.abandonable(Optional.empty()));
     }
 
     /** @throws ScenarioException if the store of a run is no longer here, or is another version now */

@@ -14,7 +14,7 @@ public record StormTable(List<FaultSpec> entries) {
             new Trigger.Storm(1, Duration.ofMillis(1), 5, Duration.ofSeconds(5), Duration.ofSeconds(7));
     /** The election timeout of a store that states none. */
     public static final Duration USUAL_ELECTION = Duration.ofSeconds(1);
-    private static final int ELECTIONS_MAX = 4;
+    public static final int ELECTIONS_MAX = 4;
 
     /** @param entries may include other faults, which are left out */
     public StormTable {

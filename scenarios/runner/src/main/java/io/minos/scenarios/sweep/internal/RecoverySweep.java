@@ -16,6 +16,7 @@ import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.RunFindings;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.load.Phase;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Records one run of a cluster, and then restarts the same cluster on crash states from that run. */
@@ -77,6 +79,7 @@ public final class RecoverySweep {
     private List<RecordedDisk> disks = List.of();
     private long originNanos;
     private BooleanSupplier isTimeUp = () -> false;
+    private Predicate<String> isKnown = id -> false;
     private Optional<SweepResult> ended = Optional.empty();
 
     /** @param options of the recorded run, whose directory is {@link #RECORDING} in the sweep's */
@@ -100,7 +103,8 @@ public final class RecoverySweep {
         Judgement recorded = record(cluster);
         cluster.stopRecording();
         cluster.killAll();
-        if (recorded.verdict() == Verdict.INVALID) {
+        if (recorded.verdict() == Verdict.INVALID && !RunFindings.of(recorded).stream()
+                .allMatch(finding -> baseline.accepts(finding) || isKnown.test(finding.id()))) {
             Judgement unswept = baseline.recordIn(SweepCheck.add(recorded, Verdict.UNKNOWN, NOT_SWEPT, 0));
             Run.report(options.directory(), unswept, RunLogs.in(options.directory()));
             return baseline.verdict(unswept);
@@ -132,6 +136,11 @@ public final class RecoverySweep {
         isTimeUp = timeUp;
     }
 
+    /** Lets the sweep go on beside the findings with such ids, as it does beside those that the baseline accepts. */
+    public void goOnBeside(Predicate<String> known) {
+        isKnown = known;
+    }
+
     /** Prints the findings of a sweep that has been performed. */
     public void conclude() throws IOException {
         if (ended.isPresent()) {
@@ -148,7 +157,7 @@ public final class RecoverySweep {
      */
     public Judgement moveTo(Path run) throws IOException {
         try (Stream<Path> entries = Files.list(
-                directory.resolve(ended.flatMap(SweepResult::example).orElse(RECORDING)))) {
+                directory.resolve(ended.flatMap(result -> result.example(isKnown)).orElse(RECORDING)))) {
             for (Path entry : entries.toList()) {
                 Files.move(entry, run.resolve(entry.getFileName()));
             }
@@ -198,17 +207,20 @@ public final class RecoverySweep {
         } else if (points.count() == 0) {
             doubts.add("Minos saw no node change a file in its data directory during the load.");
             outside(OutsideFiles::changed).ifPresent(doubts::add);
-        } else if (recorded.verdict() != Verdict.VALID) {
+        } else if (baseline.verdict(recorded) != Verdict.VALID) {
             doubts.add("The recorded run is " + Headline.of(recorded).line());
         }
         var result = new SweepResult(options.command(), points.count(), notes(journals, toNanos), doubts, baseline);
+        if (recorded.verdict() == Verdict.INVALID) {
+            result.note("The recorded run has a violation that is already known: " + Headline.of(recorded).sentence());
+        }
         if (!plan.scenario().promises().durable()) {
             result.allowLosses();
         }
         display.print("The recorded run has " + Quantity.of(points.count(), "crash point") + ".");
         long endNanos = System.nanoTime() + limits.time().toNanos();
         while (result.size() < limits.states() && System.nanoTime() - endNanos < 0 && !isTimeUp.getAsBoolean()
-                && !result.isInexact() && !(limits.failFast() && result.hasNewFinding())
+                && !result.isInexact() && !(limits.failFast() && result.hasNewFinding(isKnown))
                 && !(aim.isPresent() && result.outcome() == Verdict.INVALID)) {
             Optional<ClusterCrash> crash = points.next();
             if (crash.isEmpty()) {

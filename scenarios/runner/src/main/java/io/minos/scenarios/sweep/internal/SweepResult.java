@@ -29,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The states that a sweep has tried and its findings, for the console and for {@code sweep.json}. */
@@ -168,8 +169,9 @@ final class SweepResult {
     }
 
     /** Returns the directory of the first state with a finding, preferably a new one. */
-    Optional<String> example() {
-        return triage().all().stream().findFirst().map(item -> first(numbers(item)).directory());
+    Optional<String> example(Predicate<String> isKnown) {
+        return triage().fresh().stream().filter(item -> !isKnown.test(item.id())).findFirst()
+                .or(() -> triage().all().stream().findFirst()).map(item -> first(numbers(item)).directory());
     }
 
     /** Makes the verdict say that a recovery need not have every acknowledged write. */
@@ -177,8 +179,8 @@ final class SweepResult {
         allowsLosses = true;
     }
 
-    boolean hasNewFinding() {
-        return !triage().fresh().isEmpty();
+    boolean hasNewFinding(Predicate<String> isKnown) {
+        return triage().fresh().stream().anyMatch(item -> !isKnown.test(item.id()));
     }
 
     private int undecidedCount() {
@@ -223,8 +225,8 @@ final class SweepResult {
             return SweepCheck.add(run, verdict(), sentence(), size(), toConfirm);
         }
         boolean showsAll = baseline.given() || triage().all().size() == RunFindings.of(run).size();
-        return showsAll && !hasNewFinding() && !isInDoubt() ? run : SweepCheck.add(run, Verdict.UNKNOWN,
-                (hasNewFinding() ? "The sweep ended at this state. " : "This is one state of a sweep. ") + sentence(),
+        return showsAll && triage().fresh().isEmpty() && !isInDoubt() ? run : SweepCheck.add(run, Verdict.UNKNOWN,
+                "This is one state of a sweep. " + sentence(),
                 size(), toConfirm);
     }
 
