@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param coverage which parts of etcd's API the clients sent; empty if the history does not say
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record Judgement(int formatVersion, Verdict verdict, String reason, Map<String, Object> run, List<CheckResult> checks, List<FaultRecord> faults, Availability availability, Counts counts,
+public record Judgement(int formatVersion, Verdict verdict, String reason, Map<String, Object> run, List<CheckResult> checks,
+        @JsonInclude(JsonInclude.Include.ALWAYS) List<FaultRecord> faults, Availability availability, Counts counts,
         List<Performance> performance, Experiment experiment, List<SkippedCheck> skipped, ApiCoverage coverage) {
     public static final int FORMAT_VERSION = 1;
 

@@ -175,7 +175,7 @@ public final class ScenarioDraw {
         List<Workload> load = load(dice.apply("workloads"), judged, dealt, light, profile).stream()
                 .filter(workload -> hasBallast(seed) || !StormDraw.slowsRestarts(workload)
                         || subject.ownWorkloads().contains(workload))
-                .map(workload -> (storm && !subject.ownWorkloads().contains(workload))
+                .map(workload -> ((storm || profile == RunProfile.TOUR) && !subject.ownWorkloads().contains(workload))
                         || profile == RunProfile.CONTENTION ? StormDraw.lean(workload) : workload)
                 .map(workload -> WorkloadDraw.slowed(workload, slowdown)).toList();
         List<FaultKind> threats = dealt.stream().flatMap(one -> WorkloadDeal.threats(one).stream()).distinct().toList();
@@ -264,7 +264,7 @@ public final class ScenarioDraw {
         }
         List<Workload> few = judged.stream().filter(one -> dealt.contains(one) || subject.ownWorkloads().contains(one)
                 || profile.workloads.contains(one.kind()) || (typicalWorkloads.contains(one.kind()) && StormDraw.suits(one))).toList();
-        if ((profile == RunProfile.STORM || profile == RunProfile.CONTENTION)
+        if (Set.of(RunProfile.STORM, RunProfile.CONTENTION, RunProfile.TOUR).contains(profile)
                 && few.stream().anyMatch(Workload.Operating.class::isInstance)) {
             return WorkloadDraw.of(dice, few, subject.ownWorkloads(), profile.workloads, typicalWorkloads, dealt);
         }

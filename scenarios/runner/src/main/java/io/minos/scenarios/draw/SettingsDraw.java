@@ -19,7 +19,7 @@ record SettingsDraw(Subject subject, List<SettingRange> ranges) {
     /** With a shorter election timeout for each unit of slowdown, a cluster spends its run in elections. */
     private static final long ELECTION_MIN_MILLIS = 100;
     /** A state that takes fewer writes is no longer rare, and a node that is away in a storm seldom misses more. */
-    private static final long WRITES_MIN = 3;
+    private static final long WRITES_MIN = 5;
     private static final long WRITES_MAX = 15;
 
     /** A store lists its safest settings first. */

@@ -14,11 +14,13 @@ final class FreeProcessors implements IntPredicate {
     private static final long HEAP_PER_CLUSTER = 1L << 30;
     private static final double IDLE_MIN = 0.5;
     /** A cluster that has ended leaves its share to the next one, unless the processors were all busy. */
-    private static final double IDLE_MIN_TO_REPLACE = 0.1;
+    private static final double IDLE_MIN_TO_REPLACE = 0.2;
     private static final int CLUSTERS_MAX = 32;
     /** A cluster that waits for a timeout or for a dead node takes almost no processor time. */
     private static final long CLUSTERS_PER_PROCESSOR = 3;
 
+    /** More clusters than this need more idle time, because a calm must not pass for a cluster that waits. */
+    private final int processors;
     private final int clustersMax;
     private final DoubleSupplier idle;
     private final LongSupplier nanos;
@@ -26,7 +28,8 @@ final class FreeProcessors implements IntPredicate {
     private int allowed;
 
     /** @param idle returns how many processors have been idle since its last call */
-    FreeProcessors(int clustersMax, DoubleSupplier idle, LongSupplier nanos) {
+    FreeProcessors(int processors, int clustersMax, DoubleSupplier idle, LongSupplier nanos) {
+        this.processors = processors;
         this.clustersMax = clustersMax;
         this.idle = idle;
         this.nanos = nanos;
@@ -37,7 +40,8 @@ final class FreeProcessors implements IntPredicate {
         int processors = Runtime.getRuntime().availableProcessors();
         long byHeap = Runtime.getRuntime().maxMemory() / HEAP_PER_CLUSTER;
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        return new FreeProcessors((int) Math.min(CLUSTERS_MAX, Math.min(CLUSTERS_PER_PROCESSOR * processors, byHeap)), () -> {
+        return new FreeProcessors(processors,
+                (int) Math.min(CLUSTERS_MAX, Math.min(CLUSTERS_PER_PROCESSOR * processors, byHeap)), () -> {
             double load = system.getCpuLoad();
             return load < 0 ? 0 : processors * (1 - load);
         }, System::nanoTime);
@@ -49,7 +53,8 @@ final class FreeProcessors implements IntPredicate {
         if (running > 0 && !replaces && nanos.getAsLong() - sinceNanos < WINDOW_NANOS) return false;
         sinceNanos = nanos.getAsLong();
         double free = idle.getAsDouble();
-        boolean starts = running == 0 || (running < clustersMax && free >= (replaces ? IDLE_MIN_TO_REPLACE : IDLE_MIN));
+        double needed = (replaces ? IDLE_MIN_TO_REPLACE : IDLE_MIN) + (running < processors ? 0 : IDLE_MIN);
+        boolean starts = running == 0 || (running < clustersMax && free >= needed);
         allowed = running + (starts ? 1 : 0);
         return starts;
     }

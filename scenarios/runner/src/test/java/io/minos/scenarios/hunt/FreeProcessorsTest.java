@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class FreeProcessorsTest {
     private long seconds;
     private double idle = 2;
-    private final FreeProcessors jobs = new FreeProcessors(3, () -> idle, () -> seconds * 1_000_000_000);
+    private final FreeProcessors jobs = new FreeProcessors(8, 3, () -> idle, () -> seconds * 1_000_000_000);
 
     @Test
     void a_further_cluster_starts_only_after_the_last_one_has_left_a_processor_idle() {

@@ -62,6 +62,12 @@ public record StormTable(List<FaultSpec> entries) {
                 ? shortest * Math.pow(longest / shortest, share) : shortest + share * (longest - shortest))));
     }
 
+    /** Returns a drawn fault with the greatest length of its entry. */
+    public FaultSpec longest(FaultSpec drawn) {
+        return entries.stream().filter(entry -> entry.lasting(drawn.duration()).equals(drawn)).findFirst()
+                .map(entry -> fitted(entry, USUAL_ELECTION)).orElse(drawn);
+    }
+
     /** Returns whether a drawn fault is among the shortest of its kind, which by default end before an election. */
     public boolean isBrief(FaultSpec drawn) {
         return entries.stream().filter(entry -> entry.kind() == drawn.kind()).allMatch(entry ->

@@ -49,11 +49,11 @@ settings:
     - experimental-compaction-batch-limit: ['', 1, 10, 100]
     - max-snapshots: ['', 1]
     - max-wals: ['', 1]
-    # A starting member waits seconds for each peer that is starting too, so its check is drawn less often.
     - experimental-corrupt-check-time: ['', '', 1s, 3s, '']
       experimental-compact-hash-check-enabled: ['', true, true, '', true]
       experimental-compact-hash-check-time: ['', 500ms, 1s, '', 1s]
-      experimental-initial-corrupt-check: ['', '', '', '', true]
+    # With this check, a member that starts waits five seconds for each peer that is away or starting too.
+    - experimental-initial-corrupt-check: ['', '', '', '', '', '', '', '', '', true]
     - experimental-txn-mode-write-with-shared-buffer: ['', '', false]
     - ETCD_VERIFY: [all, '']
     # The last value of each of these is the store's default, which Minos otherwise replaces.

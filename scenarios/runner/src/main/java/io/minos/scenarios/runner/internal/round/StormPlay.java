@@ -36,9 +36,12 @@ final class StormPlay {
     private static final int WRITES_PER_FAULT = 2;
     /** So many faults may follow each other without a write in between. */
     private static final int IN_A_ROW = 3;
-    private static final int BURST_WRITES_MAX = 30;
-    private static final double BURST_FACTOR = 5;
+    private static final int BURST_WRITES_MAX = 48;
+    private static final double BURST_FACTOR = 6;
     private static final Duration STATE_WITHIN = Duration.ofSeconds(2);
+
+    /** An outage that lasts until its node has missed some writes. */
+    private record Burst(ScheduledFault outage, long endWrites) {}
 
     private record WaitingCrash(FaultSpec fault, Sensor state, long endNanos, RandomGenerator dice) {}
 
@@ -52,7 +55,7 @@ final class StormPlay {
     private Optional<WaitingCrash> waiting = Optional.empty();
     private long drawn;
     private long writesSpent;
-    private long burstEndWrites = Long.MAX_VALUE;
+    private Optional<Burst> burst = Optional.empty();
     private long dueNanos;
     /** What the last round has left of the gap before the next fault. */
     private long owedNanos;
@@ -98,7 +101,9 @@ final class StormPlay {
         }
         // The first fault of each kind sends probes, which another fault of the links would hold up.
         boolean isAlone = planned.kind().isBetweenNodes() && !begun.contains(planned.kind());
-        FaultSpec fault = isAlone ? shortened(planned) : planned;
+        boolean bursts = !isAlone && burst.isEmpty() && followsSigns(planned) && !outages.entries().isEmpty()
+                && targets.nodes().size() > 2 && Odds.FAULT_WITH_BURST.draw(dice);
+        FaultSpec fault = isAlone ? shortened(planned) : bursts ? table.longest(planned) : planned;
         boolean isBrief = !isAlone && table.isBrief(fault) && !fault.facts().has(FaultTrait.ENDS_PROCESS);
         long aim = dice.nextLong();
         // A fault that has no target even while no other is in force is dropped.
@@ -107,13 +112,13 @@ final class StormPlay {
             return;
         }
         drawn++;
-        if (followsSigns(fault) && !outages.entries().isEmpty() && !isBrief && Odds.FAULT_WITH_BURST.draw(dice)) {
-            burstEndWrites = stage.clients().writes() + dice.nextInt(BURST_WRITES_MAX / 3, BURST_WRITES_MAX);
-            stage.clients().scale(BURST_FACTOR);
-        }
         begun.add(fault.kind());
         List<ScheduledFault> faults = targets.faults();
-        if (isAlone && !faults.isEmpty()) {
+        if (bursts && !faults.isEmpty()) {
+            burst = Optional.of(new Burst(faults.get(faults.size() - 1),
+                    stage.clients().writes() + dice.nextInt(BURST_WRITES_MAX / 4, BURST_WRITES_MAX)));
+            stage.clients().scale(BURST_FACTOR);
+        } else if (isAlone && !faults.isEmpty()) {
             ScheduledFault first = faults.get(faults.size() - 1);
             await(endNanos, StormTargets.role(fault.kind()) == DrawRule.Role.OUTAGE ? first::isHealed : first::isInjected);
         } else if (StormTargets.role(fault.kind()) == DrawRule.Role.OPERATION && !faults.isEmpty()) {
@@ -185,13 +190,18 @@ final class StormPlay {
         return scheduler.until(Duration.ofNanos(endNanos - scheduler.nanos()), pollMillis, () -> {
             waiting = waiting.filter(this::stillWaits);
             targets.refresh();
-            if (stage.clients().writes() >= burstEndWrites || !targets.hasOutage()) endBurst();
+            if (burst.filter(one -> stage.clients().writes() >= one.endWrites() || one.outage().isHealed()).isPresent()) {
+                endBurst();
+            }
             return sign.getAsBoolean();
         });
     }
 
     private void endBurst() {
-        if (burstEndWrites != Long.MAX_VALUE) stage.clients().pace(OptionalDouble.empty());
-        burstEndWrites = Long.MAX_VALUE;
+        burst.ifPresent(one -> {
+            one.outage().release();
+            stage.clients().pace(OptionalDouble.empty());
+        });
+        burst = Optional.empty();
     }
 }

@@ -131,7 +131,7 @@ final class StormTargets {
         return fault.target() instanceof Target.Any && !fault.namesItsNodes();
     }
 
-    boolean hasOutage() {
+    private boolean hasOutage() {
         return faults.stream().anyMatch(fault -> isOutage(fault.kind()));
     }
 
