@@ -7,7 +7,7 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +32,7 @@ final class SpotReads<C> {
     /** By their names in the history. The read of a register comes first. */
     private final Map<String, Operation> latest = new TreeMap<>(Comparator.reverseOrder());
     private final Map<Integer, Visit> waiting = new TreeMap<>();
-    private final Map<C, Visit> underWay = new HashMap<>();
+    private final Map<C, Visit> underWay = new LinkedHashMap<>();
 
     SpotReads(Scenario scenario) {
         registers = scenario.workloads(Workload.Register.class).map(Workload.Register::prefix).toList();

@@ -143,16 +143,17 @@ class StormPlayTest implements Faults, EpisodeClients {
             if (inForce.stream().anyMatch(fault -> fault.target().equals(Target.parse(leader)))) {
                 leader = NODES.get((NODES.indexOf(leader) + 1) % NODES.size());
             }
+            writes.addAndGet(50); // This ends each burst at once.
             overlaps.add((int) inForce.stream().filter(fault -> fault.duration().toMillis() == 400).count());
         };
         play("{rate: 5, for: 1ms..400ms, kinds: [pause]}", true);
 
-        // Only the faults of a series are planned with the greatest length.
-        long ofSeries = injected.stream().filter(fault -> fault.duration().toMillis() == 400).count();
-        assertThat(ofSeries).isGreaterThan(20);
-        assertThat(10 * overlaps.stream().mapToLong(Integer::longValue).sum() / ofSeries).isLessThan(100);
+        // Only the faults of a series or a burst are planned with the greatest length.
+        long longest = injected.stream().filter(fault -> fault.duration().toMillis() == 400).count();
+        assertThat(longest - Collections.frequency(loads, 6.0)).isGreaterThan(20);
+        assertThat(10 * overlaps.stream().mapToLong(Integer::longValue).sum() / longest).isLessThan(100);
         assertThat(injected).as("the series keep to the rate").hasSizeLessThan(180);
-        assertThat(loads).contains(0.0, 1.0, 4.0);
+        assertThat(loads).contains(0.0, 1.0, 4.0, 6.0);
     }
 
     @Test
