@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.crash.DiskRecorder;
 import io.minos.scenarios.cli.Cli;
 import java.io.IOException;
@@ -134,6 +135,17 @@ class SweepCommandTest {
 
         assertThat(minos("run", file, "--baseline", baseline, "--out", directory.resolve("known"))).as(printed).isZero();
         assertThat(printed).contains("crash point");
+    }
+
+    @Test
+    @Tag("programs")
+    void a_clock_fault_sends_the_correct_twin_nothing_that_it_cannot_parse() throws IOException {
+        assumeTrue(FaultKind.CLOCK_JUMP.missing().isEmpty(), "this machine cannot skew clocks");
+        Path file = Files.writeString(directory.resolve("skewed.yaml"), "name: skewed\nworkloads: [{kind: set}]\n"
+                + "concurrency: 3\nduration: 2s\nfaults: [{kind: clock-jump, at: 500ms, for: 500ms}]\n");
+
+        assertThat(minos("run", file, "--target", "program:" + STORE, "--nodes", 1, "--set", "correct=true",
+                "--out", directory.resolve("run"))).as(printed).isZero();
     }
 
     private int loggingStore(String command, String order, String log, Object... more) {

@@ -12,7 +12,6 @@ import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.store.Backends;
-import io.minos.scenarios.store.DateHeader;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
@@ -264,10 +263,10 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients {
                 .filter(AdapterStore::isSilence).isEmpty();
     }
 
-    /** Of stores that speak HTTP. */
+    /** A request in a protocol that the store does not speak could crash it, so the skew is read from its memory. */
     @Override
     public OptionalLong wallClock(String node) {
-        return direct.during(() -> DateHeader.seconds(place(node).client()));
+        return OptionalLong.empty();
     }
 
     @Override
