@@ -212,7 +212,7 @@ public final class RecoverySweep {
         }
         var result = new SweepResult(options.command(), points.count(), notes(journals, toNanos), doubts, baseline);
         if (recorded.verdict() == Verdict.INVALID) {
-            result.note("The recorded run has a violation that is already known: " + Headline.of(recorded).sentence());
+            result.noteKnownViolation(Headline.of(recorded).sentence());
         }
         if (!plan.scenario().promises().durable()) {
             result.allowLosses();

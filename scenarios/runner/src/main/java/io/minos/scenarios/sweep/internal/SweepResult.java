@@ -69,6 +69,7 @@ final class SweepResult {
     private final long startNanos = System.nanoTime();
     private boolean isInexact;
     private boolean allowsLosses;
+    private Verdict ofRecording = Verdict.VALID;
 
     /** @param doubts why the sweep cannot pass, whatever its states show */
     SweepResult(String command, int points, List<String> notes, List<String> doubts, Baseline baseline) {
@@ -81,6 +82,12 @@ final class SweepResult {
 
     void note(String sentence) {
         notes.add(sentence);
+    }
+
+    /** A violation of the recorded run keeps the sweep's verdict INVALID, even if the baseline accepts it. */
+    void noteKnownViolation(String sentence) {
+        ofRecording = Verdict.INVALID;
+        note("The recorded run has a violation that is already known: " + sentence);
     }
 
     SweptPoints swept() {
@@ -238,7 +245,8 @@ final class SweepResult {
         undecided.values().forEach(alike -> lines.addAll(lines("UNKNOWN", alike, first(alike).reason(), directory)));
         notes.forEach(note -> lines.add("note: " + note));
         lines.addAll(TriageText.console(triage));
-        lines.add(verdict() + ": " + sentence() + (outcome() == verdict() ? ""
+        Verdict whole = verdict().and(ofRecording);
+        lines.add(whole + ": " + sentence() + (outcome() == whole ? ""
                 : " The baseline accepts every finding, and the exit code is " + outcome().exitCode() + "."));
         return lines;
     }
@@ -263,7 +271,7 @@ final class SweepResult {
                 triage.known().contains(item), numbers(item))).toList();
         var json = new ObjectMapper();
         ObjectNode all = json.createObjectNode().put("formatVersion", FORMAT_VERSION)
-                .putPOJO("verdict", verdict().and(best)).put("exitCode", outcome().and(best).exitCode())
+                .putPOJO("verdict", verdict().and(ofRecording).and(best)).put("exitCode", outcome().and(best).exitCode())
                 .putPOJO("triage", TriageJson.of(triage))
                 .put("reason", sentence()).put("finished", finished).put("command", command).put("points", points)
                 .putPOJO("notes", notes).putPOJO("findings", groups).putPOJO("states", states);
