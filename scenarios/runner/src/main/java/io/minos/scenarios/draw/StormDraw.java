@@ -41,8 +41,8 @@ final class StormDraw {
     private static final List<Row> TABLE = List.of(
             new Row(FaultKind.PARTITION, 1, 8),
             new Row(FaultKind.PAUSE, 0.9, 6),
-            new Row(FaultKind.KILL, 1, 20),
-            new Row(FaultKind.POWER_CUT, 1, 10),
+            new Row(FaultKind.KILL, 1, 24),
+            new Row(FaultKind.POWER_CUT, 1, 14),
             new Row(FaultKind.PARTITION_ONE_WAY, 0.5, 2, "in"),
             new Row(FaultKind.PARTITION_ONE_WAY, 0.5, 2, "out"),
             new Row(FaultKind.CLOG, 0.6, 3),
@@ -86,6 +86,8 @@ final class StormDraw {
     static FaultDraw of(Dice dice, Setup setup, List<FaultKind> threats) {
         List<Row> possible = TABLE.stream().filter(row -> setup.has(row.kind())).toList();
         List<Row> rows = new ArrayList<>(possible);
+        // A failing sync takes a second, which only a storm without elections can spare.
+        if (!setup.isReplicated()) rows.add(new Row(FaultKind.DISK_ERROR, 1, 4));
         rows.removeIf(row -> !dice.chance(row.chance()) && !row.equals(possible.get(0)));
         for (FaultKind kind : threats) {
             if (StormTable.allows(kind) && rows.stream().noneMatch(row -> row.kind() == kind)) {

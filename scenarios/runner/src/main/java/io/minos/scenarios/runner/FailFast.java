@@ -33,7 +33,10 @@ final class FailFast implements AutoCloseable {
     private static final Duration REST_MIN = Duration.ofMillis(500);
     private static final int REST_PER_WORK = 4;
     /** A storm keeps the processors busy, and its rounds are judged without being asked for. */
-    private static final int REST_PER_WORK_IN_STORM = 40;
+    private static final int REST_PER_WORK_IN_STORM = 80;
+
+    /** Each pass adds this much, because most violations come early, while the history is cheap to judge. */
+    private static final int REST_PER_WORK_STEP = 5;
     /** For each 100,000 operations. A check that needs longer waits for the end of the run. */
     private static final Duration TIME_PER_CHECK = Duration.ofSeconds(2);
     private static final long WORDS_MAX = 4L << 20;
@@ -77,8 +80,9 @@ final class FailFast implements AutoCloseable {
             long workNanos = 0;
             stormBegan.await();
             Optional<CheckResult> suspected = Optional.empty();
-            while (violation == null) {
-                TimeUnit.NANOSECONDS.sleep(Math.max(REST_MIN.toNanos(), restPerWork * workNanos));
+            for (long pass = 0; violation == null; pass++) {
+                long restNanos = Math.min(restPerWork, pass * REST_PER_WORK_STEP) * workNanos;
+                TimeUnit.NANOSECONDS.sleep(Math.max(REST_MIN.toNanos(), restNanos));
                 long before = workClock.getAsLong();
                 History soFar = run.historySoFar();
                 Optional<CheckResult> crash = UnfinishedHistory.crash(soFar, run.cluster.logs(), judge);

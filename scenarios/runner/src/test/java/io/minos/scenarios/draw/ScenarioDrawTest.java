@@ -120,6 +120,14 @@ class ScenarioDrawTest {
     }
 
     @Test
+    void the_storms_of_a_single_node_have_failing_syncs() {
+        ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd, nodes: 1}"), List.of(1), List.of());
+
+        assertThat(LongStream.rangeClosed(1, 12).mapToObj(seed -> draw.draw(seed).scenario())).filteredOn(Scenario::hasStorm)
+                .isNotEmpty().allMatch(storm -> storm.faultKinds().contains(FaultKind.DISK_ERROR));
+    }
+
+    @Test
     void a_seed_draws_the_same_again_and_its_neighbour_something_else() {
         ScenarioDraw draw = ScenarioDraw.of(subject(""), List.of());
         assertThat(ScenarioDraw.of(subject(""), List.of()).draw(7)).isEqualTo(draw.draw(7));

@@ -10,6 +10,17 @@ class FreeProcessorsTest {
     private final FreeProcessors jobs = new FreeProcessors(8, 3, () -> idle, () -> seconds * 1_000_000_000);
 
     @Test
+    void more_clusters_than_processors_need_a_whole_idle_one() {
+        var two = new FreeProcessors(2, 6, () -> idle, () -> seconds * 1_000_000_000);
+        seconds += 10;
+        idle = 0.9;
+        assertThat(two.test(2)).isFalse();
+        seconds += 10;
+        idle = 1;
+        assertThat(two.test(2)).isTrue();
+    }
+
+    @Test
     void a_further_cluster_starts_only_after_the_last_one_has_left_a_processor_idle() {
         assertThat(jobs.test(0)).isTrue();
         assertThat(jobs.test(1)).as("before its load is known").isFalse();

@@ -28,19 +28,21 @@ public enum Odds {
     /** A profile lists first the settings with which a short run takes snapshots. */
     SWEEP_WITH_FIRST_SETTINGS(0.6),
     /** The others have longer logs, because a snapshot replaces a log that has gone wrong. */
-    STORM_WITH_FREQUENT_SNAPSHOTS(0.7),
+    STORM_WITH_FREQUENT_SNAPSHOTS(0.85),
     /** Jitter lets the messages of different connections overtake each other. */
     STORM_WITH_JITTER(0.6),
     FAULT_AT_LEADER(0.7),
     FAULT_AT_SEVERAL(0.08),
     /** The other nodes make up for what a single one has not synced. */
-    POWER_CUT_AT_SEVERAL(0.4),
+    POWER_CUT_AT_SEVERAL(0.5),
+    SEVERAL_ARE_ALL(0.5),
     /** An outage does not wait until a majority is left beside it. */
     FAULT_RECKLESS(0.15),
     /** A fault may hit a node that an outage has already taken away. */
     FAULT_STACKED(0.3),
     /** The node then misses enough to need a snapshot. */
     FAULT_WITH_BURST(0.5),
+    BURST_ENDS_WITH_LEADER(0.5),
     PARTITION_SHAPED(0.25),
     CRASH_WAITS_FOR_STATE(0.3),
 

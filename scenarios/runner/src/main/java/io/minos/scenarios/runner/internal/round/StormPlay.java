@@ -13,12 +13,10 @@ import io.minos.scenarios.runner.internal.schedule.Sensor;
 import io.minos.scenarios.scenario.internal.Odds;
 import io.minos.scenarios.scenario.internal.StormTable;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -36,12 +34,7 @@ final class StormPlay {
     private static final int WRITES_PER_FAULT = 2;
     /** So many faults may follow each other without a write in between. */
     private static final int IN_A_ROW = 3;
-    private static final int BURST_WRITES_MAX = 48;
-    private static final double BURST_FACTOR = 6;
     private static final Duration STATE_WITHIN = Duration.ofSeconds(2);
-
-    /** An outage that lasts until its node has missed some writes. */
-    private record Burst(ScheduledFault outage, long endWrites) {}
 
     private record WaitingCrash(FaultSpec fault, Sensor state, long endNanos, RandomGenerator dice) {}
 
@@ -115,9 +108,8 @@ final class StormPlay {
         begun.add(fault.kind());
         List<ScheduledFault> faults = targets.faults();
         if (bursts && !faults.isEmpty()) {
-            burst = Optional.of(new Burst(faults.get(faults.size() - 1),
-                    stage.clients().writes() + dice.nextInt(BURST_WRITES_MAX / 4, BURST_WRITES_MAX)));
-            stage.clients().scale(BURST_FACTOR);
+            burst = Optional.of(new Burst(stage, targets, outages, faults.get(faults.size() - 1), dice));
+            if (burst.get().hitsLeader()) dueNanos += table.gap(dice).toNanos();
         } else if (isAlone && !faults.isEmpty()) {
             ScheduledFault first = faults.get(faults.size() - 1);
             await(endNanos, StormTargets.role(fault.kind()) == DrawRule.Role.OUTAGE ? first::isHealed : first::isInjected);
@@ -163,18 +155,6 @@ final class StormPlay {
         return true;
     }
 
-    /** Waits for the next leader, and lets it lead for a part of the time that its election took. */
-    private Optional<String> successor(String leader, ScheduledFault outage, RandomGenerator dice, long endNanos) {
-        long beganNanos = scheduler.nanos();
-        List<String> others = new ArrayList<>();
-        await(endNanos, targets.seesElections() ? SIGN_POLL_MILLIS : POLL_MILLIS, () ->
-                others.addAll(targets.leaders().stream().filter(node -> !node.equals(leader)).toList()) || outage.isHealed());
-        if (others.isEmpty()) return Optional.empty();
-        long reignNanos = Math.round((scheduler.nanos() - beganNanos) * Math.pow(dice.nextDouble(), 2));
-        await(scheduler.nanos() + reignNanos, () -> false);
-        return others.stream().findFirst();
-    }
-
     private boolean awaitTurn(long endNanos) {
         await(Math.min(dueNanos, endNanos), () -> false);
         writesSpent = Math.max(writesSpent, stage.clients().writes() - IN_A_ROW * WRITES_PER_FAULT) + WRITES_PER_FAULT;
@@ -183,25 +163,21 @@ final class StormPlay {
     }
 
     private boolean await(long endNanos, BooleanSupplier sign) {
-        return await(endNanos, waiting.isPresent() ? SIGN_POLL_MILLIS : POLL_MILLIS, sign);
+        boolean reacts = waiting.isPresent() || burst.filter(Burst::hitsLeader).isPresent();
+        return await(endNanos, reacts ? SIGN_POLL_MILLIS : POLL_MILLIS, sign);
     }
 
     private boolean await(long endNanos, long pollMillis, BooleanSupplier sign) {
         return scheduler.until(Duration.ofNanos(endNanos - scheduler.nanos()), pollMillis, () -> {
             waiting = waiting.filter(this::stillWaits);
             targets.refresh();
-            if (burst.filter(one -> stage.clients().writes() >= one.endWrites() || one.outage().isHealed()).isPresent()) {
-                endBurst();
-            }
+            burst = burst.filter(Burst::advance);
             return sign.getAsBoolean();
         });
     }
 
     private void endBurst() {
-        burst.ifPresent(one -> {
-            one.outage().release();
-            stage.clients().pace(OptionalDouble.empty());
-        });
+        burst.ifPresent(Burst::end);
         burst = Optional.empty();
     }
 }

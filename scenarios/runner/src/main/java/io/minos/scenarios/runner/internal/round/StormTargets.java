@@ -147,6 +147,7 @@ final class StormTargets {
         }
         List<String> order = shuffled(free, Odds.FAULT_AT_LEADER.draw(dice) ? leaders() : List.of(), dice);
         int most = fault.kind().isBetweenNodes() ? nodes.size() / 2 : nodes.size();
+        if (several && Odds.SEVERAL_ARE_ALL.draw(dice)) return order.stream().limit(Math.max(1, most)).toList();
         return order.stream().limit(several && most > 1 ? dice.nextInt(2, most + 1) : 1).toList();
     }
 

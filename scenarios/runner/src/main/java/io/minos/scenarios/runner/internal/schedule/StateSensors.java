@@ -85,8 +85,17 @@ public final class StateSensors {
 
     /** Returns the states that begin with a log line, and that outages and a plain load can bring about. */
     public List<String> loggedInStorms() {
+        return logged(OF_STORMS);
+    }
+
+    /** Returns those of them that need no outage. */
+    public List<String> loggedUnderLoad() {
+        return logged(Set.of(Approach.LOAD));
+    }
+
+    private List<String> logged(Set<Approach> approaches) {
         return signs.entrySet().stream().filter(sign -> sign.getValue().from().isPresent() && sign.getValue().cause()
-                        .stream().allMatch(cause -> cause.mebibytes() == 0 && OF_STORMS.contains(cause.by())))
+                        .stream().allMatch(cause -> cause.mebibytes() == 0 && approaches.contains(cause.by())))
                 .map(Map.Entry::getKey).sorted().toList();
     }
 

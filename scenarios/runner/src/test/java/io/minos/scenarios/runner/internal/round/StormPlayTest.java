@@ -33,11 +33,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A storm of 30 s in virtual time, on five nodes that take writes while a majority is free of faults. */
@@ -61,6 +63,13 @@ class StormPlayTest implements Faults, EpisodeClients {
     Path logs;
 
     private void play(String storm, boolean mayLoseMajority) throws InterruptedException {
+        play(storm, (table, stage) -> {
+            var play = new StormPlay(table, stage, new SplittableRandom(1), mayLoseMajority);
+            Collections.nCopies(rounds, Duration.ofSeconds(30).dividedBy(rounds)).forEach(play::perform);
+        });
+    }
+
+    private void play(String storm, BiConsumer<StormTable, EpisodeStage> lane) throws InterruptedException {
         var cluster = (ClusterLifecycle) java.lang.reflect.Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[] {ClusterLifecycle.class, NodeInspection.class, Nodes.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
@@ -78,9 +87,7 @@ class StormPlayTest implements Faults, EpisodeClients {
         var stage = new EpisodeStage(cluster, ClusterState.UNKNOWN, scheduler,
                 new StateSensors(cluster, ClusterState.UNKNOWN, scheduler), this, clock::nanos);
         var table = new StormTable(ScenarioFile.parse("s", "name: s\nworkloads: [{kind: set}]\nstorm: " + storm).faults());
-        var play = new StormPlay(table, stage, new SplittableRandom(1), mayLoseMajority);
-        BooleanSupplier over = scheduler.lane("storm", () ->
-                Collections.nCopies(rounds, Duration.ofSeconds(30).dividedBy(rounds)).forEach(play::perform));
+        BooleanSupplier over = scheduler.lane("storm", () -> lane.accept(table, stage));
         while (!over.getAsBoolean()) {
             clock.advance(Duration.ofMillis(10));
             long away = inForce.stream().flatMap(fault -> fault.target().named()).distinct().count();
@@ -169,6 +176,27 @@ class StormPlayTest implements Faults, EpisodeClients {
         // Of the ten links, a star leaves three and a leader with one follower four.
         assertThat(injected).filteredOn(FaultSpec::namesItsNodes)
                 .extracting(fault -> fault.parameters().get("links").split(",", -1).length).contains(7, 6, 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"saving, 5, 15", "idle, 0, 0"})
+    void half_of_the_bursts_end_with_the_leader_at_the_sign_of_a_state(String line, int least, int most) throws Exception {
+        profile = Optional.of(new ObjectMapper().readTree("{\"states\": {\"saving\": {\"from\": \"saving\"}}}"));
+        try (var log = new PrintStream(logs.resolve("n5").toFile(), StandardCharsets.UTF_8)) {
+            everyTick = () -> log.println(line);
+            play("{for: 1ms..1s, kinds: [pause]}", (table, stage) -> {
+                var targets = new StormTargets(stage, true);
+                var dice = new SplittableRandom(1);
+                for (int count = 0; count < 20; count++) {
+                    var burst = new Burst(stage, targets, table, targets.hit(table.pick(dice), "n1", dice).orElseThrow(), dice);
+                    stage.scheduler().until(Duration.ofSeconds(2), 10, () -> !burst.advance());
+                    stage.scheduler().awaitHeals(targets.faults());
+                    targets.refresh();
+                }
+            });
+        }
+
+        assertThat(injected).filteredOn(fault -> fault.target().equals(Target.parse(leader))).hasSizeBetween(least, most);
     }
 
     @ParameterizedTest
