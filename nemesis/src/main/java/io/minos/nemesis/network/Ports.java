@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -59,13 +58,21 @@ public final class Ports {
                 if (wanted.isEmpty() || !isClaimedHere(port)) {
                     claim(port); // first: to try a port takes it from its owner for a moment
                 }
-                new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+                probe(port);
                 return PortLedger.note(port);
             } catch (BindException taken) {
                 if (attempt == ATTEMPTS) {
                     throw taken;
                 }
             }
+        }
+    }
+
+    /** The socket does not listen, because a child process that is starting keeps a copy of it for a moment. */
+    private static void probe(int port) throws IOException {
+        try (var socket = new Socket()) {
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         }
     }
 

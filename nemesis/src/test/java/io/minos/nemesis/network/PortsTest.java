@@ -10,6 +10,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class PortsTest {
@@ -52,5 +54,21 @@ class PortsTest {
         }
         assertThat(ports).doesNotHaveDuplicates();
         assertThat(ports).as("none is claimed at a port of nodes on hosts").noneMatch(port -> port + 11_384 >= 23_790 && port + 11_384 < 24_000);
+    }
+
+    @Test
+    void a_port_can_be_bound_at_once_while_processes_start() throws Exception {
+        var starts = new FutureTask<>(() -> {
+            for (int count = 0; count < 200; count++) new ProcessBuilder("true").start().waitFor(10, TimeUnit.SECONDS);
+            return true;
+        });
+        new Thread(starts).start();
+
+        for (int count = 0; count < 5_000 && !starts.isDone(); count++) {
+            try (var server = new ServerSocket(Ports.free(), 1, InetAddress.getLoopbackAddress())) {
+                assertThat(server.isBound()).isTrue();
+            }
+        }
+        assertThat(starts.get(1, TimeUnit.MINUTES)).isTrue();
     }
 }
