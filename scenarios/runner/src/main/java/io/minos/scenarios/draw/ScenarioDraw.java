@@ -177,6 +177,8 @@ public final class ScenarioDraw {
                         || subject.ownWorkloads().contains(workload))
                 .map(workload -> ((storm || profile == RunProfile.TOUR) && !subject.ownWorkloads().contains(workload))
                         || profile == RunProfile.CONTENTION ? StormDraw.lean(workload) : workload)
+                // Large values rule out a full disk, which is drawn in this theme.
+                .map(workload -> profile == RunProfile.OPERATIONS ? WorkloadDraw.withSmallRegisters(workload) : workload)
                 .map(workload -> WorkloadDraw.slowed(workload, slowdown)).toList();
         List<FaultKind> threats = dealt.stream().flatMap(one -> WorkloadDeal.threats(one).stream()).distinct().toList();
         Setup full = setup(configured, nodes, load, light);

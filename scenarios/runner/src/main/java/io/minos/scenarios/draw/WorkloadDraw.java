@@ -3,6 +3,7 @@ package io.minos.scenarios.draw;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.internal.watch.WatchWorkload;
 import io.minos.checker.internal.workload.register.ReadersWorkload;
+import io.minos.checker.internal.workload.register.RegisterWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Workload;
@@ -126,6 +127,12 @@ final class WorkloadDraw {
         }
         return workload.definition() instanceof ReadersWorkload readers
                 ? Workload.of(new ReadersWorkload(Math.max(1, readers.rate() / slowdown))) : workload;
+    }
+
+    static Workload withSmallRegisters(Workload workload) {
+        return workload.definition() instanceof RegisterWorkload registers
+                ? Workload.of(Components.changed(registers, (name, value) -> name.equals("valueBytes") ? 0 : value))
+                : workload;
     }
 
     /** Leaves out the kinds whose checks end UNKNOWN unless many operations succeed. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.state.GeneralState;
 import io.minos.checker.known.KnownBugs;
+import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;
@@ -125,6 +126,13 @@ class ScenarioDrawTest {
 
         assertThat(LongStream.rangeClosed(1, 12).mapToObj(seed -> draw.draw(seed).scenario())).filteredOn(Scenario::hasStorm)
                 .isNotEmpty().allMatch(storm -> storm.faultKinds().contains(FaultKind.DISK_ERROR));
+    }
+
+    @Test
+    void large_registers_never_keep_a_full_disk_from_the_theme_operations() {
+        assertThat(drawn("cluster: {target: etcd}")).filteredOn(run -> run.description().contains("operations"))
+                .flatMap(Scenario::definitions).filteredOn(workload -> workload.kind().equals("register")).isNotEmpty()
+                .noneMatch(workload -> workload.traits().contains(WorkloadDefinition.Trait.LARGE_VALUES));
     }
 
     @Test
