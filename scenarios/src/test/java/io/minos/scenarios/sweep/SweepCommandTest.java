@@ -14,6 +14,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,35 @@ class SweepCommandTest {
         assertThat(minos("accept", directory, "--baseline", baseline, "--reason", "planted")).as(printed).isZero();
         assertThat(printed).contains(result.at("/triage/new/0/id").textValue());
         assertThat(minos("recheck", state, "--baseline", baseline)).as(printed).isZero();
+    }
+
+    @Test
+    @Tag("programs")
+    void a_run_keeps_the_logs_of_a_crash_state_with_an_exit_to_confirm() throws IOException {
+        assumeRecorder();
+        for (String program : List.of("store.py", "adapter.py")) {
+            Files.copy(STORE.resolveSibling(program), directory.resolve(program));
+        }
+        Files.writeString(directory.resolve("start.sh"), """
+                if rm "$3/lock" 2>/dev/null; then echo "a lock was left"; exit 0; fi
+                touch "$3/lock" && sync "$3/lock" && exec python3 store.py "$@" rename-before-sync true
+                """);
+        Path file = Files.writeString(directory.resolve("locking.yaml"), """
+                name: locking
+                cluster:
+                  nodes: 1
+                  start: sh start.sh {host} {port} {data}
+                  adapter: python3 adapter.py {host} {port}
+                  speaks: [lin-kv, g-set]
+                workloads: [{kind: set}]
+                concurrency: 3
+                duration: 2s
+                sweep: 1s
+                """);
+
+        assertThat(minos("run", file, "--out", directory.resolve("run"))).as(printed).isEqualTo(2);
+
+        assertThat(directory.resolve("run/states/1/n1.log")).content().contains("a lock was left");
     }
 
     @Test

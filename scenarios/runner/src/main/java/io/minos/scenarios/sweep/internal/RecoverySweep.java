@@ -162,12 +162,24 @@ public final class RecoverySweep {
                 Files.move(entry, run.resolve(entry.getFileName()));
             }
         }
+        keepLogsOfUndecidedStates(run);
         FileTrees.delete(directory);
         if (ended.isPresent()) ended.get().swept().writeTo(run);
         Judgement moved = JudgementFile.read(run.resolve(Reports.RESULT));
         Judgement judgement = ended.map(result -> result.addedTo(moved)).orElse(moved);
         Run.report(run, judgement, RunLogs.in(run));
         return judgement;
+    }
+
+    /** The user needs them to confirm an exit or a hang. The rest of such a state would count as a run of its own. */
+    private void keepLogsOfUndecidedStates(Path run) throws IOException {
+        for (Path state : FileTrees.entries(directory.resolve(STATES))) {
+            Path result = state.resolve(Reports.RESULT);
+            if (Files.exists(result) && !JudgementFile.read(result).toConfirm().isEmpty()) {
+                Files.move(state.resolve(RunLogs.NODES),
+                        Files.createDirectories(run.resolve(STATES)).resolve(state.getFileName()));
+            }
+        }
     }
 
     private Judgement record(ManagedCluster cluster) throws IOException, InterruptedException {
