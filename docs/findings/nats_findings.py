@@ -4,9 +4,12 @@
     nats_findings.py NATS_SERVER refused-update
     nats_findings.py NATS_SERVER slow-catch-up UNCOMMITTED
     nats_findings.py NATS_SERVER crash s2|none
+    nats_findings.py NATS_SERVER repeated-event JNATS_CLASS_PATH
+    nats_findings.py NATS_SERVER missing-key
 
-It starts three servers on loopback, and removes them in the end. The exit code is 1 if a refused update was applied,
-or if the bucket does not come back after the crash. It is 2 if the race of the update was missed.
+It starts its servers on loopback, and removes them in the end. The exit code is 1 if a refused update was applied,
+if the bucket does not come back after the crash, if an event came twice, or if a start failed. It is 2 if a race
+was missed.
 """
 
 import asyncio
@@ -29,6 +32,25 @@ NODES = (1, 2, 3)
 CLIENT, ROUTE, MONITOR = 14220, 16220, 18220
 COMMITTED = 500
 ELECTIONS = 10
+WATCHES = 20
+WATCHER = """
+import io.nats.client.*;
+import io.nats.client.api.*;
+
+class Watcher {
+    public static void main(String[] arguments) throws Exception {
+        for (int count = 0; count < Integer.parseInt(arguments[1]); count++) {
+            int watch = count;
+            Nats.connect(arguments[0]).keyValue("test").watchAll(new KeyValueWatcher() {
+                public void watch(KeyValueEntry entry) { System.out.println(watch + " " + entry.getRevision()); }
+                public void endOfData() {}
+            });
+        }
+        System.in.read();
+        System.exit(0);
+    }
+}
+"""
 
 
 class Cluster:
@@ -182,6 +204,57 @@ async def crash(cluster: Cluster, compression: str) -> int:
     return 0
 
 
+async def repeated_event(cluster: Cluster, class_path: str) -> int:
+    """Watches of the Java client replace their lost consumers, whose servers then restart."""
+    await create_bucket(cluster)
+    source = cluster.directory / "Watcher.java"
+    source.write_text(WATCHER)
+    watcher = await asyncio.create_subprocess_exec(
+        "java", "-cp", class_path, source, f"nats://127.0.0.1:{CLIENT + 1}", str(WATCHES),
+        stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
+
+    async def one_event_each() -> set[bytes]:
+        assert watcher.stdout
+        return {await asyncio.wait_for(watcher.stdout.readuntil(), 60) for _ in range(WATCHES)}
+
+    try:
+        await one_event_each()
+        jetstream = (await connect(1)).jetstream(timeout=5)
+        for consumer in await jetstream.consumers_info("KV_test"):
+            await jetstream.delete_consumer("KV_test", consumer.name)
+        await (await bucket_at(1)).put("key", b"second")
+        delivered = await one_event_each()
+        await asyncio.sleep(1)
+        cluster.kill(2, 3)
+        cluster.start(2, 3)
+        await asyncio.sleep(12)
+    finally:
+        watcher.kill()
+    repeated = delivered.intersection((await watcher.communicate())[0].splitlines(keepends=True))
+    print(f"{len(repeated)} of {WATCHES} watches delivered a revision twice")
+    return 1 if repeated else 2
+
+
+def missing_key(cluster: Cluster) -> int:
+    """strace kills an encrypted server between the creation of a block and that of the block's key."""
+    configuration = cluster.directory / "encrypted.conf"
+    configuration.write_text(json.dumps({
+        "server_name": "1", "listen": f"127.0.0.1:{CLIENT}",
+        "jetstream": {"store_dir": str(cluster.directory), "key": "test"},
+        "cluster": {"name": "test", "listen": f"127.0.0.1:{ROUTE}", "routes": [f"nats-route://127.0.0.1:{ROUTE}"]}}))
+    server = ["timeout", "5", cluster.program, "-c", str(configuration)]
+    blocks = cluster.directory / "jetstream/$SYS/_js_/_meta_/msgs"
+    subprocess.run(["strace", "-f", "-P", blocks / "1.key.tmp", "-e", "inject=openat:signal=KILL", *server],
+                   capture_output=True, check=False)
+    if not (blocks / "1.blk").exists() or (blocks / "1.key").exists():
+        print("the kill did not come between the block and its key")
+        return 2
+    logs = [subprocess.run(server, capture_output=True, text=True, check=False).stderr for _ in range(2)]
+    for number, log in enumerate(logs, 1):
+        print(f"start {number}:", *(line for line in log.splitlines() if "[FTL]" in line or "is ready" in line))
+    return int("corrupt state file" in logs[0])
+
+
 def main(arguments: list[str]) -> int:
     with tempfile.TemporaryDirectory() as directory:
         cluster = Cluster(arguments[0] if arguments else "", Path(directory))
@@ -193,6 +266,10 @@ def main(arguments: list[str]) -> int:
                     return asyncio.run(slow_catch_up(cluster, int(uncommitted)))
                 case ["crash", compression]:
                     return asyncio.run(crash(cluster, compression))
+                case ["repeated-event", class_path]:
+                    return asyncio.run(repeated_event(cluster, class_path))
+                case ["missing-key"]:
+                    return missing_key(cluster)
         finally:
             cluster.kill(*cluster.servers)
     print(__doc__, file=sys.stderr)

@@ -136,6 +136,14 @@ class OwnFindingsTest {
                 new LinearizableRegister())).containsOnly(name);
     }
 
+    @ParameterizedTest
+    @CsvSource({"exited, nats-repeated-event", "started, -"})
+    void a_repeated_event_of_nats_needs_a_crash(String state, String name) {
+        History history = Notation.history(STARTED + "node n3 " + state);
+
+        assertThat(names("nats", "2.15.3", history, "", List.of(seen("watch", "unique", 5, "x")))).containsOnly(name);
+    }
+
     @Test
     void a_consequence_needs_the_key_of_its_cause() {
         History history = Notation.history(STARTED + "leader n1 2 | leader n2 3 | 0 cas x 1 !2 2~3 | 0 cas y 1 !2 9~4");

@@ -33,6 +33,7 @@ settings:
     - cluster.pool_size: ['', -1]
 
 circumstances:
+  server-crash: {crash: true}
   damaged-compressed-block: {logged: 'smb\.truncate: error reading compression reader'}
   # The server logs this every 2 s, once for each entry that it removes.
   slow-catch-up: {logged: ' - S-\S+\] Expected first catchup entry to be a snapshot and peerstate', ongoing: true}
@@ -65,6 +66,11 @@ knownBugs:
     versions: [2.15 to 2.15.99]
     symptoms: [convergence/behind, recovery/no-writes, recovery/stuck-majority, watch/live]
     after: slow-catch-up
+  - name: Minos finding nats-repeated-event
+    what: a watch of the Java client delivers an event again after a server has restarted
+    versions: [2.15 to 2.15.99]
+    symptoms: [watch/unique]
+    after: server-crash
 
 # max_payload is 1 MiB with the headers. Keys allow few characters, and the client escapes the others.
 accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, repeated-values, prefixes, 1000KiB-values, 256B-keys]
