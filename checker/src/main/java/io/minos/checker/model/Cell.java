@@ -35,6 +35,6 @@ public record Cell(@Nullable String value, long mod) {
 
     @Override
     public String toString() {
-        return value == null ? "missing" : value + (mod == 0 ? "" : " (mod " + mod + ")");
+        return value == null ? "missing" : (value.isEmpty() ? "\"\"" : value) + (mod == 0 ? "" : " (mod " + mod + ")");
     }
 }

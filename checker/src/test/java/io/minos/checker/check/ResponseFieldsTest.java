@@ -177,13 +177,14 @@ class ResponseFieldsTest {
     @Test
     void of_many_stale_reads_each_is_blamed_itself_also_where_the_counterexample_is_not_shrunk() {
         StringBuilder line = new StringBuilder();
-        for (int key = 0, revision = 2; key < 7; key++, revision += 2) {
+        for (int key = 0, revision = 2; key < 60; key++, revision += 2) {
             line.append("0 w r/%1$d 1 @%2$d | 0 w r/%1$d 2 @%3$d | 1 r r/%1$d 1~%2$d @%2$d | ".formatted(key, revision, revision + 1));
+            line.append("1 r r/%1$d 2~%2$d @%2$d | ".formatted(key, revision + 1).repeat(500));
         }
         History history = Notation.history(line.toString());
 
-        assertThat(new LinearizableRegister().check(history, Budget.unlimited()).anomalies()).hasSize(7)
-                .filteredOn(anomaly -> anomaly.impasse() == null).hasSizeGreaterThan(3)
+        assertThat(new LinearizableRegister().check(history, Budget.unlimited()).anomalies())
+                .anyMatch(anomaly -> anomaly.summary().endsWith("before it was sent."))
                 .allSatisfy(anomaly -> assertThat(history.operation(anomaly.impossible().operation()).orElseThrow().f())
                         .isEqualTo(F.READ));
     }

@@ -45,6 +45,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Judges groups of spans. What the {@linkplain Witness revision witness} says of the whole history counts
@@ -59,16 +60,14 @@ public final class LinearJudge {
     /** Spans that share no key with those of another name. */
     record Named<S, A>(String name, List<Span<A>> spans, Model<S, A> model) {}
 
-    /** Making a contradiction small costs far more than finding it; a few small ones are what a person reads. */
-    private static final int SHRUNK_MAX = 3;
-
-    /** The part of the time that making one of them small may take: the verdict is known, and somebody waits for it. */
-    private static final int SHRINKING = 20;
+    /** A result lists about so many anomalies. These are shrunk however long their groups are. */
+    private static final int LISTED = 20;
+    /** Further groups are shrunk until so many spans have been, since that costs far more than the search. */
+    private static final int SHRUNK_SPANS_MAX = 20_000;
+    /** Shrinking gets this part of the time, and each counterexample this part of what is left of that. */
+    private static final int SHRINKING = 4;
 
     private static final int PLAIN_MAX = 6;
-
-    /** So many contradictions get a longest valid order, each of which takes a short search. */
-    private static final int ORDERED_MAX = 20;
 
     /** Revisions leave it hardly a choice. */
     private final Engine byRevisions = new Wgl();
@@ -84,6 +83,9 @@ public final class LinearJudge {
     private int witnessed;
     private int decided;
     private int contradicted;
+    private long shrunkSpans;
+    /** The time for all counterexamples, which begins at the first. */
+    private @Nullable Budget shrinking;
     private int explainedByLoss;
     /** A read of a range has a span in each group whose keys it covers, so an index may be here several times. */
     private final LongStream.Builder judgedIndices = LongStream.builder();
@@ -110,7 +112,8 @@ public final class LinearJudge {
                     : new Named<>(group.name, byValue(group.spans, group.model), group.model));
         }
         Predicate<Operation> isFinal = SettledReads.finalAmong(operations, history);
-        searched.sort(Comparator.comparing(group -> group.name.startsWith(Anomaly.PROBE_PREFIX))); // only the first few are made small
+        // A result lists the first few.
+        searched.sort(Comparator.comparing(group -> group.name.startsWith(Anomaly.PROBE_PREFIX)));
         Map<Integer, Finding> undecided = new TreeMap<>();
         Groups.share(searched.size(), budget, Crew.ALONE, (share, i) -> {
             Named<S, A> group = searched.get(i);
@@ -245,27 +248,35 @@ public final class LinearJudge {
         List<Span<A>> byValue = byValue(spans, model);
         boolean plainly = byValue.equals(spans);
         Finding values = plainly ? not : byValues.check(Reductions.apply(byValue, model), model, budget.share(4));
-        boolean shrinks = contradicted++ < SHRUNK_MAX;
-        Counterexample<A> small = shrinks ? shrink(engineFor(reduced), spans, not, model) : culprits(reduced, not);
-        if (shrinks && !plainly && values instanceof Finding.NotLinearizable alone) {
+        if (shrinking == null) shrinking = budget.share(SHRINKING);
+        Budget time = shrinking;
+        contradicted++;
+        if (contradicted > 1 && (!time.lasts() || (contradicted > LISTED && shrunkSpans > SHRUNK_SPANS_MAX))) {
+            Counterexample<A> stuck = culprits(new Counterexample<>(reduced, not), model, time);
+            Anomaly told = Contradiction.told(kind(values), name, stuck, model, history);
+            ruling.anomaly(Contradiction.ofLateResponse(told, spans, history));
+            return;
+        }
+        shrunkSpans += spans.size();
+        Counterexample<A> small = shrink(engineFor(reduced), spans, not, model, time);
+        if (!plainly && values instanceof Finding.NotLinearizable alone) {
             // What contradicts itself without revisions convinces more, unless it takes many more operations to see.
-            Counterexample<A> plain = shrink(byValues, byValue, alone, model);
+            Counterexample<A> plain = shrink(byValues, byValue, alone, model, time);
             if (plain.definite() <= Math.max(small.definite(), PLAIN_MAX)) small = plain;
         }
-        Optional<Linearization> order = Optional.empty();
-        if (shrinks) {
-            if (!small.excerpt()) order = LongestOrder.of(small.spans(), model);
-        } else if (contradicted <= ORDERED_MAX) {
-            List<Long> blocked = not.blocked().stream().map(Finding.Blocked::id).toList();
-            order = LongestOrder.stuckAt(blocked, byValue, model).or(() -> LongestOrder.of(values instanceof Finding.NotLinearizable ? byValue : spans, model));
-        }
-        Anomaly told = Contradiction.told(kind(values), name, small, model, history);
-        ruling.anomaly((shrinks ? told : Contradiction.ofLateResponse(told, spans, history)).ordered(order.orElse(null)));
+        Linearization order = small.excerpt() ? null : LongestOrder.of(small.spans(), model).orElse(null);
+        ruling.anomaly(Contradiction.told(kind(values), name, small, model, history).ordered(order));
     }
 
-    private <S, A> Counterexample<A> shrink(Engine engine, List<Span<A>> spans, Finding.NotLinearizable found, Model<S, A> model) {
-        Counterexample<A> small = new Shrinker<>(engine, model, budget.share(SHRINKING)).shrink(spans, found);
-        return Contradiction.retold(excerpts ? excerpt(small, spans, model) : small, model, budget.share(SHRINKING));
+    private <S, A> Counterexample<A> shrink(Engine engine, List<Span<A>> spans, Finding.NotLinearizable found,
+            Model<S, A> model, Budget time) {
+        Counterexample<A> minimal = new Shrinker<>(engine, model, time.share(SHRINKING)).shrink(spans, found);
+        Counterexample<A> small =
+                Contradiction.retold(excerpts ? excerpt(minimal, spans, model) : minimal, model, time.share(SHRINKING));
+        if (small.excerpt() || small.finding().blocked().isEmpty()) return small;
+        if (small.finding().states().isEmpty()) return new Counterexample<>(small.spans(), small.finding(), true);
+        return new LatestChanges<>(spans, model).shownIn(small, engine, time.share(SHRINKING))
+                .orElseGet(() -> withoutOrder(small, LatestChanges.blocked(small), model));
     }
 
     /**
@@ -283,6 +294,11 @@ public final class LinearJudge {
                 !kept.contains(span.id()) && span.returned() < last.invoked()
                         && !model.footprint(span.action(), Set.of()).pure());
         if (!lacksChange && small.spans().size() - needed.size() <= PLAIN_MAX) return small;
+        return withoutOrder(small, last, model);
+    }
+
+    private static <A> Counterexample<A> withoutOrder(Counterexample<A> small, Span<A> last, Model<?, A> model) {
+        List<Span<A>> needed = small.spans().stream().filter(span -> !span.optional()).toList();
         String given = needed.stream().filter(span -> span.id() != last.id()).map(span -> "#" + span.id())
                 .collect(Collectors.joining(", "));
         String why = model.describeAction(last.action()) + " is impossible"
@@ -291,10 +307,16 @@ public final class LinearJudge {
                 List.of(new Finding.Blocked(last.id(), why)), small.finding().steps()), true);
     }
 
-    /** Unshrunk: only what could not come next. */
-    private static <A> Counterexample<A> culprits(List<Span<A>> spans, Finding.NotLinearizable found) {
+    /**
+     * Returns only what could not come next. Zones name operations that clash, but neither an order nor which of them
+     * is wrong. So a search is asked for that, and no order is claimed if it has no time.
+     */
+    private static <S, A> Counterexample<A> culprits(Counterexample<A> whole, Model<S, A> model, Budget time) {
+        Finding.NotLinearizable found = whole.finding().states().isEmpty() && time.lasts()
+                ? Contradiction.retold(whole, model, time.share(SHRINKING)).finding() : whole.finding();
         List<Long> blocked = found.blocked().stream().map(Finding.Blocked::id).toList();
-        return new Counterexample<>(spans.stream().filter(span -> blocked.contains(span.id())).toList(), found);
+        return new Counterexample<>(whole.spans().stream().filter(span -> blocked.contains(span.id())).toList(), found,
+                found.states().isEmpty() && !blocked.isEmpty());
     }
 
     public String summary() {
