@@ -20,6 +20,7 @@ import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.facts.RunOrigin;
 import io.minos.checker.internal.facts.Told;
 import io.minos.checker.internal.logs.CrashLog;
+import io.minos.checker.internal.logs.RepeatedLines;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.AnomalyKind;
@@ -179,8 +180,10 @@ public final class RecoveryCheck implements Check {
         }
         if (since.isEmpty()) ruling.doubt(unhealed.orElse("no request was sent " + when));
         List<String> unshown = CatchUpEvidence.unshownNodes(history);
-        return ruling.result((healed == 0 ? passWithoutFaults(events) : "the cluster served again " + when)
+        CheckResult result = ruling.result((healed == 0 ? passWithoutFaults(events)
+                : "the cluster served again " + when)
                 + majorities + (unshown.isEmpty() ? "" : "; " + CatchUpEvidence.words(unshown)));
+        return new RepeatedLines(history, logs).addedTo(result);
     }
 
     /** A permanent outage explains these, so they are looked for only if there is none. */

@@ -1,0 +1,125 @@
+package io.minos.checker.internal.logs;
+
+import io.minos.checker.history.History;
+import io.minos.checker.history.Operation;
+import io.minos.checker.history.Quantity;
+import io.minos.checker.logs.LogClock;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the line that a stuck node keeps logging, which often names the cause. Lines that differ only in numbers count
+ * as one. No verdict depends on it.
+ */
+public record RepeatedLines(History history, Map<String, Supplier<Stream<String>>> logs) {
+    private static final int COUNT_MIN = 3;
+    private static final int REMEMBERED_MAX = 10_000;
+    private static final long UNDATED = Long.MIN_VALUE;
+    /** These are blank lines, the frames of a stack trace, and the shell's echo of the start command. */
+    private static final Pattern NO_MESSAGE = Pattern.compile("\\s|$|Traceback |\\+ ");
+    private static final Pattern ERROR =
+            Pattern.compile("\\b(ERROR|FATAL|SEVERE)\\b|\\w(Exception|Error)\\b|level\\W+(error|fatal)");
+    private static final Pattern COMPLAINT = Pattern.compile(
+            "(?i)\\b(warn|error|fail|cannot|can't|could not|unable|refus|reject|corrupt|invalid|timed out)");
+    private static final Comparator<Repeat> TELLS_MORE = Comparator.comparing(Repeat::complains)
+            .thenComparing(repeat -> !repeat.routine).thenComparing(Repeat::isError)
+            .thenComparingLong(repeat -> repeat.count);
+
+    private static final class Repeat {
+        private final String node;
+        private String line = "";
+        private long firstNanos;
+        private long count;
+        /** Whether the node also logged it while it still served. */
+        private boolean routine;
+
+        Repeat(String node) {
+            this.node = node;
+        }
+
+        boolean isError() {
+            return ERROR.matcher(line).find();
+        }
+
+        boolean complains() {
+            return isError() || COMPLAINT.matcher(line).find();
+        }
+
+        String sentence() {
+            return node + " kept logging this line, " + Quantity.of(count, "time")
+                    + (firstNanos == UNDATED ? "" : String.format(Locale.ROOT, " from %,.1f s on", firstNanos / 1e9))
+                    + ": " + line + (line.endsWith(".") ? "" : ".");
+        }
+    }
+
+    /** Returns the result with such a line in the summary of each outage that no crash explains. */
+    public CheckResult addedTo(CheckResult result) {
+        if (result.anomalies().isEmpty()) return result;
+        List<Anomaly> anomalies = result.anomalies().stream().map(this::addedTo).toList();
+        String reason = result.reason().replace(result.anomalies().get(0).summary(), anomalies.get(0).summary());
+        return new CheckResult(result.check(), result.promise(), result.verdict(), reason, anomalies,
+                result.anomalyCount(), result.violations(), result.facts(), result.millis());
+    }
+
+    private Anomaly addedTo(Anomaly outage) {
+        List<Operation> shown = outage.operations().stream().map(history::operation).flatMap(Optional::stream).toList();
+        if (outage.crash() != null || shown.isEmpty()) return outage;
+        long toNanos = shown.get(shown.size() - 1).invokedNanos();
+        String quotation = outage.nodes().stream()
+                .flatMap(node -> repeats(node, lastServedNanos(node, shown.get(0)), toNanos).stream())
+                .filter(repeat -> repeat.count >= COUNT_MIN && (!repeat.routine || repeat.complains()))
+                .max(TELLS_MORE).map(repeat -> " " + repeat.sentence()).orElse("");
+        return new Anomaly(outage.kind(), outage.summary() + quotation, outage.key(), outage.operations(),
+                outage.steps(), outage.impasse(), outage.calls(), outage.shape(), outage.looksLike(),
+                outage.impossible(), outage.cycle(), outage.prelude(), outage.linearization(), outage.wording(),
+                outage.nodes(), outage.excerpt(), outage.crash(), outage.variant());
+    }
+
+    /** An outage is counted from the last heal, but the node may have been stuck for much longer. */
+    private long lastServedNanos(String node, Operation first) {
+        return history.operations().stream()
+                .filter(one -> one.ok() && node.equals(one.node()) && one.index() < first.index())
+                .filter(one -> one.action().readOnly() == first.action().readOnly() && !one.action().serializable())
+                .mapToLong(Operation::invokedNanos).max().orElse(0);
+    }
+
+    /** Returns the latest first, since a stack trace ends with its root cause. */
+    private List<Repeat> repeats(String node, long fromNanos, long toNanos) {
+        Map<String, Repeat> byWords = new LinkedHashMap<>(16, 0.75f, true);
+        LogClock clock = LogClock.of(history, node);
+        long nanos = UNDATED;
+        try (Stream<String> lines = clock.lines(logs.getOrDefault(node, Stream::empty))) {
+            for (Iterator<String> rest = lines.iterator(); rest.hasNext(); ) {
+                String line = NodeLogs.shortened(rest.next());
+                nanos = clock.nanos(line).orElse(nanos);
+                if (nanos > toNanos || NO_MESSAGE.matcher(line).lookingAt()) continue;
+                Repeat repeat = byWords.computeIfAbsent(NodeLogs.withoutNumbers(line), absent -> new Repeat(node));
+                if (nanos != UNDATED && nanos < fromNanos) {
+                    repeat.routine = true;
+                } else if (repeat.count++ == 0) {
+                    repeat.line = line;
+                    repeat.firstNanos = nanos;
+                }
+                if (byWords.size() > REMEMBERED_MAX) byWords.remove(byWords.keySet().iterator().next());
+            }
+        } catch (UncheckedIOException e) {
+            // What was found so far stands. The check node-logs reports a log that cannot be read.
+        }
+        List<Repeat> repeats = new ArrayList<>(byWords.values());
+        Collections.reverse(repeats);
+        return repeats;
+    }
+}
