@@ -167,4 +167,33 @@ class InitAndDoctorTest {
 
         assertThat(lines("FAILED")).singleElement().asString().startsWith("start").contains("unknown flag --raft");
     }
+
+    @Test
+    void a_failed_request_has_the_output_of_its_adapter_whose_start_is_timed() throws IOException {
+        init("python");
+        edit("kv.yaml", "nodes: 3", "nodes: 1");
+        edit("adapter.py", "import json", """
+                import json, sys, time
+                time.sleep(0.5)
+                loads = json.loads
+                json.loads = lambda text: {}["no such row"] if "never-written" in str(text) else loads(text)
+                print("an earlier line", file=sys.stderr)
+                import json""");
+
+        assertThat(doctor()).as(said).isEqualTo(2);
+        assertThat(said).containsSubsequence("FAILED   read", "adapters/n1.log:", "| Traceback", "| KeyError: 'no such")
+                .doesNotContain("an earlier line")
+                .containsPattern("adapter +it takes \\d{3,} ms to start.*a faster start");
+    }
+
+    @Test
+    void a_failed_command_has_more_than_its_last_lines() throws IOException {
+        init("python");
+        edit("kv.yaml", "nodes: 3", "nodes: 1\n  setup: sh setup.sh");
+        Files.writeString(file("setup.sh"), "echo no such table; seq 8; exit 3");
+
+        assertThat(doctor()).as(said).isEqualTo(2);
+        assertThat(said).containsSubsequence("exit status 3", "n1.setup.out:", "| no such table");
+        assertThat(said.lines().map(String::strip)).contains("| 8");
+    }
 }

@@ -60,6 +60,7 @@ import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.ReplicatedProgram;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.internal.AdapterStarts;
 import io.minos.scenarios.store.internal.LeaderRedirect;
 import io.minos.scenarios.store.internal.ProgramProfile;
 import io.minos.scenarios.store.internal.image.ImageBuild;
@@ -210,6 +211,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
                 .with(LeaderQuery.class, new StoreLeaders(store))
                 .with(Shapes.class, RunShapes.acceptedBy(spec.program()))
                 .with(WallClocks.class, store::wallClock)
+                .with(AdapterStarts.class, store instanceof AdapterStarts starts ? starts : Optional::empty)
                 .with(LogFormat.class,
                         ProgramProfile.of(spec.program().profile()).judging(spec.program().name()).logs())
                 .with(WriteProbe.class,

@@ -4,7 +4,7 @@ package io.minos.scenarios.doctor;
  * What came of one thing that the doctor tried.
  *
  * @param subject what was tried, in a word
- * @param text what was seen; after a failure also what to change
+ * @param text what was seen; after a failure also what to change, and in further lines what was printed
  */
 public record Diagnosis(Status status, String subject, String text) {
     /** Whether it works. */

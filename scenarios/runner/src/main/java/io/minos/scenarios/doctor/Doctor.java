@@ -23,6 +23,7 @@ import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.ReplicatedProgram;
 import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.internal.AdapterStarts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,11 +34,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Starts the store of a scenario and tries once each thing that a run needs of it. It gives no verdict. */
 public final class Doctor {
     private static final Duration LEADER_WITHIN = Duration.ofSeconds(10);
+    private static final Duration SLOW_ADAPTER = Duration.ofMillis(500);
     private static final List<FaultKind> OPERATOR_FAULTS = List.of(FaultKind.SNAPSHOT, FaultKind.COMPACT,
             FaultKind.DEFRAGMENT, FaultKind.TRANSFER_LEADER, FaultKind.MEMBER_REPLACE, FaultKind.FAILOVER);
 
@@ -50,6 +53,7 @@ public final class Doctor {
     private final Consumer<Diagnosis> findings;
     private final Remedies remedies;
     private boolean healthy = true;
+    private UnaryOperator<Diagnosis> withOutput = UnaryOperator.identity();
 
     /** @param findings gets each diagnosis as soon as it is made */
     public Doctor(Scenario scenario, StoreProgram program, Consumer<Diagnosis> findings) {
@@ -77,6 +81,7 @@ public final class Doctor {
     }
 
     private Optional<Boolean> examine(Path directory, boolean mayUseNamespaces) throws IOException, InterruptedException {
+        withOutput = new FailureOutput(directory.resolve("nodes"))::addTo;
         report(version());
         var spec = new ClusterSpec(program, scenario, directory.resolve("nodes"), Optional.empty(),
                 new SplittableRandom(1));
@@ -89,6 +94,8 @@ public final class Doctor {
                     && !(program instanceof ComposeProgram);
             if (failure.isEmpty()) {
                 report(Diagnosis.ok("start", String.join(", ", cluster.nodes()) + " serve"));
+                cluster.capabilities().get(AdapterStarts.class).lastAdapterStart().map(this::adapter)
+                        .ifPresent(this::report);
                 examineRunning(cluster, history, new Clients(cluster, history, ids, scenario.timeout()));
             } else if (hasProxies && mayUseNamespaces && NamespacePrivileges.missing().isEmpty()) {
                 report(Diagnosis.skipped("start", "no cluster formed through the proxies: " + failure.get()));
@@ -188,6 +195,12 @@ public final class Doctor {
         }
     }
 
+    private Diagnosis adapter(Duration start) {
+        return Diagnosis.ok("adapter", "it takes " + start.toMillis() + " ms to start and to answer init"
+                + (start.compareTo(SLOW_ADAPTER) < 0 ? "" : "; each client starts one, and another after every"
+                        + " timeout, so a faster start would let a run send more requests during faults"));
+    }
+
     private Diagnosis leader(ManagedCluster cluster) throws InterruptedException {
         if (!program.tellsLeader()) {
             return Diagnosis.skipped("leader", "faults for the leader hit any node; " + remedies.addLeader());
@@ -209,7 +222,7 @@ public final class Doctor {
     }
 
     private boolean report(Diagnosis diagnosis) {
-        findings.accept(diagnosis);
+        findings.accept(withOutput.apply(diagnosis));
         boolean works = diagnosis.status() != Diagnosis.Status.FAILED;
         healthy &= works;
         return works;

@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -33,6 +35,7 @@ final class Adapters implements Closeable {
     private final Set<Adapter> all = ConcurrentHashMap.newKeySet();
     private volatile Map<String, String> settings = Map.of();
     private volatile boolean closed;
+    private volatile Optional<Duration> lastStart = Optional.empty();
 
     /** @param directory for their logs, one for each node */
     Adapters(Programs programs, Path directory) throws IOException {
@@ -65,6 +68,10 @@ final class Adapters implements Closeable {
         }
     }
 
+    Optional<Duration> lastStart() {
+        return lastStart;
+    }
+
     void useSettings(Map<String, String> values) {
         settings = values;
     }
@@ -73,7 +80,9 @@ final class Adapters implements Closeable {
         List<String> command = programs.traits().contains(ClusterTrait.EMBEDDED) ? EmbeddedRelay.client(entrance)
                 : programs.loggedCommand(programs.ofRole(node.name(), "adapter").orElse(programs.adapter()),
                         NodeValues.ofAdapter(node, entrance, settings));
+        long startNanos = System.nanoTime();
         Adapter adapter = Adapter.start(command, log(node.name()), node.name(), "c" + clients.incrementAndGet(), NodeValues.tier(node, node.name()));
+        lastStart = Optional.of(Duration.ofNanos(System.nanoTime() - startNanos));
         all.add(adapter);
         if (closed) {
             end(adapter);

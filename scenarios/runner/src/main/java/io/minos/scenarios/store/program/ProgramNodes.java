@@ -16,6 +16,7 @@ import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
+import io.minos.scenarios.store.internal.AdapterStarts;
 import io.minos.scenarios.store.internal.LeaderRedirect;
 import io.minos.scenarios.store.internal.RunKeys;
 import java.io.IOException;
@@ -36,7 +37,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The nodes that a scenario's commands have started, as adapters and other commands tell of them. */
-final class ProgramNodes implements StoreNodes, RunKeys.Clients {
+final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts {
     private static final Duration TRY_WITHIN = Duration.ofSeconds(3);
     private static final Duration PUT_WITHIN = Duration.ofMillis(2500);
     /** What is written at once, whether the adapter reads it or not. */
@@ -102,6 +103,11 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients {
     @Override
     public Optional<OperatorActions> operatorActions() {
         return Optional.of(new OperatorCommands(programs, commands, places));
+    }
+
+    @Override
+    public Optional<Duration> lastAdapterStart() {
+        return adapters.lastStart();
     }
 
     private NodePlace place(String node) {

@@ -21,8 +21,10 @@ import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,6 +47,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class DoctorCommand extends StoreCommand {
     private static final String NAMESPACES = "namespaces";
+    private static final String INDENT = " ".repeat(11);
 
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "Scenario file that describes the store.")
     private @Nullable String file;
@@ -127,9 +130,11 @@ public final class DoctorCommand extends StoreCommand {
 
     private void print(Diagnosis diagnosis) {
         String status = diagnosis.status().name();
+        List<String> lines = Stream.of(Passwords.masked(diagnosis.text()).split("\n")).map(PlainText::line).toList();
         terminal().printf(Locale.ROOT, "  %-8s %-15s %s%n",
                 diagnosis.status() == Diagnosis.Status.FAILED ? status : status.toLowerCase(Locale.ROOT),
-                diagnosis.subject(), PlainText.line(Passwords.masked(diagnosis.text())));
+                diagnosis.subject(), lines.get(0));
+        lines.stream().skip(1).forEach(line -> terminal().println(INDENT + line));
         terminal().flush();
     }
 }
