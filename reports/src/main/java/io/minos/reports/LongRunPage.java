@@ -4,6 +4,7 @@ import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Segment;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.NextCommands;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Markup;
@@ -102,7 +103,8 @@ final class LongRunPage {
             table(segments);
             page.close();
             page.open("p", "class", "muted").text("A VALID segment gets its report and its timeline when you check it again: ")
-                    .leaf("code", RunFacts.launcher() + " recheck " + RunFacts.quoted(LongRunReports.segment(run, valid.number()).toString()))
+                    .leaf("code", NextCommands.of(judgement.run())
+                            .line("recheck", LongRunReports.segment(run, valid.number())))
                     .close();
         });
     }

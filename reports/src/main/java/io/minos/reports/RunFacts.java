@@ -20,9 +20,8 @@ import io.minos.checker.judge.SegmentedJudgement;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.internal.CrashFiles;
+import io.minos.reports.internal.NextCommands;
 import io.minos.reports.internal.finding.Baseline;
-import io.minos.reports.plot.Markup;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -32,8 +31,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** What the history's first line says about the run, as labels and texts; and the commands to do it again. */
@@ -49,8 +46,6 @@ public record RunFacts(Map<String, Object> run, String directory) {
             RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, Judge.FAIL_FAST, SegmentedJudgement.GROWTH,
             ExcusingCheck.EXCUSED_COUNT, "targetBuild", "finalTargetBuild",
             Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS, Baseline.FACT, "skipReasons");
-
-    private static final Pattern CLASS_PATH = Pattern.compile(" --classpath ([^' \\\\]++|'[^']*+'|\\\\.)++");
     private static final String FORMAT = "historyVersion";
     private static final String SCENARIO = "scenario";
 
@@ -117,7 +112,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
 
     /** What a person types before a command: {@code ./minos} in a checkout, another word where Minos is installed. */
     public static String launcher() {
-        return System.getProperty("minos.command", "./minos");
+        return NextCommands.launcher();
     }
 
     /** The command that does the run again; empty: it was no run of Minos, and whoever recorded it did not say. */
@@ -132,44 +127,23 @@ public record RunFacts(Map<String, Object> run, String directory) {
 
     /** The command that judges the recorded history again. */
     String recheck() {
-        return again().filter(command -> run.containsKey(Recording.RECORDED_AS) && !run.containsKey("workload")).orElseGet(() -> launcher() + " recheck " + quoted(directory)
-                + classPathOption(run)
-                + (isJudgedByProgram() ? " --scenario " + quoted(directory + "/scenario.yaml") : ""));
-    }
-
-    private static String classPathOption(Map<String, Object> run) {
-        Matcher option = CLASS_PATH.matcher(String.valueOf(run.get(COMMAND)));
-        return option.find() ? option.group() : "";
+        return again().filter(command -> run.containsKey(Recording.RECORDED_AS) && !run.containsKey("workload"))
+                .orElseGet(() -> NextCommands.recheck(directory, run));
     }
 
     /** Returns the command that starts the store on the files that a crash has left, if the run has kept any. */
     public static Optional<String> recover(Path directory, Map<String, Object> run) {
         return Optional.of(directory).filter(CrashFiles::areIn)
-                .map(any -> launcher() + " recover " + quoted(directory.toString()) + classPathOption(run));
+                .map(any -> NextCommands.of(run).line("recover", directory));
     }
 
     Optional<String> recover() {
         return recover(Path.of(directory), run);
     }
 
-    private boolean isJudgedByProgram() {
-        return run.get(PlannedWorkloads.WORKLOADS) instanceof Map<?, ?> workloads && workloads.values().stream()
-                .anyMatch(stated -> stated instanceof Map<?, ?> fields && Map.of().equals(fields.get(PlannedWorkloads.JUDGED_BY)));
-    }
-
     /** As a shell takes it for one word, on one line, and with no character that a report would have to replace. */
     public static String quoted(String argument) {
-        if (argument.matches("[A-Za-z0-9_@%+=:,./-]+")) {
-            return argument;
-        }
-        if (Markup.visible(argument).equals(argument) && argument.chars().noneMatch(Character::isISOControl)) {
-            return "'" + argument.replace("'", "'\\''") + "'";
-        }
-        StringBuilder escaped = new StringBuilder("$'");
-        for (byte b : argument.getBytes(StandardCharsets.UTF_8)) {
-            escaped.append(b >= ' ' && b < 0x7f && b != '\\' && b != '\'' ? String.valueOf((char) b) : "\\%03o".formatted(b & 0xff));
-        }
-        return escaped.append('\'').toString();
+        return NextCommands.quoted(argument);
     }
 
     /** {@code peerUrls} is "Peer urls", {@code jdk} is "JDK". */

@@ -2,11 +2,16 @@ package io.minos.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.reports.internal.NextCommands;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 class RunFactsTest {
     @Test
@@ -50,5 +55,17 @@ class RunFactsTest {
         RunFacts facts = new RunFacts(Map.of("target", "mine"), "runs/mine");
         assertThat(facts.again()).isEmpty();
         assertThat(facts.subject()).isEqualTo("mine");
+    }
+
+    @Test
+    void a_run_without_a_result_is_rechecked_with_its_class_path(@TempDir Path run) throws IOException {
+        for (String option : List.of("--classpath a.jar", "--classpath 'my lib/*'", "'--classpath=my lib/*'")) {
+            Files.writeString(run.resolve(Reports.HISTORY), """
+                    {"index":0,"time":0,"process":"runner","type":"info","f":"run",\
+                    "value":{"historyVersion":1,"command":"minos run %s --seed 1"}}
+                    """.formatted(option));
+            assertThat(NextCommands.recheck(run, Reports.history(run)))
+                    .isEqualTo("./minos recheck " + run + " " + option);
+        }
     }
 }

@@ -10,7 +10,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.FileProblem;
 import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
-import io.minos.reports.RunFacts;
+import io.minos.reports.internal.NextCommands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +91,8 @@ public record RecordedRuns(List<RecordedRun> runs, List<Unusable> unusable, int 
             }
             for (Path run : found) {
                 if (!Files.exists(run.resolve(Reports.RESULT))) {
-                    unusable.add(unusable(run, "It has no " + Reports.RESULT + ": the run was not checked. Check it with " + RunFacts.launcher() + " recheck."));
+                    unusable.add(unusable(run, "It has no " + Reports.RESULT + ": the run was not checked."
+                            + " Check it with " + NextCommands.recheck(run, Reports.history(run))));
                     continue;
                 }
                 try {

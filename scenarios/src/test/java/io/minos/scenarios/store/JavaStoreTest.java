@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.NextCommands;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.manual.Manual;
 import io.minos.scenarios.process.Question;
@@ -15,7 +17,9 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -75,6 +79,50 @@ class JavaStoreTest {
         assertThat(exit).as(out.toString()).isEqualTo(Verdict.VALID.exitCode());
         JsonNode header = HistoryReader.run(directory.resolve("run/history.jsonl")).orElseThrow();
         assertThat(header.at("/profile/logs/noise/0").asText()).as("the profile's copy").isEqualTo("reconnecting");
+    }
+
+    @Test
+    @Timeout(300)
+    void the_commands_that_minos_prints_work(@TempDir Path work) throws IOException {
+        assumeTrue(Question.answer(List.of("python3"), "--version").startsWith("Python 3"), "no python3 here");
+        Path classes = Files.createSymbolicLink(work.resolve("my classes"), directory);
+        // A regression scenario takes only a store below the working directory.
+        Path store = Files.writeString(Path.of("target/forgetful-store.py"),
+                Files.readString(Path.of(STORE)).replace("data[key] = value", "data.setdefault(key, value)"));
+        Path scenario = Files.writeString(work.resolve("small.yaml"),
+                "{name: small, cluster: {nodes: 1}, workloads: [{kind: register}], duration: 1s, rate: 50}");
+        Path run = work.resolve("run");
+        assertThat(execute("run", scenario.toString(), "--classpath", classes.toString(), "--target",
+                "com.example.MyStore:" + store, "--out", run.toString())).as("%s", out).isEqualTo(1);
+
+        String report = Files.readString(run.resolve("report.html")).replace("&#39;", "'");
+        type(printed(report, "run") + " --out " + work.resolve("again"), 1);
+        type(printed(report, "recheck"), 1);
+        // A failed JUnit test prints this command.
+        String shrink = NextCommands.of(JudgementFile.read(run.resolve("result.json")).run()).line("shrink", run);
+        String shrunk = "";
+        // A busy machine needs longer to repeat the run.
+        for (int seconds = 8; seconds <= 72 && !shrunk.contains(" regression "); seconds *= 3) {
+            shrunk = type(shrink + " --time-limit " + seconds + "s --out " + work.resolve("in" + seconds), 1, 2);
+        }
+        type(printed(shrunk, "regression").replace("ci/regressions", work.resolve("ci").toString()), 0);
+        if (shrunk.contains("To continue")) {
+            type(printed(shrunk, "shrink").replaceFirst("\\d+s$", "1s --out ") + work.resolve("further"), 1, 2);
+        }
+    }
+
+    private static String printed(String text, String verb) {
+        return Pattern.compile("\\./minos " + verb + " [^<\\n]*").matcher(text).results().findFirst()
+                .orElseThrow(() -> new AssertionError("There is no command " + verb + " in: " + text)).group();
+    }
+
+    /** Runs the command with the words that a shell makes of it, and returns its output. */
+    private String type(String command, Integer... exitCodes) {
+        String words = Question.run(List.of("bash", "-c", "printf '%s\\n' " + command), Duration.ofMinutes(1)).text();
+        out.getBuffer().setLength(0);
+        assertThat(execute(words.lines().skip(1).toArray(String[]::new))).as("%s%n%s", command, out)
+                .isIn(List.of(exitCodes));
+        return out.toString();
     }
 
     @Test

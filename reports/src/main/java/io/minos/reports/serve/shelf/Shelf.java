@@ -5,7 +5,7 @@ import io.minos.checker.judge.JudgementFile;
 import io.minos.reports.FileProblem;
 import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
-import io.minos.reports.RunFacts;
+import io.minos.reports.internal.NextCommands;
 import io.minos.reports.runs.RecordedRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -155,8 +155,8 @@ public final class Shelf {
                 return new NoRun(name(run), String.valueOf(unreadable.getMessage()), false);
             }
         }
-        return new NoRun(name(run), "It was not checked: the run was interrupted, or Minos failed. Check what was recorded with " + RunFacts.launcher() + " recheck "
-                + RunFacts.quoted(run.toString()), true);
+        return new NoRun(name(run), "It was not checked: the run was interrupted, or Minos failed."
+                + " Check what was recorded with " + NextCommands.recheck(run, Reports.history(run)), true);
     }
 
     /** From the directory that is served. */

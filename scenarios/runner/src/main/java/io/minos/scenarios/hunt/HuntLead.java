@@ -5,6 +5,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.reports.Summary;
+import io.minos.reports.internal.NextCommands;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.plot.Units;
 import io.minos.scenarios.installation.Launcher;
@@ -79,24 +80,20 @@ record HuntLead(HuntState hunt, Path directory, boolean running, String command,
         }
         List<String> tried = hunt.directories(finding).stream().map(name -> HuntDirectory.FINDINGS + "/" + name)
                 .toList();
-        String jars = classPathOption();
+        NextCommands next = NextCommands.withClassPath(classPath);
         return tried.stream().filter(this::recurred).findFirst()
                 .map(shrunk -> new Point(label, sentence, report, "It is shrunk. Save it as a regression test",
-                        Launcher.command("regression ") + path(shrunk) + " ci/regressions" + jars))
+                        next.line("regression", directory.resolve(shrunk), "ci/regressions")))
                 .orElseGet(() -> new Point(label, sentence, report,
                         tried.isEmpty() ? "Shrink it" : "The hunt could not repeat it. Shrink it for longer",
-                        Launcher.command("shrink ") + path(finding.firstRun().path()) + " --finding " + id + jars));
+                        next.line("shrink", directory.resolve(finding.firstRun().path()), "--finding", finding.id())));
     }
 
     private Point pointToConfirm(CampaignRun run) {
         String place = CampaignDirectory.RUNS + "/" + run.name() + "/";
         return new Point("To confirm: seed " + run.seed(), String.join("; ", run.toConfirm()) + ".", place + Reports.HTML,
                 "Read the logs, and run it again", Launcher.command("run ") + path(place + HuntDirectory.SCENARIO)
-                        + " --seed " + run.seed() + classPathOption());
-    }
-
-    private String classPathOption() {
-        return classPath.isEmpty() ? "" : " --classpath " + RunFacts.quoted(classPath);
+                        + " --seed " + run.seed() + NextCommands.withClassPath(classPath).classPathOption());
     }
 
     /** A finding that never recurred makes no regression test. */

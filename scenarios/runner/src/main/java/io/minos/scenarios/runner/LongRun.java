@@ -7,7 +7,7 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.LongRunReports;
-import io.minos.reports.RunFacts;
+import io.minos.reports.internal.NextCommands;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.logs.RunLogs;
@@ -91,8 +91,8 @@ public final class LongRun {
                 throw failure;
             }
             if (!checkFailedSegment(failure)) {
-                console.accept("The last segment has not been checked. To check it, run " + RunFacts.launcher()
-                        + " recheck " + RunFacts.quoted(options.directory().toString()));
+                console.accept("The last segment has not been checked. To check it, run "
+                        + NextCommands.of(Map.of("command", options.command())).line("recheck", options.directory()));
             }
             if (!violated) {
                 reportAfter(failure);

@@ -14,7 +14,7 @@ import io.minos.checker.verdict.Segment;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
-import io.minos.reports.RunFacts;
+import io.minos.reports.internal.NextCommands;
 import io.minos.scenarios.logs.RunLogs;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -144,7 +144,7 @@ public final class SegmentJudge {
 
     private void warn(Path directory, Exception unwritable) {
         console.accept("The reports in " + directory + " could not be written (" + unwritable.getMessage() + "). To write them later, run "
-                + RunFacts.launcher() + " recheck " + RunFacts.quoted(run.toString()));
+                + NextCommands.recheck(run, Reports.history(LongRunReports.segment(run, 1))));
     }
 
     /** Returns the gravest verdict of the segments that have been checked. */

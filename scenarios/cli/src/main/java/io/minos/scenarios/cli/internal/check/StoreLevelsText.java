@@ -10,7 +10,7 @@ import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Headline;
-import io.minos.scenarios.console.internal.RunLine;
+import io.minos.reports.internal.NextCommands;
 import io.minos.scenarios.logs.internal.PlainText;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -96,7 +96,8 @@ record StoreLevelsText(long seed, Map<String, String> settings, List<LevelRun> r
         }
         lines.add("A dash means that the run did not show the anomaly, which is no proof that the level prevents it.");
         lines.add("For an example of each anomaly that a run showed, and for all models:");
-        lines.add("  " + PlainText.line(new RunLine("levels", runs.get(0).directory().toString()).toString()));
+        lines.add("  " + PlainText.line(NextCommands.of(runs.get(0).judgement().run())
+                .line("levels", runs.get(0).directory())));
         return lines;
     }
 

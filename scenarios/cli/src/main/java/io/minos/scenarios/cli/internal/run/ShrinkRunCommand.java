@@ -6,6 +6,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
 import io.minos.reports.RunFacts;
+import io.minos.reports.internal.NextCommands;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.runs.Provenance;
@@ -223,10 +224,10 @@ public final class ShrinkRunCommand extends StoreCommand {
     private void conclude(ShrinkResult result, Subject subject, PrintWriter terminal) {
         terminal.println();
         terminal.println(result.sentence());
+        NextCommands next = NextCommands.withClassPath(classpath);
         if (result.repeated() && !result.finished() && result.failure().isEmpty()) {
             terminal.println("To continue from here:");
-            terminal.println("  minos shrink " + RunFacts.quoted(result.failingRun().toString()) + " "
-                    + subject.options()
+            terminal.println("  " + next.line("shrink", result.failingRun()) + " " + subject.options()
                     + " --time-limit " + RunFacts.quoted(timeLimit));
         }
         result.knownBug().ifPresent(bug -> terminal.println(bug.sentence()));
@@ -234,8 +235,8 @@ public final class ShrinkRunCommand extends StoreCommand {
         terminal.println("report    " + result.report());
         terminal.println("draft     " + result.issue());
         if (result.repeated()) {
-            terminal.println("To keep it as a regression scenario: minos regression "
-                    + RunFacts.quoted(result.directory().toString()) + " ci/regressions");
+            terminal.println("To keep it as a regression scenario: "
+                    + next.line("regression", result.directory(), "ci/regressions"));
         }
     }
 }
