@@ -62,6 +62,8 @@ class MinosTestTest {
         assertThat(failure(Failing.class)).isInstanceOf(AssertionError.class)
                 .hasMessageStartingWith("INVALID: ").hasMessageContaining("\nseed    ")
                 .hasMessageContaining("minos --mutant " + BUG + " sim --seconds-simulated 10")
+                .hasMessageContaining("\nnext    Shrink it")
+                .hasMessageContaining("minos --mutant " + BUG + " sim shrink --seconds-simulated 10")
                 .hasMessageContaining(" --seed ").hasMessageContaining("report.html");
     }
 

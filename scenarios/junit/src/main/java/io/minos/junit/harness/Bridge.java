@@ -8,6 +8,7 @@ import io.minos.junit.port.Harness;
 import io.minos.junit.port.Judged;
 import io.minos.junit.port.RunPlan;
 import io.minos.reports.FileProblem;
+import io.minos.reports.internal.NextCommands;
 import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
@@ -25,6 +26,7 @@ public final class Bridge implements Harness {
     public Bridge(Path home, Path reports) {
         HarnessLog.in(reports);
         installation = new Installation(home);
+        NextCommands.useLauncher(home.resolve("minos"));
     }
 
     /** @param tests has the stores, workloads and models of the tests, which Minos loads anew beside its own classes */

@@ -181,7 +181,7 @@ final class OwnCluster implements DrivenCluster {
         }
         Judgement judgement = run.end(nemesis::healAll, TIMEOUT, keys.prefixes(), RunRequest.TIME_PER_CHECK);
         judgement = BaselineReports.apply(baseline, judgement, directory, new PrintWriter(Writer.nullWriter()));
-        return VerdictText.of(judgement, directory, "again   " + again);
+        return VerdictText.of(judgement, directory, "again   " + again, Optional.empty());
     }
 
     @Override

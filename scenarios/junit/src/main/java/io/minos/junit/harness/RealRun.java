@@ -3,6 +3,8 @@ package io.minos.junit.harness;
 import io.minos.checker.verdict.Judgement;
 import io.minos.junit.port.Judged;
 import io.minos.junit.port.RunPlan;
+import io.minos.reports.LongRunReports;
+import io.minos.reports.internal.NextCommands;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.launch.internal.RunRequest;
@@ -10,6 +12,7 @@ import io.minos.scenarios.scenario.Overrides;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** A scenario against real processes, as {@code minos run} does it. */
 final class RealRun {
@@ -32,6 +35,9 @@ final class RealRun {
         Judgement judgement = request.perform(source, seed, directory, new PrintWriter(Writer.nullWriter()));
         new Provenance(judgement.run()).skipReasons()
                 .forEach((kind, reason) -> HarnessLog.warn(source + " ran without " + kind + ", which " + reason));
-        return VerdictText.of(judgement, directory, "again   " + request.command(source, seed));
+        Optional<String> shrink = LongRunReports.isLongRun(directory) || new Provenance(judgement.run()).isAttached()
+                ? Optional.empty()
+                : Optional.of(NextCommands.of(judgement.run()).line("shrink", directory.toAbsolutePath()));
+        return VerdictText.of(judgement, directory, "again   " + request.command(source, seed), shrink);
     }
 }

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Many seeds in memory, as {@code minos sim --seeds} plays them, until one fails. */
 final class Simulation {
@@ -90,12 +91,17 @@ final class Simulation {
 
     /** Plays the seed once more, for its history and its reports. */
     private Judged failure(Played played, Path directory) throws Exception {
-        String again = installation.planting(wishes.mutant()).line("sim", wishes.scenario().orElse(null))
+        String again = command(null, played.seed());
+        var origin = new SimulationDirectory.Origin(again, Version.MINOS, RunRequest.TIME_PER_CHECK);
+        return VerdictText.of(SimulationDirectory.write(directory, played, SimulatedRun::play, origin), directory,
+                "again   " + again, Optional.of(command("shrink", played.seed())));
+    }
+
+    private String command(@Nullable String subcommand, long seed) {
+        return installation.planting(wishes.mutant()).line("sim", subcommand).argument(wishes.scenario().orElse(null))
                 .with("--seconds-simulated", wishes.overrides().duration().map(Simulation::seconds).orElse(null))
                 .with("--nodes", wishes.plan().of("nodes").orElse(null))
-                .with("--rate", wishes.plan().of("rate").orElse(null)).with("--seed", played.seed()).toString();
-        var origin = new SimulationDirectory.Origin(again, Version.MINOS, RunRequest.TIME_PER_CHECK);
-        return VerdictText.of(SimulationDirectory.write(directory, played, SimulatedRun::play, origin), directory, "again   " + again);
+                .with("--rate", wishes.plan().of("rate").orElse(null)).with("--seed", seed).toString();
     }
 
     private static double seconds(Duration duration) {

@@ -19,12 +19,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a failed test says: the verdict, the promise, the counterexample, and how to see it again. */
+/** What a failed test says: the verdict, the promise, the counterexample, how to see it again, and what to do. */
 final class VerdictText {
     private VerdictText() {}
 
-    /** @param again a line that says how to do it again */
-    static Judged of(Judgement judgement, Path directory, String again) {
+    /**
+     * @param again a line that says how to do it again
+     * @param shrink the command that shrinks the run; empty if none can
+     */
+    static Judged of(Judgement judgement, Path directory, String again, Optional<String> shrink) {
         Triage triage = Triage.of(judgement);
         String headline = line(triage.all().isEmpty() ? Headline.of(judgement).line()
                 : judgement.verdict() + ": " + triage.sentence());
@@ -46,6 +49,12 @@ final class VerdictText {
         lines.add("seed    " + seed);
         lines.add(again);
         lines.add("report  " + directory.resolve(Reports.HTML).toAbsolutePath());
+        if (rest == Verdict.INVALID) {
+            lines.add("next    " + shrink.map(command -> "Shrink it to a small scenario: " + command)
+                    .orElse("Open the report, which shows the violation beside the faults and the nodes' logs."));
+        } else if (rest == Verdict.UNKNOWN) {
+            lines.add("next    Read in the report why a check is UNKNOWN, remove the cause, and run the test again.");
+        }
         return new Judged(Judged.Outcome.valueOf(judgement.verdict().name()), String.join("\n", lines), seed,
                 Optional.of(directory), Judged.Outcome.valueOf(rest.name()));
     }
