@@ -23,7 +23,7 @@ class PurityTest {
     private static final String[] ENGINES = {"..checker.model..", "..checker.linear..", "..checker.txn.."};
     private static final String[] CHECKS = Stream.concat(Stream.of("..check.."), Stream.of("facts", "events", "excuse",
             "weak", "durability", "revision", "response", "watch", "lease", "liveness", "logs", "evidence", "etcd.api", "etcd.auth",
-            "etcd.admin", "etcd.election", "workload", "origin")
+            "etcd.admin", "etcd.election", "workload", "origin", "relaxation")
             .map(room -> "..internal." + room + "..")).toArray(String[]::new);
     private static final String[] PURE = Stream.of(ENGINES, CHECKS, new String[] {"..availability..", "..known..", "..registry.."})
             .flatMap(Stream::of).toArray(String[]::new);

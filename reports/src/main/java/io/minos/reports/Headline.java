@@ -67,10 +67,17 @@ public record Headline(Verdict verdict, String sentence) {
         List<CheckResult> broken = judgement.checks().stream().filter(c -> c.verdict() == Verdict.INVALID).toList();
         return switch (broken.size()) {
             case 0 -> "The store violated a guarantee: " + ended(judgement.reason());
-            case 1 -> "The store violated a guarantee, " + broken.get(0).check() + ": " + ended(broken.get(0).reason());
+            case 1 -> "The store violated a guarantee, " + broken.get(0).check() + ": " + ended(reason(judgement, broken.get(0)));
             default -> "The store violated " + broken.size() + " of " + judgement.checks().size() + " guarantees: " + broken.stream().map(CheckResult::check).collect(Collectors.joining(", ")) + "."
                     + broken.stream().filter(Headline::isLastingDamage).findFirst().or(() -> lostOrStale(broken)).map(check -> " " + ended(check.reason())).orElse("");
         };
+    }
+
+    /** A check's reason tells of its first anomaly, and the headline may be of another. */
+    private static String reason(Judgement judgement, CheckResult check) {
+        return Exhibit.first(judgement).filter(first -> first.check().equals(check))
+                .map(first -> check.reason().replace(check.anomalies().get(0).summary(), first.anomaly().summary()))
+                .orElse(check.reason());
     }
 
     /** A cluster that stays down or divided is what an operator needs to hear, whatever else was violated. */

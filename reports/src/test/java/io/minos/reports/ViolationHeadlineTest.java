@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.relaxation.Relaxation;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.txn.Phenomenon;
 import io.minos.checker.verdict.Anomaly;
@@ -74,6 +75,7 @@ class ViolationHeadlineTest {
     @Test
     void every_headline_is_of_a_kind_that_a_check_has() throws IOException {
         assertThat(keys().stream().filter(key -> !key.startsWith("simulator/"))
+                .filter(key -> !(key.startsWith("needs:") && Relaxation.isName(key.substring("needs:".length()))))
                 .map(key -> key.substring(key.indexOf('/') + 1)).filter(kind -> !kind.equals("*"))).isSubsetOf(KINDS);
     }
 

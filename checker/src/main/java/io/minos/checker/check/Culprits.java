@@ -5,7 +5,6 @@ import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.events.StaleLookalikes;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Impasse;
@@ -38,8 +37,6 @@ final class Culprits {
         if (impossible == null || anomaly.shape() != null || !anomaly.kind().equals("nonlinearizable")) return anomaly;
         return history.operation(impossible.operation()).filter(Operation::ok).map(culprit -> symptom(culprit, anomaly, history))
                 .map(symptom -> anomaly.with(new Impossible(impossible.operation(), impossible.line(), impossible.possible(), symptom)))
-                .map(named -> StaleLookalikes.include(history.operation(impossible.operation()).orElseThrow(),
-                        named.operations(), history) ? named.ofVariant(StaleLookalikes.VARIANT) : named)
                 .orElse(anomaly);
     }
 

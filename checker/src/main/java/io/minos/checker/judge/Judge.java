@@ -20,6 +20,7 @@ import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.plan.PlanAccounting;
 import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.internal.relaxation.RelaxationSearch;
 import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.checker.internal.state.PlayedRound;
 import io.minos.checker.internal.state.StateReach;
@@ -134,6 +135,26 @@ public final class Judge {
 
     /** Judges a recorded run by the checks that the registry chooses for it. */
     public Judgement judgeRun(History history, CheckContext context) {
+        Judgement run = judgeUnnamed(history, context);
+        if (run.verdict() != Verdict.INVALID) return run;
+        List<CheckResult> named;
+        try {
+            named = RelaxationSearch.name(run.checks(), history, budget(history),
+                    result -> Preludes.addedTo(List.of(Calls.of(result, history)), history, context.logs()).get(0));
+        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+            // The violations stand, and no baseline passes them.
+            named = Stream.concat(run.checks().stream(), Stream.of(crashed("relaxations", e))).toList();
+        }
+        return new Judgement(run.formatVersion(), run.verdict(), run.reason(), run.run(), named, run.faults(),
+                run.availability(), run.counts(), run.performance(), run.experiment(), run.skipped(), run.coverage());
+    }
+
+    private Budget budget(History history) {
+        long parts = growing ? 1 + history.operations().size() / OPERATIONS_PER_BUDGET : 1;
+        return new Budget(System::nanoTime, (long) Math.min(Long.MAX_VALUE / 2.0, (double) timePerCheck.toNanos() * parts), wordsMax);
+    }
+
+    private Judgement judgeUnnamed(History history, CheckContext context) {
         CheckSelection builtIn = CheckSelection.forRun(history, context);
         return judge(history, CustomChecks.addTo(builtIn, history, workloads, timePerCheck), context.logs());
     }
@@ -143,7 +164,7 @@ public final class Judge {
      * nodes' logs, and returns the first check that is INVALID.
      */
     public Optional<CheckResult> firstViolation(History soFar) {
-        return judgeRun(soFar, CheckContext.NONE).checks().stream().filter(check -> check.verdict() == Verdict.INVALID).findFirst();
+        return judgeUnnamed(soFar, CheckContext.NONE).checks().stream().filter(check -> check.verdict() == Verdict.INVALID).findFirst();
     }
 
     /** Judges a history by the chosen checks, and reports the others as skipped. */
@@ -253,15 +274,16 @@ public final class Judge {
     private CheckResult run(Check check, History history) {
         long start = System.nanoTime();
         try {
-            long parts = growing ? 1 + history.operations().size() / OPERATIONS_PER_BUDGET : 1;
-            Budget budget = new Budget(System::nanoTime, (long) Math.min(Long.MAX_VALUE / 2.0, (double) timePerCheck.toNanos() * parts), wordsMax);
-            return Calls.of(UnwrittenReads.namedIn(check.check(history, budget), history), history)
+            return Calls.of(UnwrittenReads.namedIn(check.check(history, budget(history)), history), history)
                     .in((System.nanoTime() - start) / 1_000_000);
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-            String reason = "the check itself failed: " + e.getClass().getSimpleName() + (e.getMessage() == null ? "" : ": " + e.getMessage()) + at(e);
-            return new CheckResult(check.name(), "", Verdict.UNKNOWN, reason, List.of(), 0, Map.of(CheckResult.CRASHED, true),
-                    (System.nanoTime() - start) / 1_000_000);
+            return crashed(check.name(), e).in((System.nanoTime() - start) / 1_000_000);
         }
+    }
+
+    private static CheckResult crashed(String check, Throwable e) {
+        String reason = "the check itself failed: " + e.getClass().getSimpleName() + (e.getMessage() == null ? "" : ": " + e.getMessage()) + at(e);
+        return new CheckResult(check, "", Verdict.UNKNOWN, reason, List.of(), 0, Map.of(CheckResult.CRASHED, true), 0);
     }
 
     private static KnownBugs known(History history) {

@@ -11,6 +11,7 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Crash;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Impossible;
+import io.minos.checker.verdict.Prelude;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
 import java.util.ArrayList;
@@ -103,9 +104,14 @@ final class SegmentedCheck {
         }
     }
 
+    private static Optional<List<?>> relaxations(Anomaly anomaly) {
+        return Optional.ofNullable(anomaly.prelude()).map(Prelude::origin)
+                .map(origin -> List.of(origin.relaxations(), origin.explanations().stream().limit(1).toList()));
+    }
+
     private static boolean isSameBug(Anomaly one, Anomaly other) {
         return one.kind().equals(other.kind()) && Objects.equals(one.shape(), other.shape())
-                && Objects.equals(one.looksLike(), other.looksLike())
+                && Objects.equals(one.looksLike(), other.looksLike()) && relaxations(one).equals(relaxations(other))
                 && Optional.ofNullable(one.crash()).map(Crash::frame).equals(Optional.ofNullable(other.crash()).map(Crash::frame))
                 && Optional.ofNullable(one.impossible()).map(Impossible::symptom)
                         .equals(Optional.ofNullable(other.impossible()).map(Impossible::symptom))

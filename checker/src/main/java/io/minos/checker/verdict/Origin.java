@@ -13,15 +13,24 @@ import java.util.Objects;
  * @param nodes those that have crashed or answered
  * @param suspects the faults that can have caused it, in order of time
  * @param passing whether the write that a response misses showed again later, so that it is not lost
+ * @param relaxations those that its key needs, or {@code none} if none suffice; empty if there was no search
+ * @param explanations the sets of relaxations, with their faults, that make all keys legal; the first gives the names
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record Origin(long rightNanos, long wrongNanos, String operation, List<String> keys, List<String> nodes,
-        List<Suspect> suspects, boolean passing) {
+        List<Suspect> suspects, boolean passing, List<String> relaxations, List<List<String>> explanations) {
+    public Origin(long rightNanos, long wrongNanos, String operation, List<String> keys, List<String> nodes,
+            List<Suspect> suspects, boolean passing) {
+        this(rightNanos, wrongNanos, operation, keys, nodes, suspects, passing, List.of(), List.of());
+    }
+
     public Origin {
         operation = Objects.requireNonNullElse(operation, "");
         keys = Parts.list(keys);
         nodes = Parts.list(nodes);
         suspects = Parts.list(suspects);
+        relaxations = Parts.list(relaxations);
+        explanations = Parts.list(explanations);
     }
 
     /**

@@ -75,7 +75,8 @@ final class FindingMatcher {
 
     /** One cause in different workloads is the same symptom only with a fact in common. */
     private static Stream<String> identity(RunFinding.Sign sign) {
-        return sign.facts().isEmpty() ? Stream.of(sign.cause()) : Stream.concat(sign.olderNames().stream().limit(1),
+        return sign.facts().isEmpty() || !sign.explanations().isEmpty() ? Stream.of(sign.cause())
+                : Stream.concat(sign.olderNames().stream().limit(1),
                 sign.facts().stream().filter(fact -> fact.startsWith(sign.cause())));
     }
 

@@ -3,6 +3,7 @@ package io.minos.reports.internal;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.AnomalyKind;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Prelude;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,8 +25,13 @@ public record ViolationHeadline(String name, String clause, String expected) {
     /** Returns the headline of an anomaly. If nobody has words for the anomaly's kind, the headline names the kind. */
     public static ViolationHeadline of(CheckResult check, Anomaly anomaly) {
         AnomalyKind own = anomaly.wording();
-        if (own != null) return new ViolationHeadline(own.name(), own.clause(), own.expected());
-        List<List<String>> rows = Stream.of(anomaly.shape(), anomaly.kind(), "*").filter(Objects::nonNull)
+        // The relaxation says what an anomaly is that its check only knows to be impossible.
+        String needed = Optional.ofNullable(anomaly.prelude()).map(Prelude::origin)
+                .map(origin -> "needs:" + String.join(" ", origin.relaxations())).orElse("");
+        if (own != null && !ROWS.containsKey(needed)) {
+            return new ViolationHeadline(own.name(), own.clause(), own.expected());
+        }
+        List<List<String>> rows = Stream.of(needed, anomaly.shape(), anomaly.kind(), "*").filter(Objects::nonNull)
                 .flatMap(key -> Stream.of(check.check() + "/" + key, key)).map(ROWS::get).filter(Objects::nonNull).toList();
         return new ViolationHeadline(column(rows, 1).orElse("Violation"),
                 column(rows, 2).orElse("the check " + check.check() + " finds an anomaly of the kind " + anomaly.kind()),

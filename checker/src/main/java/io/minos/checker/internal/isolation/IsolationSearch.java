@@ -73,6 +73,22 @@ public final class IsolationSearch {
         }
     }
 
+    /** Decides as {@link #decide} does, without the cost of a counterexample. Returns nothing if it gives up. */
+    public static Optional<Boolean> isStrictlySerializable(TxnTable table, LossWindows windows, Budget budget) {
+        IsolationRules rules = IsolationRules.of(ConsistencyModel.STRICT_SERIALIZABLE);
+        try {
+            var meter = new StepMeter(budget);
+            var search = new IsolationSearch(table, rules, windows, meter);
+            if (search.order == null) return Optional.of(false);
+            proof(table, rules, windows, new OrderReplay(search.events, search.order, meter).certificate(), meter);
+            return Optional.of(true);
+        } catch (ImpossibleRead e) {
+            return Optional.of(false);
+        } catch (Undecidable | StepMeter.Exhausted e) {
+            return Optional.empty();
+        }
+    }
+
     boolean isRefuted() {
         return order == null;
     }

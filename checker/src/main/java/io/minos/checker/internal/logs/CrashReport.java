@@ -108,7 +108,7 @@ final class CrashReport {
     }
 
     Crash crash() {
-        return new Crash(NodeLogs.shortened(message).strip(), frames.frame());
+        return new Crash(message.strip(), frames.frame());
     }
 
     List<String> lines() {

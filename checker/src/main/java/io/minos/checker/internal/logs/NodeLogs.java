@@ -141,7 +141,7 @@ public final class NodeLogs implements Check {
                 + String.join("; ", excused.stream().limit(EXCUSED_SHOWN_MAX).toList()) + more);
     }
 
-    static String shortened(String line) {
+    public static String shortened(String line) {
         return line.length() > LINE_SHOWN_MAX ? line.substring(0, LINE_SHOWN_MAX) + "…" : line;
     }
 

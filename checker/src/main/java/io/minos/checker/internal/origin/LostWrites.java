@@ -62,7 +62,7 @@ public final class LostWrites {
         long lost = writes.size() - taken;
         if (lost <= 0) return null;
         boolean complete = ADDITIONS.contains(name) && taken == 0;
-        Optional<RecordedFault> fault = likelyFault(Suspects.effective(history), lost);
+        Optional<RecordedFault> fault = likelyFault(Suspects.injected(history), lost);
         Optional<Map.Entry<String, Long>> node = fault.stream().flatMap(likely -> during(likely, 0))
                 .collect(Collectors.groupingBy(write -> Objects.requireNonNullElse(write.answeredBy(), ""),
                         TreeMap::new, Collectors.counting())).entrySet().stream()

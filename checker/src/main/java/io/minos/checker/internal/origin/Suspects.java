@@ -7,8 +7,10 @@ import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.verdict.Origin;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
 /** Finds the faults that can have caused a damage within a span of time. */
 public final class Suspects {
     /** After a heal, nodes elect a leader and catch up, which is still the fault's doing. */
-    static final long AFTERMATH_NANOS = 1_000_000_000L;
+    public static final long AFTERMATH_NANOS = 1_000_000_000L;
     /** A client may feel a fault before the nemesis notes that it has struck. */
     private static final long NOTICE_NANOS = 200_000_000L;
     private static final int DROPPED_MAX = 3;
@@ -25,31 +27,31 @@ public final class Suspects {
 
     private Suspects() {}
 
-    /** The nemesis decides at the heal whether a fault had an effect, and a required fault may lack only evidence. */
-    static List<RecordedFault> effective(History history) {
+    /** A fault without evidence may have had an effect all the same. */
+    public static List<RecordedFault> injected(History history) {
         return EventIndex.of(history).faults().stream()
-                .filter(fault -> fault.wasInjected() && !fault.record().missed())
+                .filter(RecordedFault::wasInjected)
                 .sorted(Comparator.comparingLong(fault -> fault.record().effectNanos())).toList();
     }
 
     public static List<Origin.Suspect> between(long rightNanos, long wrongNanos, List<String> nodes, History history) {
-        List<RecordedFault> before = effective(history).stream().filter(fault -> fault.injectedNanos() <= wrongNanos
+        List<RecordedFault> before = injected(history).stream().filter(fault -> fault.injectedNanos() <= wrongNanos
                 && fault.record().effectNanos() - NOTICE_NANOS <= wrongNanos).toList();
         Set<RecordedFault> within = before.stream()
                 .filter(fault -> fault.healedNanos() >= rightNanos - AFTERMATH_NANOS).collect(Collectors.toSet());
         return before.stream()
-                .filter(fault -> within.contains(fault) || (fault.mayHave(OF_DISK) && showsAt(within, fault, before)))
+                .filter(fault -> within.contains(fault) || showsAt(fault, before).filter(within::contains).isPresent())
                 .map(fault -> new Origin.Suspect(fault.id(), family(fault), dropped(fault, nodes))).toList();
     }
 
     /** A node answers from its memory, so what a failing disk has done to its files shows at its next start. */
-    private static boolean showsAt(Set<RecordedFault> within, RecordedFault disk, List<RecordedFault> all) {
-        return disk.targets().stream().anyMatch(node -> all.subList(all.indexOf(disk) + 1, all.size()).stream()
-                .filter(later -> later.mayHave(FaultTrait.ENDS_PROCESS) && later.targets().contains(node)).findFirst()
-                .filter(within::contains).isPresent());
+    public static Optional<RecordedFault> showsAt(RecordedFault disk, List<RecordedFault> all) {
+        return !disk.mayHave(OF_DISK) ? Optional.empty() : all.stream().skip(all.indexOf(disk) + 1L)
+                .filter(later -> later.mayHave(FaultTrait.ENDS_PROCESS)
+                        && !Collections.disjoint(later.targets(), disk.targets())).findFirst();
     }
 
-    private static String family(RecordedFault fault) {
+    public static String family(RecordedFault fault) {
         if (fault.mayHave(FaultTrait.DAMAGES_FILES)) return "file damage";
         if (fault.mayHave(FaultTrait.LOSES_UNSYNCED_DATA)) return "power loss";
         if (fault.mayHave(OF_DISK)) return "disk fault";

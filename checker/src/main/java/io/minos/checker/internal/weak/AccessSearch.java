@@ -3,6 +3,7 @@ package io.minos.checker.internal.weak;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.facts.Keys;
 import io.minos.checker.internal.facts.LossWindows;
 import io.minos.checker.internal.facts.RegisterAccess;
 import io.minos.checker.internal.facts.RegisterAccess.Condition;
@@ -60,6 +61,19 @@ public final class AccessSearch {
                 .forEach(access -> byOperation.computeIfAbsent(index(access), absent -> new ArrayList<>()).add(access));
         byOperation.values().forEach(search::operation);
         return IsolationSearch.decide(search.table.build(), level, windows, budget);
+    }
+
+    /** Returns operations on keys as transactions that only real time orders, each under the id at its place. */
+    public static TxnTable withoutSessions(List<Operation> operations, List<Long> ids) {
+        var search = new AccessSearch(Set.of(), read -> false, true);
+        for (int i = 0; i < operations.size(); i++) {
+            Operation one = operations.get(i);
+            search.table.begin(ids.get(i), search.names.ofProcess(one.process()), one.index(), one.completed(),
+                    one.ok(), false);
+            search.table.outsideSession();
+            search.add(RegisterAccess.all(one, new Keys(List.of())));
+        }
+        return search.table.build();
     }
 
     private static long index(RegisterAccess access) {
@@ -135,6 +149,11 @@ public final class AccessSearch {
     private void transaction(List<RegisterAccess> accesses) {
         Operation operation = accesses.get(0).operation();
         begin(operation, operation.ok() ? Txns.Outcome.OK : Txns.Outcome.INFO);
+        add(accesses);
+        if (accesses.stream().allMatch(isFinal)) table.finalRead();
+    }
+
+    private void add(List<RegisterAccess> accesses) {
         for (RegisterAccess access : accesses) {
             int key = names.ofKey(access.key());
             if (access.condition() == Condition.EQUAL) {
@@ -145,9 +164,6 @@ public final class AccessSearch {
             if (access.writes()) {
                 table.write(key, value(access.written()));
             }
-        }
-        if (accesses.stream().allMatch(isFinal)) {
-            table.finalRead();
         }
     }
 

@@ -1,22 +1,16 @@
 package io.minos.reports.internal.finding;
 
 import io.minos.checker.history.F;
-import io.minos.checker.internal.events.StaleLookalikes;
+import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.verdict.Extent;
 import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Violations;
 import io.minos.reports.plot.Markup;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,15 +20,11 @@ import java.util.stream.Stream;
  */
 record AnomalyGroup(List<ListedAnomaly> members) {
     static final String LOSS = "lost-write";
+    /** Two checks see one event within this time. */
+    private static final long NEAR_NANOS = Duration.ofSeconds(2).toNanos();
 
     ListedAnomaly head() {
         return members.get(0);
-    }
-
-    /** Returns whether the other anomaly is a stale read, and further stale reads could explain each of these. */
-    boolean mayBeStaleLike(ListedAnomaly other) {
-        return other.rule().name().equals("stale-read")
-                && members.stream().allMatch(each -> StaleLookalikes.VARIANT.equals(each.anomaly().variant()));
     }
 
     AnomalyGroup and(AnomalyGroup other) {
@@ -47,29 +37,7 @@ record AnomalyGroup(List<ListedAnomaly> members) {
 
     /** Returns the origin of what was wrong first. The later anomalies may only show that the damage has stayed. */
     Optional<Origin> onset() {
-        return origins().min(Comparator.comparingLong(Origin::wrongNanos).thenComparingLong(Origin::rightNanos))
-                .map(first -> first.suspects().isEmpty() ? first : widened(first));
-    }
-
-    /** The same check may later miss an older write, which can have been lost before the span of the first anomaly. */
-    private Origin widened(Origin first) {
-        Set<String> checks = members.stream().filter(each -> each.origin().filter(first::equals).isPresent())
-                .map(each -> each.check().check()).collect(Collectors.toSet());
-        Origin.Suspect earliest = first.suspects().get(0);
-        return members.stream().filter(each -> each.cause().equals(LOSS) && checks.contains(each.check().check()))
-                .flatMap(each -> each.origin().stream())
-                .filter(loss -> loss.rightNanos() < first.rightNanos() && has(loss, earliest))
-                .min(Comparator.comparingLong(Origin::rightNanos))
-                .map(loss -> new Origin(loss.rightNanos(), first.wrongNanos(), first.operation(), first.keys(),
-                        first.nodes(), Stream.concat(loss.suspects().stream().takeWhile(one -> !has(first, one)),
-                                first.suspects().stream()).toList(), first.passing())).orElse(first);
-    }
-
-    /** Returns whether a lost write would look the same. */
-    boolean looksLikeLoss() {
-        Pattern kinds = CauseRule.named("LIKE-LOSS").shows();
-        return members.stream().allMatch(each -> each.isAmong(kinds) && !each.isNeverAdded())
-                && origins().noneMatch(Origin::passing);
+        return origins().min(Comparator.comparingLong(Origin::wrongNanos).thenComparingLong(Origin::rightNanos));
     }
 
     /** Returns the largest loss that a check has counted. */
@@ -80,38 +48,6 @@ record AnomalyGroup(List<ListedAnomaly> members) {
                 .max(Comparator.comparing(Extent::complete).thenComparingLong(Extent::lost));
     }
 
-    /** Returns the faults that can have caused the onset, the most likely first, and among equals the latest. */
-    List<Origin.Suspect> suspects() {
-        List<Origin.Suspect> suspects = new ArrayList<>(onset().map(Origin::suspects).orElse(List.of()));
-        Collections.reverse(suspects);
-        Map<String, Long> support = support();
-        suspects.sort(Comparator.comparingLong(suspect -> -support.getOrDefault(suspect.fault(), 0L)));
-        return suspects;
-    }
-
-    /** Returns how well each fault explains the group: best if the lost writes end with it, and else by the spans. */
-    Map<String, Long> support() {
-        long firstWrong = onset().map(Origin::wrongNanos).orElse(0L);
-        Map<String, Long> support = new HashMap<>();
-        origins().filter(origin -> origin.rightNanos() <= firstWrong).flatMap(origin -> origin.suspects().stream())
-                .forEach(suspect -> support.merge(suspect.fault(), 1L, Long::sum));
-        extent().map(Extent::fault).ifPresent(fault -> support.put(fault, Long.MAX_VALUE));
-        return support;
-    }
-
-    static boolean has(Origin origin, Origin.Suspect suspect) {
-        return origin.suspects().stream().anyMatch(own -> own.fault().equals(suspect.fault()));
-    }
-
-    /** Returns the families of the most likely suspects. */
-    List<String> families() {
-        List<Origin.Suspect> suspects = suspects();
-        Map<String, Long> support = support();
-        return suspects.stream()
-                .filter(one -> Objects.equals(support.get(one.fault()), support.get(suspects.get(0).fault())))
-                .map(Origin.Suspect::family).distinct().toList();
-    }
-
     /** Returns the operations that went wrong, in the order in which they did. */
     List<String> operations() {
         return origins().sorted(Comparator.comparingLong(Origin::wrongNanos)).map(Origin::operation)
@@ -119,17 +55,45 @@ record AnomalyGroup(List<ListedAnomaly> members) {
                 .filter(name -> !name.isEmpty()).distinct().toList();
     }
 
-    /** Divides losses that different families of faults have caused, provided that each of them has such a cause. */
-    List<AnomalyGroup> byFamily() {
-        List<String> first = suspects().stream().map(Origin.Suspect::family).toList();
-        Map<Boolean, List<ListedAnomaly>> parts = members.stream().collect(Collectors.partitioningBy(each -> each
-                .origin().filter(origin -> origin.suspects().stream().noneMatch(one -> first.contains(one.family())))
-                .isPresent()));
-        List<ListedAnomaly> others = parts.getOrDefault(true, List.of());
-        if (!head().cause().equals(LOSS) || others.isEmpty() || origins().anyMatch(one -> one.suspects().isEmpty())) {
-            return List.of(this);
+    /** Returns whether a symptom belongs to this finding. What a search has named is no consequence of another name. */
+    boolean explains(AnomalyGroup symptom, List<ListedAnomaly> all) {
+        ListedAnomaly other = symptom.head();
+        if (head().anomaly().crash() != null && other.anomaly().crash() != null) {
+            return members.stream().map(ListedAnomaly::anomaly).map(CrashText::identity)
+                    .anyMatch(CrashText.identity(other.anomaly())::equals);
         }
-        return Stream.concat(Stream.of(new AnomalyGroup(parts.getOrDefault(false, List.of()))),
-                new AnomalyGroup(others).byFamily().stream()).toList();
+        if (head().anomaly().looksLike() != null || onset().isEmpty() || symptom.onset().isEmpty()) {
+            return mayExplain(symptom, all);
+        }
+        if (other.cause().equals(head().cause())) return true;
+        boolean isOwnDamage = other.rule().damages() && !other.isAmong(head().rule().explains())
+                && members.stream().noneMatch(each -> each.rule().lasts());
+        long seenNanos = symptom.onset().orElseThrow().wrongNanos();
+        return other.relaxations().isEmpty() && !isOwnDamage && mayExplain(symptom, all)
+                && origins().anyMatch(own -> own.suspects().isEmpty() || own.rightNanos() - NEAR_NANOS <= seenNanos);
+    }
+
+    /** Returns whether {@code causes.txt} allows it, by which the first baselines grouped all anomalies. */
+    boolean mayExplain(AnomalyGroup symptom, List<ListedAnomaly> all) {
+        ListedAnomaly head = head();
+        // A known bug is folded away, so it only takes what another kind of anomaly shows of the same moments.
+        List<ListedAnomaly> named = members.stream().filter(each -> each.anomaly().looksLike() != null).toList();
+        return symptom.members.stream().allMatch(each -> (each.released().equals(head.released())
+                || mayFollow(each, all)) && (named.isEmpty() || (each.rule().rank() >= head.rule().rank()
+                        && (head.isCrash() ? each.isCrash() || each.kind().endsWith(NodeLogs.STACK_TRACE)
+                                : named.stream().anyMatch(own -> coincide(own, each))
+                                        && named.stream().noneMatch(own -> own.kind().equals(each.kind()))))));
+    }
+
+    private static boolean coincide(ListedAnomaly one, ListedAnomaly other) {
+        return one.seenNanos() != ListedAnomaly.NO_TIME && Math.abs(one.seenNanos() - other.seenNanos()) <= NEAR_NANOS;
+    }
+
+    private boolean mayFollow(ListedAnomaly other, List<ListedAnomaly> all) {
+        CauseRule rule = head().rule();
+        return other.isAmong(rule.explains()) || (rule.damages() && (CauseRule.isOfData(other.kind())
+                || members.stream().anyMatch(own -> own.rule().damages() && own.check().equals(other.check()))
+                || (CauseRule.isDerived(other.kind()) && all.stream().anyMatch(damage ->
+                        CauseRule.isOfData(damage.kind()) && damage.seenNanos() - NEAR_NANOS <= other.seenNanos()))));
     }
 }

@@ -1,10 +1,11 @@
 package io.minos.reports.internal.finding;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.history.F;
+import io.minos.checker.internal.relaxation.Relaxation;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The findings that a team has accepted.
+ * The findings that a team has accepted. Together, their relaxations form a weaker guarantee.
  *
  * @param file what messages call it; empty for {@link #NONE}
  * @param today the day in UTC on which it is applied, such as 2026-12-31
@@ -27,7 +28,9 @@ public record Baseline(String file, String today, List<Accepted> entries) {
     public static final Baseline NONE = new Baseline("", "", List.of());
     /** The fact of a result that has the baseline with which its reports were written. */
     public static final String FACT = "baseline";
-
+    /** A relaxation that is accepted in one of these operations holds for all registers, sets and counters. */
+    private static final List<String> ON_KEYS =
+            List.of(F.READ, F.WRITE, F.CAS, F.DELETE, F.ADD, F.MEMBERS, F.COUNTER_ADD, F.COUNTER_READ);
 
     /**
      * An entry of a baseline.
@@ -49,7 +52,7 @@ public record Baseline(String file, String today, List<Accepted> entries) {
 
         /** An entry without facts, as older ones are, accepts its finding after any fault. */
         boolean hasFacts() {
-            return with.stream().anyMatch(label -> label.startsWith(finding + RunFinding.AFTER)
+            return with.stream().anyMatch(label -> label.startsWith(finding + Relaxation.AFTER)
                     || label.startsWith(finding + RunFinding.IN));
         }
 
@@ -67,10 +70,24 @@ public record Baseline(String file, String today, List<Accepted> entries) {
         }
 
         /** What is accepted without a fault is also accepted under faults. */
+        boolean lists(String fact) {
+            return with.contains(fact) || finding.equals(fact)
+                    || with.contains(RunFinding.causeIn(fact) + Relaxation.WITHOUT_FAULT);
+        }
+
+        /** Returns whether the entry grants a fact of an explanation. A bare name holds after every fault. */
+        boolean grants(String fact, RunFinding.Sign sign) {
+            String name = RunFinding.causeIn(fact);
+            boolean isBare = finding.equals(name) ? !hasFacts()
+                    : with.contains(name) && finding.equals(sign.olderFinding());
+            return lists(fact) || ON_KEYS.stream().anyMatch(f -> lists(name + RunFinding.IN + f))
+                    || (isBare && !fact.endsWith(Relaxation.WITHOUT_FAULT));
+        }
+
         boolean covers(RunFinding.Sign sign) {
             boolean byName = !hasFacts() || (sign.facts().isEmpty() && with.contains(sign.inCheck()));
-            return sign.facts().stream().anyMatch(fact -> with.contains(fact) || finding.equals(fact))
-                    || sign.names().stream().anyMatch(name -> with.contains(name + RunFinding.WITHOUT_FAULT)
+            return sign.facts().stream().anyMatch(this::lists)
+                    || sign.names().stream().anyMatch(name -> with.contains(name + Relaxation.WITHOUT_FAULT)
                             || (!sign.withoutFault() && (with.contains(name) || (byName && finding.equals(name)))));
         }
     }
@@ -114,18 +131,37 @@ public record Baseline(String file, String today, List<Accepted> entries) {
     /** Returns the symptoms that no entry accepts: all of them, if no entry names the finding. */
     public List<RunFinding.Sign> unaccepted(RunFinding finding) {
         List<Accepted> own = inForce(finding);
-        return own.isEmpty() ? finding.symptoms() : finding.symptoms().stream().filter(sign -> entries.stream()
-                .filter(entry -> own.contains(entry) || (!hasExpired(entry) && entry.names(finding, sign)))
-                .noneMatch(entry -> entry.covers(sign))).toList();
+        return finding.symptoms().stream().filter(sign -> own.isEmpty() || (granting(finding, sign).isEmpty()
+                && valid(finding).filter(entry -> own.contains(entry) || entry.names(finding, sign))
+                        .noneMatch(entry -> entry.covers(sign)))).toList();
+    }
+
+    private Stream<Accepted> valid(RunFinding finding) {
+        return entries.stream().filter(entry -> entry.isOf(finding) && !hasExpired(entry));
+    }
+
+    /** Returns the entries that list a fact of the symptom, or that grant its relaxation or a whole explanation. */
+    private List<Accepted> granting(RunFinding finding, RunFinding.Sign sign) {
+        List<String> granted = Stream.concat(Stream.of(sign.needs()), sign.explanations().stream())
+                .filter(facts -> facts.stream().allMatch(fact -> isGranted(fact, finding, sign))).findFirst()
+                .orElse(List.of());
+        return valid(finding).filter(entry -> granted.stream().anyMatch(fact -> entry.grants(fact, sign))
+                || sign.facts().stream().anyMatch(entry.with()::contains)).toList();
+    }
+
+    private boolean isGranted(String fact, RunFinding finding, RunFinding.Sign sign) {
+        return valid(finding).anyMatch(entry -> entry.grants(fact, sign));
     }
 
     List<Accepted> inForce(RunFinding finding) {
-        return entries.stream().filter(entry -> entry.names(finding) && !hasExpired(entry)).toList();
+        return Stream.concat(valid(finding).filter(entry -> entry.names(finding)),
+                granting(finding, finding.symptoms().get(0)).stream()).distinct().toList();
     }
 
     /** Returns what the finding's entry lacks for a symptom. A fact would narrow an entry that has none. */
     String label(RunFinding finding, RunFinding.Sign sign) {
-        return inForce(finding).stream().limit(1).allMatch(Accepted::hasFacts) ? sign.fact() : sign.label();
+        return sign.needs().stream().filter(fact -> !isGranted(fact, finding, sign)).findFirst()
+                .orElse(inForce(finding).stream().limit(1).allMatch(Accepted::hasFacts) ? sign.fact() : sign.label());
     }
 
     /** Returns the verdict that a run has without its accepted findings. */
@@ -151,24 +187,30 @@ public record Baseline(String file, String today, List<Accepted> entries) {
         Map<List<String>, Set<String>> labels = new LinkedHashMap<>();
         // Certain facts come first, since they may cover those in doubt. Findings without facts come last.
         for (RunFinding finding : findings.stream()
-                .sorted(Comparator.comparingInt(each -> each.symptoms().get(0).facts().isEmpty() ? Integer.MAX_VALUE
-                        : each.symptoms().get(0).facts().size())).toList()) {
+                .sorted(Comparator.comparingInt(each -> each.symptoms().get(0).choices())).toList()) {
             Optional<Accepted> own = inForce(finding).stream().findFirst();
             List<String> key = List.of(own.map(Accepted::finding).orElse(finding.name()), finding.store(),
                     until.isEmpty() ? own.map(Accepted::until).orElse("") : until);
-            for (RunFinding.Sign sign : unaccepted(finding)) {
+            for (RunFinding.Sign sign : unaccepted(finding).stream()
+                    .sorted(Comparator.comparing(each -> each.explanations().isEmpty())).toList()) {
                 Set<String> seen = labels.computeIfAbsent(key, absent -> new TreeSet<>());
+                if (!sign.explanations().isEmpty()) {
+                    if (sign.explanations().stream().noneMatch(seen::containsAll)) seen.addAll(sign.needs());
+                    continue;
+                }
                 // Where this becomes an entry of its own, the lack of facts would make it accept more.
                 own.filter(Accepted::hasFacts).ifPresent(entry -> entry.with().stream()
                         .filter(finding.symptoms().get(0).facts()::contains).forEach(seen::add));
-                boolean narrow = own.orElse(new Accepted(key.get(0), "", List.copyOf(seen), "", "")).hasFacts();
+                var added = new Accepted(key.get(0), "", List.copyOf(seen), "", "");
+                boolean narrow = own.orElse(added).hasFacts();
                 if (narrow && sign.facts().isEmpty() && sign.cause().equals(key.get(0))) seen.add(sign.inCheck());
-                if (Collections.disjoint(seen, sign.facts())) seen.add(label(finding, sign));
+                if (sign.facts().stream().noneMatch(added::lists)) seen.add(label(finding, sign));
             }
         }
         List<Accepted> missing = new ArrayList<>();
         labels.forEach((key, seen) -> missing.add(new Accepted(key.get(0), key.get(1), seen.stream()
-                .filter(label -> !label.equals(key.get(0)) && !seen.contains(label + RunFinding.WITHOUT_FAULT))
+                .filter(label -> !label.equals(key.get(0)) && (label.endsWith(Relaxation.WITHOUT_FAULT)
+                        || !seen.contains(RunFinding.causeIn(label) + Relaxation.WITHOUT_FAULT)))
                 .toList(), reason, key.get(2))));
         return missing;
     }

@@ -8,26 +8,22 @@ import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.Sighting;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says how far a finding goes, when its damage arose, and which faults can have caused it. */
+/** Says how far a finding goes, and under which circumstances one of its violations arose. */
 public final class CauseText {
     private static final int FAULTS_MAX = 4;
 
     private final Judgement judgement;
     private final AnomalyGroup finding;
-    /** A check counts the losses of all findings together. */
-    private final boolean severalLosses;
+    private final Origin origin;
 
-    CauseText(Judgement judgement, AnomalyGroup finding, boolean severalLosses) {
-        this.severalLosses = severalLosses;
+    CauseText(Judgement judgement, AnomalyGroup finding, Origin origin) {
         this.judgement = judgement;
         this.finding = finding;
+        this.origin = origin;
     }
 
     /** Returns "335 of 971 acknowledged messages were lost; …", if the finding loses writes. */
@@ -38,49 +34,50 @@ public final class CauseText {
                 case "add" -> "addition";
                 default -> "write";
             };
-            String during = finding.suspects().stream().filter(one -> one.fault().equals(loss.fault())).findFirst()
-                    .flatMap(this::fault).filter(any -> loss.node() != null && !loss.node().isEmpty())
+            String during = Optional.ofNullable(loss.fault()).flatMap(this::fault)
+                    .filter(any -> loss.node() != null && !loss.node().isEmpty())
                     .map(fault -> "; " + loss.node() + " acknowledged "
                             + (loss.lost() == 1 ? "it" : Units.count(loss.duringFault()) + " of them") + " while "
                             + Sighting.hit(judgement, fault)).orElse("");
             return (loss.complete() ? "" : "At least ") + Units.count(loss.lost()) + " of "
                     + Units.count(loss.acknowledged(), "acknowledged " + noun) + (loss.lost() == 1 ? " was" : " were")
-                    + " lost" + (severalLosses ? " in the whole run" : "") + during + ".";
+                    + " lost" + during + ".";
         });
     }
 
-    /** Returns sentences about the span. A fault of the span is a suspect, and no proven cause. */
+    /** Returns sentences about the span. Only an experiment can make one of its faults a cause. */
     private String span() {
-        Origin onset = finding.onset().orElseThrow();
-        Optional<FaultRecord> last = judgement.faults().stream()
-                .filter(fault -> !fault.neverInjected() && fault.injectedNanos() <= onset.wrongNanos())
-                .max(Comparator.comparingLong(FaultRecord::effectNanos));
-        if (last.isEmpty()) return "No fault had been injected when it first showed.";
-        String span = "The first damage arose " + (onset.rightNanos() == 0 ? "before "
-                : "between " + Units.moment(onset.rightNanos()) + " and ") + Units.moment(onset.wrongNanos());
-        List<Origin.Suspect> suspects = finding.suspects();
-        if (suspects.isEmpty()) {
-            return span + ", with no fault in force. The last one injected: " + words(last.get()) + ".";
+        Origin onset = finding.onset().orElse(origin);
+        if (judgement.injectedFaults().stream().allMatch(fault -> fault.injectedNanos() > onset.wrongNanos())) {
+            return "No fault had been injected when it first showed.";
         }
-        if (suspects.size() > 1) return span + ". Any of " + suspects.size() + " faults could be the cause:";
-        // That a node answers does not show that its state is sound.
-        boolean mayBeOlder = onset.operation().isEmpty() && judgement.injectedFaults().stream()
-                .filter(fault -> fault.injectedNanos() <= onset.wrongNanos()).count() > 1;
-        return span + (mayBeOlder ? ", unless an earlier fault had left hidden damage" : "")
-                + ". One fault falls into that span:";
+        return (onset.wrongNanos() < origin.rightNanos()
+                ? "The finding first showed at " + Units.moment(onset.wrongNanos()) + ". " : "")
+                + "This violation arose " + (origin.rightNanos() == 0 ? "before "
+                        : "between " + Units.moment(origin.rightNanos()) + " and ") + Units.moment(origin.wrongNanos())
+                + (origin.suspects().isEmpty() ? ", with no fault in force."
+                        : ". Its circumstances, none of them tested as the cause:");
     }
 
-    /** Returns a clause for each suspect. */
+    /** Returns a clause for each of the last faults of the span, and one for the time without any. */
     private List<String> suspects() {
-        List<Origin.Suspect> suspects = finding.suspects();
-        List<String> clauses = suspects.stream().limit(FAULTS_MAX)
-                .map(one -> fault(one).map(this::words).orElse(one.fault())
-                        + (one.dropped().isEmpty() ? "" : ", which dropped " + String.join(", ", one.dropped())))
-                .collect(Collectors.toCollection(ArrayList::new));
-        Map<String, Long> support = finding.support();
-        List<Long> best = suspects.stream().limit(2).map(one -> support.getOrDefault(one.fault(), 0L)).toList();
-        if (best.size() > 1 && best.get(0) > best.get(1)) clauses.set(0, "most likely, " + clauses.get(0));
-        if (suspects.size() > FAULTS_MAX) clauses.add("and " + (suspects.size() - FAULTS_MAX) + " more");
+        if (!span().endsWith(":")) return List.of();
+        List<String> clauses = new ArrayList<>();
+        long coveredNanos = origin.rightNanos();
+        for (Origin.Suspect one : origin.suspects()) {
+            Optional<FaultRecord> fault = fault(one.fault());
+            clauses.add(fault.map(this::words).orElse(one.fault())
+                    + (one.dropped().isEmpty() ? "" : ", which dropped " + String.join(", ", one.dropped())));
+            if (fault.isPresent() && fault.get().injectedNanos() <= coveredNanos) {
+                coveredNanos = Math.max(coveredNanos, fault.map(FaultRecord::healedNanos).orElse(Long.MAX_VALUE));
+            }
+        }
+        int earlier = clauses.size() - FAULTS_MAX;
+        if (earlier > 0) {
+            clauses.subList(0, earlier).clear();
+            clauses.add(0, Units.count(earlier, "earlier fault"));
+        }
+        if (coveredNanos < origin.wrongNanos()) clauses.add("no fault, for some or all of that time");
         return clauses;
     }
 
@@ -106,8 +103,8 @@ public final class CauseText {
                 + ", " + Sighting.hit(judgement, fault);
     }
 
-    private Optional<FaultRecord> fault(Origin.Suspect suspect) {
-        return judgement.faults().stream().filter(fault -> fault.id().equals(suspect.fault())).findFirst();
+    private Optional<FaultRecord> fault(String id) {
+        return judgement.faults().stream().filter(fault -> fault.id().equals(id)).findFirst();
     }
 
     /** Returns the extent, and the origin if the run has faults. */

@@ -5,6 +5,7 @@ import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Crash;
 import io.minos.checker.verdict.NodeExcerpt;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -19,6 +20,10 @@ public final class CrashText {
             "^(?:panic: |Caused by: |Exception in thread \"[^\"]*\" )|(?: \\[recovered[^\\]]*\\]|….*|\\.)++$");
     /** A summary is cut at a fixed length, which keeps less of a message whose numbers are longer. */
     private static final int LENGTH_MAX = 120;
+    private static final int START_MAX = 30;
+    /** A time of day anywhere in a line, with the date before it. */
+    private static final Pattern TIMESTAMP = Pattern.compile(
+            "(?<!\\S)(?:\\S{0,12}\\d[-/.]\\d\\d[-/.]\\d{2,4} )?\\S{0,30}\\d:\\d\\d:\\d\\d\\S*+ ?");
 
     private CrashText() {}
 
@@ -28,7 +33,12 @@ public final class CrashText {
      */
     public static String message(Anomaly anomaly) {
         Crash crash = OlderAnomalies.typed(anomaly).crash();
-        return crash == null ? "" : normalized(crash.message());
+        if (crash == null) return "";
+        String whole = plain(TIMESTAMP.matcher(words(crash.message())).replaceAll("").strip());
+        // An error is wrapped from the outside, so its end tells most. A line that was cut has lost that end.
+        return whole.length() <= LENGTH_MAX || crash.message().contains("…") ? start(whole, LENGTH_MAX)
+                : whole.substring(0, whole.lastIndexOf(' ', START_MAX) + 1) + "... "
+                        + whole.substring(whole.length() - LENGTH_MAX + START_MAX).replaceFirst("^\\S* ", "");
     }
 
     /** Returns the crash's first frame in the store's own code; empty if it has none, as in older results. */
@@ -40,6 +50,11 @@ public final class CrashText {
     /** Returns the message and the frame, which together tell one crash from another. */
     static String identity(Anomaly anomaly) {
         return message(anomaly) + (frame(anomaly).isEmpty() ? "" : " at " + frame(anomaly));
+    }
+
+    static String cutIdentity(Anomaly anomaly) {
+        return normalized(NodeLogs.shortened(Objects.requireNonNull(anomaly.crash()).message()))
+                + (frame(anomaly).isEmpty() ? "" : " at " + frame(anomaly));
     }
 
     /** Returns what older baselines have after "crash: ", which is the line that this anomaly itself quotes. */
@@ -61,9 +76,16 @@ public final class CrashText {
     }
 
     private static String normalized(String line) {
-        String message = NodeLogs.withoutNumbers(DIRECTORY.matcher(words(line)).replaceAll(""));
-        message = WRAPPING.matcher(LINE_START.matcher(message).replaceFirst("")).replaceAll("");
-        return message.substring(0, Math.min(message.length(), LENGTH_MAX)).strip();
+        return start(plain(words(line)), LENGTH_MAX);
+    }
+
+    private static String plain(String words) {
+        String message = NodeLogs.withoutNumbers(DIRECTORY.matcher(words).replaceAll(""));
+        return WRAPPING.matcher(LINE_START.matcher(message).replaceFirst("")).replaceAll("");
+    }
+
+    private static String start(String message, int length) {
+        return message.substring(0, Math.min(message.length(), length)).strip();
     }
 
     private static Optional<String> field(String json, String name) {

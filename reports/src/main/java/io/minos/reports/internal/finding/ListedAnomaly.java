@@ -4,6 +4,7 @@ import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.internal.liveness.LeakCheck;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.relaxation.Relaxation;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
@@ -89,6 +90,31 @@ record ListedAnomaly(CheckResult check, Anomaly anomaly, Fingerprint fingerprint
         return Optional.ofNullable(anomaly.prelude()).map(Prelude::origin);
     }
 
+    /** Returns the relaxations that a search has found its key to need; none if there was no search. */
+    List<String> relaxations() {
+        return origin().map(Origin::relaxations).orElse(List.of());
+    }
+
+    /** Returns the anomaly under the name that the search has given. A key that needs several has each elsewhere. */
+    ListedAnomaly relaxed() {
+        String name = relaxations().contains(cause) || relaxations().isEmpty() ? cause : relaxations().get(0);
+        if (name.equals(Relaxation.NONE)) name = Relaxation.isName(cause) ? "linearizability-violation" : cause;
+        return name.equals(cause) ? this : causedBy(CauseRule.named(name), name, released);
+    }
+
+    /** Returns the families of the faults in a span, the latest first. */
+    static List<String> families(Optional<Origin> span) {
+        List<String> families = new ArrayList<>();
+        span.ifPresent(origin -> origin.suspects().forEach(suspect -> families.add(0, suspect.family())));
+        return families;
+    }
+
+    /** Returns whether a lost write would look the same. */
+    boolean looksLikeLoss() {
+        return isAmong(CauseRule.named("LIKE-LOSS").shows()) && !isNeverAdded()
+                && origin().filter(Origin::passing).isEmpty();
+    }
+
     /** Returns whether the pattern lists its kind or its cause. */
     boolean isAmong(Pattern listed) {
         return listed.matcher(kind).matches() || listed.matcher(rule.name()).matches();
@@ -99,8 +125,9 @@ record ListedAnomaly(CheckResult check, Anomaly anomaly, Fingerprint fingerprint
         return ExcusingCheck.NEVER_ADDED.equals(Objects.requireNonNullElse(anomaly.variant(), anomaly.kind()));
     }
 
-    boolean isOfData() {
-        return CauseRule.isOfData(kind) || isAmong(CauseRule.named("OBJECTS").shows());
+    /** Returns the cause with the beginning of a crash's line, as baselines with facts first had it. */
+    String cutCause() {
+        return anomaly.crash() != null && cause.contains(": ") ? name(rule, CrashText.cutIdentity(anomaly)) : cause;
     }
 
     boolean isCrash() {

@@ -1,5 +1,6 @@
 package io.minos.reports.internal.finding;
 
+import io.minos.checker.internal.relaxation.Relaxation;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.KnownBug;
 import java.util.List;
@@ -10,17 +11,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One bug, as one run shows it.
  *
- * @param id the name of the known bug, or else the cause; a run's second finding of one cause adds its first fact
+ * @param id the name of the known bug, or else the cause
  * @param store the name of the store, without a version; empty if the run names none
  * @param symptoms at least one: the gravest, and then its consequences
  */
 @com.fasterxml.jackson.annotation.JsonInclude(com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL)
 public record RunFinding(String id, String store, @Nullable KnownBug knownBug, List<Sign> symptoms) {
 
-    /** What follows a cause in a baseline if the cause is accepted even before a run's first fault. */
-    static final String WITHOUT_FAULT = " without a fault";
-    /** These join a cause with a family of faults, and with an operation, to form a fact. */
-    static final String AFTER = " after ";
+    /** This joins a cause with an operation, to form a fact. */
     static final String IN = " in ";
 
     /**
@@ -33,26 +31,39 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
      *     crash, a known bug and an older result have none.
      * @param olderNames what older baselines call the cause
      * @param olderFinding the finding under which older baselines list the symptom; empty if that is not known
+     * @param explanations the sets of facts that make the history legal, if the cause is a relaxation that it needs
      */
     public record Sign(String cause, String fingerprint, String title, String summary, boolean withoutFault,
-            List<String> facts, List<String> olderNames, String olderFinding) {
+            List<String> facts, List<String> olderNames, String olderFinding, List<List<String>> explanations) {
         public Sign {
             facts = facts == null ? List.of() : List.copyOf(facts);
             olderNames = olderNames == null ? List.of() : List.copyOf(olderNames);
+            explanations = explanations == null ? List.of() : List.copyOf(explanations);
             olderFinding = Objects.requireNonNullElse(olderFinding, "");
         }
 
         public Sign(String cause, String fingerprint, String title, String summary, boolean withoutFault) {
-            this(cause, fingerprint, title, summary, withoutFault, List.of(), List.of(), "");
+            this(cause, fingerprint, title, summary, withoutFault, List.of(), List.of(), "", List.of());
         }
 
         /** Returns what an entry without facts must list to accept this symptom. */
         String label() {
-            return cause + (withoutFault ? WITHOUT_FAULT : "");
+            return cause + (withoutFault ? Relaxation.WITHOUT_FAULT : "");
         }
 
         String fact() {
-            return facts.isEmpty() ? label() : facts.get(0);
+            return Stream.concat(needs().stream(), facts.stream()).findFirst().orElse(label());
+        }
+
+        /** Returns in how many ways a baseline with facts can accept it. */
+        int choices() {
+            return !explanations.isEmpty() ? explanations.size() : facts.isEmpty() ? Integer.MAX_VALUE : facts.size();
+        }
+
+        /** Returns the facts of its own relaxation in the explanation that has named it. */
+        List<String> needs() {
+            return explanations.stream().limit(1).flatMap(List::stream).filter(one -> causeIn(one).equals(cause))
+                    .toList();
         }
 
         /** Returns what an entry with facts must list for a symptom that has none. */
@@ -61,7 +72,7 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
         }
 
         List<String> names() {
-            return Stream.concat(Stream.of(cause), olderNames.stream()).toList();
+            return explanations.isEmpty() ? Stream.concat(Stream.of(cause), olderNames.stream()).toList() : olderNames;
         }
     }
 
@@ -80,6 +91,10 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
                 "the check " + fingerprint.promise() + " fails", summary, false)));
     }
 
+    static String causeIn(String fact) {
+        return fact.replaceFirst("(" + Relaxation.AFTER + "|" + IN + "|" + Relaxation.WITHOUT_FAULT + ").*", "");
+    }
+
     /** Returns the id without a fact, as a baseline's entry has it. */
     String name() {
         return knownBug == null && id.equals(symptoms.get(0).fact()) ? symptoms.get(0).cause() : id;
@@ -88,8 +103,18 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
     /** Returns the id, and the ids that this bug can have in other runs or had in older versions of Minos. */
     public List<String> aliases() {
         Sign head = symptoms.get(0);
-        return knownBug != null ? List.of(id) : Stream.of(Stream.of(id), head.names().stream(),
+        return knownBug != null ? List.of(id) : Stream.of(Stream.of(id), head.names().stream(), head.needs().stream(),
                 head.facts().stream().filter(fact -> fact.startsWith(head.cause()))).flatMap(all -> all).toList();
+    }
+
+    /** Returns whether a finding of another run needs the same relaxation, or has the same crash or other cause. */
+    public boolean recursAs(RunFinding other) {
+        Sign head = symptoms.get(0);
+        if (knownBug != null || other.knownBug != null) return id.equals(other.id);
+        // If a search has named only one of the two, their names need not agree.
+        return other.symptoms.stream().anyMatch(sign -> sign.cause().equals(head.cause())
+                || (sign.explanations().isEmpty() != head.explanations().isEmpty()
+                        && sign.fingerprint().equals(head.fingerprint()))) || other.aliases().contains(id);
     }
 
     /** Returns a clause that says what the store did, such as "an acknowledged write is lost". */

@@ -3,6 +3,7 @@ package io.minos.reports.internal.finding;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.relaxation.Relaxation;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
@@ -10,8 +11,11 @@ import io.minos.checker.verdict.Experiment;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.KnownBug;
+import io.minos.checker.verdict.Origin;
+import io.minos.checker.verdict.Prelude;
 import io.minos.checker.verdict.Verdict;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -21,40 +25,47 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Groups the violations of one run into bugs, by the store's known bugs and by {@link SymptomLinks}. */
+/** Groups the violations of one run into bugs, by known bugs, by relaxations, and else by {@code causes.txt}. */
 public final class RunFindings {
 
     /** In a run with one of these checks, a loss shows as a loss, and a stale read is another bug. */
     private static final Set<String> PROVING_LOSSES = Set.of("set", "workload-kafka", "workload-total-queue");
     private static final Comparator<ListedAnomaly> GRAVEST_FIRST =
             Comparator.<ListedAnomaly>comparingInt(each -> each.rule().rank())
-                    .thenComparing(each -> each.anomaly().onProbeKey() || each.cause().contains(NodeLogs.PYTHON_TRACE));
+                    .thenComparing(each -> each.anomaly().onProbeKey() || each.cause().contains(NodeLogs.PYTHON_TRACE))
+                    .thenComparing(each -> each.relaxations().size() > 1)
+                    .thenComparing(each -> each.rule().damages() && !each.released().startsWith(each.cause()));
 
     private final Judgement judgement;
     private final List<AnomalyGroup> groups;
     /** The head of each anomaly's finding by the table alone, as older baselines have them. */
-    private final IdentityHashMap<ListedAnomaly, ListedAnomaly> olderHeads = new IdentityHashMap<>();
+    private final IdentityHashMap<Anomaly, ListedAnomaly> olderHeads = new IdentityHashMap<>();
 
     private RunFindings(Judgement judgement) {
         this.judgement = judgement;
         List<ListedAnomaly> all = listed(judgement);
-        var links = new SymptomLinks(all);
         Map<Boolean, List<ListedAnomaly>> isKnown =
                 all.stream().collect(Collectors.partitioningBy(each -> each.anomaly().looksLike() != null));
         List<AnomalyGroup> known = by(isKnown.getOrDefault(true, List.of()), RunFindings::name);
         List<ListedAnomaly> others = isKnown.getOrDefault(false, List.of());
-        groups = joined(known, symptoms(others).stream().flatMap(each -> each.byFamily().stream())
-                .sorted(Comparator.comparing(each -> others.stream().anyMatch(each::mayBeStaleLike))).toList(),
-                links::explains);
-        joined(known, by(others, ListedAnomaly::released), links::mayExplain)
-                .forEach(group -> group.members().forEach(each -> olderHeads.put(each, group.head())));
+        joined(known, by(others, ListedAnomaly::released), (finding, symptom) -> finding.mayExplain(symptom, all))
+                .forEach(group -> group.members().forEach(each -> olderHeads.put(each.anomaly(), group.head())));
+        List<ListedAnomaly> named = others.stream()
+                .map(each -> olderHead(each).anomaly().looksLike() == null ? each.relaxed() : each)
+                .sorted(GRAVEST_FIRST).toList();
+        groups = joined(known, symptoms(named), (finding, symptom) -> finding.explains(symptom, all));
+    }
+
+    private ListedAnomaly olderHead(ListedAnomaly listed) {
+        return olderHeads.getOrDefault(listed.anomaly(), listed);
     }
 
     private static List<AnomalyGroup> symptoms(List<ListedAnomaly> anomalies) {
-        return by(anomalies, each -> List.of(each.cause(), each.kind(), each.isNeverAdded(),
+        return by(anomalies, each -> List.of(each.cause(), each.kind(), each.isNeverAdded(), each.relaxations(),
                 CrashText.identity(each.anomaly())));
     }
 
@@ -87,14 +98,12 @@ public final class RunFindings {
         return bug == null ? head.cause() : bug.name();
     }
 
-    /** Returns the extent and the cause of the finding to which an anomaly belongs; nothing for an older result. */
+    /** Returns the circumstances of an anomaly, and the extent of its finding; nothing for an older result. */
     public static Optional<CauseText> cause(Judgement judgement, Anomaly anomaly) {
-        List<AnomalyGroup> groups = new RunFindings(judgement).groups;
-        boolean severalLosses = groups.stream().filter(group -> group.extent().isPresent()).count() > 1;
-        return groups.stream()
-                .filter(group -> group.members().stream().anyMatch(each -> each.anomaly().equals(anomaly))).findFirst()
-                .filter(group -> group.onset().isPresent())
-                .map(group -> new CauseText(judgement, group, severalLosses));
+        return Optional.ofNullable(anomaly.prelude()).map(Prelude::origin).flatMap(origin ->
+                new RunFindings(judgement).groups.stream()
+                        .filter(group -> group.members().stream().anyMatch(each -> each.anomaly().equals(anomaly)))
+                        .findFirst().map(group -> new CauseText(judgement, group, origin)));
     }
 
     /** Returns the findings of a run, the gravest first. An INVALID run has at least one. */
@@ -164,8 +173,7 @@ public final class RunFindings {
         Map<String, RunFinding> byId = new LinkedHashMap<>();
         for (AnomalyGroup group : groups) {
             List<RunFinding.Sign> signs = signs(group);
-            String id = byId.containsKey(name(group.head())) && !signs.get(0).facts().isEmpty() ? signs.get(0).fact()
-                    : name(group.head());
+            String id = name(group.head());
             byId.merge(id, new RunFinding(id, store, group.head().anomaly().looksLike(), signs),
                     (first, next) -> new RunFinding(id, store, first.knownBug(),
                             Stream.concat(first.symptoms().stream(), signs.stream()).toList()));
@@ -185,43 +193,68 @@ public final class RunFindings {
         ListedAnomaly head = finding.head();
         long firstFaultNanos = judgement.faults().stream().filter(fault -> !fault.neverInjected())
                 .mapToLong(Judgement.FaultRecord::injectedNanos).min().orElse(ListedAnomaly.NO_TIME);
-        Map<String, RunFinding.Sign> signs = new LinkedHashMap<>();
+        Map<List<?>, RunFinding.Sign> signs = new LinkedHashMap<>();
         // A profile states what its bugs need, and a crash has its message and frame, so neither needs more facts.
         boolean needsFacts = head.anomaly().looksLike() == null && !head.isCrash();
         for (AnomalyGroup symptom : symptoms(finding.members())) {
-            List<String> facts = needsFacts ? facts(finding, symptom) : List.of();
             for (ListedAnomaly each : symptom.members()) {
-                ListedAnomaly older = olderHeads.getOrDefault(each, each);
+                ListedAnomaly older = olderHead(each);
+                // The name of a relaxation accepts only what that relaxation makes legal.
+                Predicate<String> holds = label -> !needsFacts || each.relaxations().isEmpty()
+                        || !Relaxation.isName(RunFinding.causeIn(label));
                 var sign = new RunFinding.Sign(causeWithin(head, each, ListedAnomaly::cause),
                         each.fingerprint().toString(), each.title(), each.anomaly().summary(), needsFacts
                                 && (each.seenNanos() < firstFaultNanos || firstFaultNanos == ListedAnomaly.NO_TIME),
-                        facts, Stream.of(causeWithin(older, each, ListedAnomaly::released), each.kind()).toList(),
+                        needsFacts ? facts(finding, symptom, each).stream().filter(holds).toList() : List.of(),
+                        Stream.of(causeWithin(older, each, ListedAnomaly::released), each.kind(),
+                                causeWithin(head, each, ListedAnomaly::cutCause)).filter(holds).distinct().toList(),
                         each.isNeverAdded() && older.rule().name().equals(AnomalyGroup.LOSS) ? ""
-                                : older.anomaly().looksLike() == null ? older.released() : name(older));
-                signs.putIfAbsent(sign.label() + " " + sign.fingerprint() + " " + facts, sign);
+                                : older.anomaly().looksLike() == null ? older.released() : name(older),
+                        needsFacts ? each.origin().map(Origin::explanations).orElse(List.of()) : List.of());
+                signs.putIfAbsent(List.of(sign.label(), sign.fingerprint(), Set.copyOf(sign.facts()),
+                        sign.olderNames(), sign.explanations()), sign);
             }
         }
         return List.copyOf(signs.values());
     }
 
     /** Returns what went wrong after which faults, and in which operations. What is wrong anyway stays so in faults. */
-    private List<String> facts(AnomalyGroup finding, AnomalyGroup symptom) {
+    private List<String> facts(AnomalyGroup finding, AnomalyGroup symptom, ListedAnomaly each) {
         ListedAnomaly head = finding.head();
-        if (head.anomaly().crash() != null || symptom.head().anomaly().crash() != null) return List.of();
+        if (head.anomaly().crash() != null || each.anomaly().crash() != null) return List.of();
         List<String> facts = new ArrayList<>();
-        String cause = causeWithin(head, symptom.head(), ListedAnomaly::cause);
-        if (!cause.equals(head.cause()) && SymptomLinks.implies(head, symptom)) {
-            facts.addAll(facts(finding, symptoms(finding.members()).get(0)));
+        if (!each.cause().equals(head.cause()) && isSideOf(head, each)) {
+            facts.addAll(facts(finding, symptoms(finding.members()).get(0), head));
         }
-        List<String> families = finding.families();
-        String beyond = symptom.head().isNeverAdded() ? ", beyond all additions" : "";
-        families.forEach(family -> facts.add(cause + RunFinding.AFTER + family + beyond));
-        symptom.operations().forEach(operation -> facts.add(cause + RunFinding.IN + operation + beyond));
-        if (symptom.looksLikeLoss()
+        // Damage stays, so the first span counts. Only a loss has a span of its own.
+        boolean isLoss = each.cause().equals(AnomalyGroup.LOSS);
+        List<String> own = ListedAnomaly.families(isLoss ? each.origin() : symptom.onset());
+        List<String> first = ListedAnomaly.families(finding.onset());
+        List<String> families = isLoss && !own.isEmpty() && Collections.disjoint(own, first) ? own
+                : first;
+        String beyond = each.isNeverAdded() ? ", beyond all additions" : "";
+        ListedAnomaly older = olderHead(each);
+        boolean wasSide = !each.relaxations().isEmpty()
+                && isSideOf(older, each.causedBy(CauseRule.of(each.kind()), each.released(), ""));
+        for (String cause : List.of(causeWithin(head, each, ListedAnomaly::cause), each.cause(), each.released(),
+                wasSide ? older.cause() : each.cause())) {
+            families.forEach(family -> facts.add(cause + Relaxation.AFTER + family + beyond));
+            symptom.operations().forEach(operation -> facts.add(cause + RunFinding.IN + operation + beyond));
+            own.forEach(family -> facts.add(cause + Relaxation.AFTER + family + beyond));
+        }
+        if (each.looksLikeLoss()
                 && judgement.checks().stream().noneMatch(check -> PROVING_LOSSES.contains(check.check()))) {
-            families.forEach(family -> facts.add(AnomalyGroup.LOSS + RunFinding.AFTER + family));
+            families.forEach(family -> facts.add(AnomalyGroup.LOSS + Relaxation.AFTER + family));
         }
         return facts.stream().distinct().toList();
+    }
+
+    /** Returns whether an anomaly that no search has named is just what another check sees of this cause. */
+    private static boolean isSideOf(ListedAnomaly head, ListedAnomaly other) {
+        if (head.cause().equals(AnomalyGroup.LOSS)) return other.looksLikeLoss();
+        boolean isUsersModel = other.rule().isListed() && !other.cause().equals(other.rule().name());
+        return other.isAmong(head.rule().explains()) && !Relaxation.isName(other.cause()) && !other.rule().damages()
+                && !other.cause().equals("missing-key") && !isUsersModel && !other.isNeverAdded();
     }
 
     /** Returns the name under which a baseline accepts an anomaly of a finding. */
@@ -234,6 +267,7 @@ public final class RunFindings {
         if (head.isCrash() && anomaly.kind().endsWith(NodeLogs.STACK_TRACE)) {
             return head.anomaly().looksLike() == null ? cause.apply(head) : name(head);
         }
+        if (!anomaly.relaxations().isEmpty()) return cause.apply(anomaly);
         if (anomaly.isNeverAdded() && head.rule().name().equals(AnomalyGroup.LOSS)) return "value-from-nowhere";
         // Which field of which response shows damaged data is chance.
         if (!head.rule().damages() || anomaly.rule().isListed()) {

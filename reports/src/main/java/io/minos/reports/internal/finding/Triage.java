@@ -48,6 +48,7 @@ public record Triage(Baseline baseline, List<Item> fresh, List<Item> known, List
             unused.removeIf(entry -> entry.names(finding)
                     || finding.symptoms().stream().anyMatch(sign -> entry.names(finding, sign)));
             List<Baseline.Accepted> entries = baseline.inForce(finding);
+            unused.removeAll(entries);
             if (entries.isEmpty()) {
                 add(baseline.given() || finding.knownBug() == null ? fresh : known, finding, run,
                         baseline.entries().stream()

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.Judgement;
+import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,15 +48,15 @@ class FindingEvidenceTest {
     }
 
     @Test
-    void a_loss_leads_with_its_extent_and_does_not_blame_a_later_kill() throws IOException {
+    void a_loss_leads_with_its_extent_and_blames_no_fault() throws IOException {
         ScriptedRun run = new ScriptedRun().add("n1", 0, 62).at(10).inject("partition", "n2").add("n2", 62, 95).heal()
                 .fault(20, "kill").members("n1", 60);
 
         assertThat(cause(run)).startsWith("35 of 95 acknowledged additions were lost; n2 acknowledged 33 of them while"
-                + " n2 was cut off from the others.").contains("Any of 2 faults could be the cause",
-                        "most likely, at 10.000 s, n2 was cut off", "; at 20.000 s, n1 was killed");
+                + " n2 was cut off from the others.").contains("none of them tested as the cause",
+                        "at 10.000 s, n2 was cut off", "; at 20.000 s, n1 was killed; no fault");
         assertThat(Files.readString(Reports.write(directory, run.judged(directory)).html()))
-                .contains("<b>35 of 95 acknowledged", "<li>most likely");
+                .contains("<b>35 of 95 acknowledged", "<li>no fault");
     }
 
     @Test
@@ -61,36 +64,85 @@ class FindingEvidenceTest {
         for (String node : List.of("n1", "n2")) {
             assertThat(cause(new ScriptedRun().write("x", 1).fault(10, "pause").read(node, "x", 1).fault(20, "kill")
                     .read("n1", "x", null).fault(30, "partition"))).contains(node.equals("n1")
-                            ? "One fault falls into that span: at 20.000 s, n1 was killed."
-                            : "Any of 2 faults could be the cause: at");
+                            ? "cause: at 20.000 s, n1 was killed; no fault"
+                            : "cause: at 10.000 s, n1 was paused; at 20.000 s");
         }
     }
 
     @Test
     void a_full_disk_stays_a_suspect_until_the_next_restart() throws IOException {
         assertThat(cause(new ScriptedRun().write("x", 1).fault(10, "disk-full").read("n1", "x", 1).fault(20, "kill")
-                .read("n1", "x", null))).contains("Any of 2", "disk-full");
+                .read("n1", "x", null))).contains("killed", "disk-full");
     }
 
     @Test
-    void symptoms_are_one_finding_only_if_the_history_links_them() throws IOException {
+    void the_smallest_set_of_relaxations_names_the_findings() throws IOException {
         ScriptedRun linked = new ScriptedRun().write("x", 1).add("n1", 0, 3).fault(10, "kill").members("n1", 2)
                 .read("n1", "x", null);
         assertThat(findings(linked)).extracting(RunFinding::id).containsExactly("lost-write");
 
-        linked.at(20).write("y", 1).write("y", 2).read("n1", "y", 1).at(30).write("z", 1).read("n1", "z", -999)
+        linked.at(20).write("y", 1).write("y", 2).read("n1", "y", 1).read("n1", "y", 2)
+                .at(30).write("z", 1).read("n1", "z", -999)
                 .at(40).inject("partition", "n2").add("n2", 3, 4).heal().members("n1", 2);
         assertThat(findings(linked)).extracting(RunFinding::id)
-                .containsExactly("lost-write", "lost-write after isolation", "value-from-nowhere", "stale-read");
+                .containsExactly("lost-write", "value-from-nowhere", "stale-read");
     }
 
     @Test
-    void a_cached_absence_is_a_stale_read_and_a_key_that_vanishes_is_another_bug() throws IOException {
-        ScriptedRun cached = new ScriptedRun().write("x", 1).write("x", 2).read("n2", "x", 1)
-                .read("n2", "y", null).write("y", 1).read("n2", "y", null);
-        assertThat(findings(cached)).extracting(RunFinding::id).containsExactly("stale-read");
-        assertThat(findings(cached.read("n2", "z", null).write("z", 1).read("n2", "z", 1).read("n2", "z", null)))
-                .extracting(RunFinding::id).containsExactly("stale-read", "missing-key");
+    void a_missing_key_is_a_stale_read_and_its_released_name_still_accepts_it() throws IOException {
+        assertThat(findings(new ScriptedRun().write("y", 1).read("n2", "y", null).read("n1", "y", 1))).singleElement()
+                .matches(baseline("missing-key", "missing-key in read")::accepts)
+                .extracting(RunFinding::id).isEqualTo("stale-read");
+    }
+
+    @Test
+    void an_accepted_stale_read_hides_no_later_lost_update_on_any_key() throws IOException {
+        var run = new ScriptedRun();
+        for (int key = 10; key < 50; key++) {
+            run.write("k" + key, 1).write("k" + key, 2).read("n2", "k" + key, 1).read("n1", "k" + key, 2);
+        }
+        Baseline stale = baseline("stale-read", "stale-read in read");
+        assertThat(findings(run)).singleElement().matches(stale::accepts);
+
+        Judgement both = stale.recordIn(run.compareAndSet("k47", 2, 3).compareAndSet("k47", 2, 4).judged(directory));
+        assertThat(Triage.of(both).sentence()).endsWith("New: lost-update. Known: stale-read.");
+        assertThat(Headline.of(both).sentence()).startsWith("Lost update").contains("k47").doesNotContain("k10");
+    }
+
+    @Test
+    void a_counter_that_is_too_high_is_a_duplicate_write() throws IOException {
+        assertThat(findings(counterAfterKill(new ScriptedRun(), 10))).extracting(RunFinding::id)
+                .containsExactly("duplicate-write");
+        assertThat(findings(counterAfterKill(new ScriptedRun(), 7))).extracting(RunFinding::id)
+                .containsExactly("wrong-sum");
+    }
+
+    @Test
+    void the_time_is_that_of_the_violation_that_is_shown() throws IOException {
+        Judgement run = new ScriptedRun().fault(10, "pause").write("x", 1).write("x", 2).read("n2", "x", 1)
+                .fault(20, "kill").write("y", 1).read("n2", "y", null).judged(directory);
+
+        Anomaly later = run.checks().get(0).anomalies().get(1);
+
+        assertThat(later.key()).isEqualTo("y");
+        assertThat(RunFindings.cause(run, later).orElseThrow().sentences()).singleElement().asString()
+                .contains("first showed at 13.", "This violation arose between 23.");
+    }
+
+    @Test
+    void a_crash_is_named_without_its_timestamp_and_by_the_end_of_its_message() throws IOException {
+        new ScriptedRun().write("x", 1).judged(directory);
+        String wrapped = "failed to open the store: ".repeat(20);
+        Function<String, Supplier<Stream<String>>> log =
+                end -> () -> Stream.of("panic: [db] 2027/01/02 10:11:12.5 " + wrapped + end);
+        List<RunFinding> findings = RunFindings.of(new Judge(Runnable::run, Duration.ofMinutes(1)).judge(
+                HistoryReader.read(directory.resolve("history.jsonl")),
+                List.of(new NodeLogs(Map.of("n1", log.apply("no meta"), "n2", log.apply("bad page"))))));
+
+        assertThat(findings).extracting(RunFinding::id).hasSize(2)
+                .allMatch(id -> id.matches("crash: \\[db] failed [^#]*: (no meta|bad page)"));
+        assertThat(findings)
+                .allMatch(baseline(("crash: [db] #/#/# #:#:#.# " + wrapped).substring(0, 127).strip())::accepts);
     }
 
     @Test
@@ -153,9 +205,11 @@ class FindingEvidenceTest {
     void an_older_entry_still_accepts_what_is_now_a_finding_of_its_own() throws IOException {
         Baseline older = baseline("lost-write", "missing-key");
 
-        assertThat(findings(lossIn("kill").at(30).write("x", 1).read("n1", "x", null))).hasSize(2)
+        assertThat(findings(lossIn("kill").at(30).write("x", 1).read("n1", "x", null).read("n1", "x", 1)))
+                .hasSize(2)
                 .allMatch(older::accepts);
-        assertThat(findings(new ScriptedRun().fault(10, "kill").write("x", 1).read("n1", "x", null))).hasSize(1)
+        assertThat(findings(new ScriptedRun().fault(10, "kill").write("x", 1).read("n1", "x", null)
+                .read("n1", "x", 1))).hasSize(1)
                 .noneMatch(older::accepts);
     }
 

@@ -46,7 +46,7 @@ class PlainStoreFindingsTest {
     @Test
     void three_bugs_of_a_register_have_three_names() throws IOException {
         assertThat(findings("read", "", ",'kv':{'key':'x','value':'1'}")).containsExactly("stale-read");
-        assertThat(findings("read", "", ",'kv':null")).containsExactly("missing-key");
+        assertThat(findings("cas", ",'expect':'2','value':'3'", ",'succeeded':false")).containsExactly("wrong-refusal");
         assertThat(findings("cas", ",'expect':'1','value':'3'", ",'succeeded':true")).containsExactly("lost-update");
     }
 

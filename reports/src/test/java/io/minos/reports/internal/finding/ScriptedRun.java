@@ -25,7 +25,7 @@ final class ScriptedRun {
         event("runner", "", "info", "run", "'historyVersion':1,'target':'toy','nodes':['n1','n2']");
     }
 
-    private ScriptedRun event(String process, String node, String type, String f, String value) {
+    ScriptedRun event(String process, String node, String type, String f, String value) {
         lines.add("{'index':%d,'time':%d,'process':'%s',%s'type':'%s','f':'%s','value':{%s}}".formatted(lines.size(),
                 1_000_000 * millis++, process, node.isEmpty() ? "" : "'node':'" + node + "',", type, f, value));
         return this;

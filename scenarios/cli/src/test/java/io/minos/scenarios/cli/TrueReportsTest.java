@@ -58,7 +58,7 @@ class TrueReportsTest {
         assertThat(reports).allSatisfy(report -> assertThat(report).contains("tick=200")
                 .containsSubsequence("fault f1 (power-cut of n1), healed at 4.000 s", "n1 restarted", "n1 installed a snapshot")
                 .doesNotContain("45.000 s  n1"));
-        assertThat(reports.get(1)).contains("falls into that span: at 2.000 s, n1 was cut off from power.", "Just then");
+        assertThat(reports.get(1)).contains("at 2.000 s, n1 was cut off from power", "Just then");
         String sentence = JudgementFile.read(run.resolve(Reports.RESULT)).checks().get(0).anomalies().get(0).summary();
         assertThat(out.toString()).containsOnlyOnce(sentence);
     }

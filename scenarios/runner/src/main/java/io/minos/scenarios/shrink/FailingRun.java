@@ -110,12 +110,9 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
 
     /** Returns another run if it shows what shrinking preserves of this one. */
     Optional<FailingRun> recurrenceIn(Path other, Scenario itsScenario, Judgement itsJudgement) {
-        // Where the run has another finding of the same cause, only a fact tells which of them has recurred.
-        boolean hasTwin = RunFindings.of(judgement).stream()
-                .anyMatch(each -> !each.id().equals(finding.id()) && each.aliases().contains(finding.id()));
-        String id = finding.symptoms().get(0).facts().stream().filter(any -> hasTwin).findFirst().orElse(finding.id());
-        return byIdentity ? ofFinding(other, itsScenario, itsJudgement, id)
-                : of(other, itsScenario, itsJudgement, symptom);
+        return !byIdentity ? of(other, itsScenario, itsJudgement, symptom) : RunFindings.of(itsJudgement).stream()
+                .filter(finding::recursAs).findFirst()
+                .flatMap(again -> ofFinding(other, itsScenario, itsJudgement, again.id()));
     }
 
     private static RunEvents events(Path directory, Judgement judgement) {

@@ -13,6 +13,7 @@ import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Violations;
 import io.minos.reports.Caveats;
 import io.minos.reports.RunFacts;
+import io.minos.reports.internal.NextCommands;
 import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.internal.finding.RunFindings.Example;
 import io.minos.reports.plot.Units;
@@ -313,7 +314,7 @@ final class IssueDraft {
                         + " It is shown as it was during shrinking, and any workloads and faults in it are not used:",
                 DraftText.block("yaml", text)));
         add(DraftText.block("sh", "minos " + mutant + "run scenario.yaml"
-                        + (run.fact("command").contains(" --classpath ") ? " --classpath CLASSPATH" : "")),
+                        + NextCommands.of(run.judgement().run()).classPathOption()),
                 "Minos " + DraftText.prose(run.fact("version")) + " starts the nodes, runs the load and the faults, and"
                         + " checks the responses. The bug has recurred if it ends with `INVALID`, and names "
                         + DraftText.code(run.finding().id())

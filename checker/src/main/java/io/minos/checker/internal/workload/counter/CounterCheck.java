@@ -54,6 +54,13 @@ public final class CounterCheck extends WorkloadCheck {
                 + Quantity.of(additions, "addition") + ", each within its bounds" + judged);
     }
 
+    /** Returns the operations with a read for each counter of a range; none if Minos builds additions from guards. */
+    public static List<Performed> nativeOperations(History history) {
+        var all = new WorkloadOperations(history, "counter",
+                action -> action instanceof ObjectAction.CounterAdd || action instanceof ObjectAction.CounterRead);
+        return all.usesGuards() ? List.of() : all.performed(CounterCheck::meaning);
+    }
+
     private static List<ObjectAction> meaning(Action.Txn txn) {
         return txn.readOnly()
                 ? WorkloadOperations.values(txn).entrySet().stream().<ObjectAction>map(read ->

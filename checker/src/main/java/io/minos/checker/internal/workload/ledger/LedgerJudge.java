@@ -1,5 +1,6 @@
 package io.minos.checker.internal.workload.ledger;
 
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -22,6 +23,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -72,6 +74,22 @@ public final class LedgerJudge {
         this.level = level;
         this.ruling = ruling;
         this.budget = budget;
+    }
+
+    /** Decides the additions and reads of one counter. Returns nothing if the search gives up. */
+    public static Optional<Boolean> isLinearizable(List<Operation> operations, LossWindows windows, Budget budget) {
+        LedgerLevel level = LedgerLevel.of(Guarantees.Reads.LINEARIZABLE);
+        try {
+            Ledger ledger = Ledger.of(operations.stream()
+                    .map(one -> new Performed(one, (ObjectAction) one.action(), false)).toList(), Set.of(), windows);
+            if (!anomalies(SumBounds.of(ledger, level), SumBounds::outOfBounds).isEmpty()) return Optional.of(false);
+            // The two efforts guess differently which of the indeterminate additions took effect.
+            LedgerFinding finding = LedgerSearch.decide(ledger, level, RealTime.ALL, 2, budget.share(2));
+            if (finding instanceof Undecided) finding = LedgerSearch.decide(ledger, level, RealTime.ALL, 1, budget);
+            return finding instanceof Undecided ? Optional.empty() : Optional.of(finding instanceof Explained);
+        } catch (ArithmeticException beyond64Bits) {
+            return Optional.empty();
+        }
     }
 
     private static Operation refusalAsRead(Operation one) {

@@ -31,8 +31,6 @@ import java.util.Optional;
 /** The judgement on the terminal. */
 public final class Conclusion {
     private static final double MUCH = 0.8;
-    /** How many symptoms of one finding are drawn. */
-    private static final int EXAMPLES_MAX = 3;
 
     private Conclusion() {}
 
@@ -48,12 +46,12 @@ public final class Conclusion {
         Repetitions said = new Repetitions(headline);
         Triage triage = Triage.of(judgement);
         List<Anomaly> examples = (triage.foldsKnown() ? triage.fresh() : triage.all()).stream()
-                .flatMap(item -> RunFindings.examples(judgement, item.finding()).stream().limit(EXAMPLES_MAX))
+                .flatMap(item -> RunFindings.examples(judgement, item.finding()).stream().limit(1))
                 .map(RunFindings.Example::anomaly).toList();
         out.println();
         for (CheckResult check : judgement.checks()) {
             out.printf(Locale.ROOT, "  %-8s %-22s %s%n", check.verdict(), check.check(), PlainText.line(check.verdict() == Verdict.VALID ? check.passedAndReason() : said.once(check.reason(), check.check())));
-            examples.stream().filter(check.anomalies()::contains).limit(1).forEach(anomaly -> print(out, anomaly, check, said));
+            examples.stream().filter(check.anomalies()::contains).forEach(anomaly -> print(out, anomaly, check, said));
         }
         judgement.skipped().forEach(check -> out.printf(Locale.ROOT, "  %-8s %-22s %s%n", "skipped", check.check(), PlainText.line(check.reason())));
         FaultGroups groups = FaultGroups.of(judgement.faults());
@@ -73,7 +71,7 @@ public final class Conclusion {
         Caveats.of(judgement).forEach(caveat -> out.printf(Locale.ROOT, "  %-8s %-22s %s%n", "note", caveat.topic(), PlainText.line(caveat.sentence())));
         out.println();
         TriageText.console(triage).forEach(line -> out.println(PlainText.line(line)));
-        TriageText.causes(judgement).forEach(line -> out.println("cause  " + PlainText.line(line)));
+        TriageText.causes(judgement).forEach(line -> out.println("when   " + PlainText.line(line)));
         out.println(PlainText.line(TriageText.outcome(judgement).map(text -> judgement.verdict() + ": " + text).orElse(headline)));
     }
 
