@@ -116,7 +116,7 @@ public record RepeatedLines(History history, Map<String, Supplier<Stream<String>
                 if (byWords.size() > REMEMBERED_MAX) byWords.remove(byWords.keySet().iterator().next());
             }
         } catch (UncheckedIOException e) {
-            // What was found so far stands. The check node-logs reports a log that cannot be read.
+            // The lines before the error count. The check node-logs reports a log that cannot be read.
         }
         List<Repeat> repeats = new ArrayList<>(byWords.values());
         Collections.reverse(repeats);

@@ -42,7 +42,7 @@ final class ObjectHistory {
         this.whole = whole;
     }
 
-    /** Returns the operations by key. Reads of values that nobody sent are left to the check of responses. */
+    /** Returns the operations by key. Reads of values that no request wrote are left to the check of responses. */
     static Map<String, List<Operation>> byKey(List<Operation> all, Keys keys, History history) {
         Map<String, List<Operation>> byKey = new LinkedHashMap<>();
         for (Operation operation : all) {

@@ -90,11 +90,12 @@ public final class RelaxationSearch {
         }
         var search = new RelaxationSearch(PrimaryCheck.viewOf(history), shown, budget);
         searched.forEach(search::explain);
-        Set<String> told = searched.stream()
+        Set<String> illustrated = searched.stream()
                 .flatMap(result -> result.anomalies().stream().map(one -> search.names(result, one)))
                 .filter(names -> names.size() == 1).map(names -> names.get(0))
                 .collect(Collectors.toCollection(HashSet::new));
-        return results.stream().map(one -> searched.contains(one) ? search.named(one, told, dated) : one).toList();
+        return results.stream().map(one -> searched.contains(one) ? search.named(one, illustrated, dated) : one)
+                .toList();
     }
 
     private static Stream<Anomaly> anomalies(List<CheckResult> results) {
@@ -146,9 +147,12 @@ public final class RelaxationSearch {
         if (needed.isEmpty() || !Set.of(Relaxation.STALE_READ, Relaxation.LOST_WRITE).containsAll(needed)) return;
         var object = new ObjectHistory(all.stream().filter(one -> one.ok() || one.mayHaveChanged()).toList(), periods,
                 budget);
-        if (object.violates(WeakerGuarantee.of(List.copyOf(needed)))) {
+        WeakerGuarantee relaxed = WeakerGuarantee.of(List.copyOf(needed));
+        if (object.violates(relaxed)) {
             result.anomalies().stream().flatMap(anomaly -> Stream.ofNullable(anomaly.key()))
                     .forEach(key -> byKey.put(key, new Violated(TRANSACTIONS, object, false)));
+        } else if (!object.satisfies(relaxed)) {
+            doubts.put(TRANSACTIONS, "the search for a weaker guarantee gave up on the transactions");
         }
     }
 
@@ -172,7 +176,7 @@ public final class RelaxationSearch {
             if (one == Relaxation.RETRIED_WRITE && onlyCounters) own = Relaxation.STALE_READ.weight - 1;
             weight += (shown.stream().map(PROOFS::get).anyMatch(one::equals) ? 0 : own)
                     + (always ? 0.5 : 0.01 * guarantee.after(one).size());
-            // Where several families could have lost a write, a loss of power is the likeliest and accepts the least.
+            // Where several families could have lost a write, a loss of power is the likeliest .
             if (one == Relaxation.LOST_WRITE && guarantee.after(one).contains("power loss")) weight -= 0.001;
         }
         return weight;
@@ -180,7 +184,7 @@ public final class RelaxationSearch {
 
     /** Returns the names of the relaxations that an anomaly's key needs, the narrowest first. */
     private List<String> names(CheckResult result, Anomaly anomaly) {
-        // To a check, the value of a failed write is as unwritten as one that nobody sent.
+        // To a check, the value of a failed write is as unwritten as one that no request had.
         boolean isOfOrder = words(anomaly).anyMatch("unwritten"::equals) ? showsOnlySent
                 : !result.check().equals(RESPONSES) && words(anomaly).noneMatch(OF_NO_ORDER::contains);
         Violated violated = isOfOrder ? byKey.get(anomaly.key()) : null;
@@ -192,13 +196,19 @@ public final class RelaxationSearch {
                 .families().keySet().stream().map(relaxation -> relaxation.text).distinct().toList();
     }
 
-    /** @param told the names that have a counterexample, to which this adds */
-    private CheckResult named(CheckResult result, Set<String> told, UnaryOperator<CheckResult> dated) {
+    /** @param illustrated the names that have a counterexample, to which this adds */
+    private CheckResult named(CheckResult result, Set<String> illustrated, UnaryOperator<CheckResult> dated) {
         List<Anomaly> anomalies = new ArrayList<>();
         result.anomalies().forEach(one -> anomalies.add(named(one, names(result, one))));
+        // What no relaxation explains is named differently in each check, so each check needs its own counterexample.
+        if (result.anomalies().stream().anyMatch(one -> names(result, one).contains(Relaxation.NONE))) {
+            illustrated.add(Relaxation.NONE);
+        } else {
+            illustrated.remove(Relaxation.NONE);
+        }
         byKey.forEach((key, violated) -> {
             for (String name : violated.check().equals(result.check()) ? names(violated) : List.<String>of()) {
-                if (!told.add(name)) continue;
+                if (!illustrated.add(name)) continue;
                 Anomaly example = counterexample(result, key, violated.object(), name);
                 anomalies.add(named(dated.apply(result.with(List.of(example))).anomalies().get(0), List.of(name)));
             }

@@ -2,9 +2,13 @@ package io.minos.reports.internal.finding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.check.Ruling;
+import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.relaxation.RelaxationSearch;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Headline;
@@ -107,6 +111,36 @@ class FindingEvidenceTest {
         Judgement both = stale.recordIn(run.compareAndSet("k47", 2, 3).compareAndSet("k47", 2, 4).judged(directory));
         assertThat(Triage.of(both).sentence()).endsWith("New: lost-update. Known: stale-read.");
         assertThat(Headline.of(both).sentence()).startsWith("Lost update").contains("k47").doesNotContain("k10");
+    }
+
+    @Test
+    void an_accepted_wrong_sum_hides_no_unexplained_key_beyond_the_listed_ones() throws IOException {
+        ScriptedRun run = counterAfterKill(new ScriptedRun(), 7);
+        for (int key = 10; key < 50; key++) {
+            run.write("k" + key, 1).write("k" + key, 2).read("n2", "k" + key, 1).read("n1", "k" + key, 2);
+        }
+        var accepted = new Baseline("b", "", Baseline.NONE.missing(findings(run), "why", ""));
+
+        assertThat(findings(run.compareAndSet("k47", 9, 3))).filteredOn(finding -> !accepted.accepts(finding))
+                .extracting(RunFinding::id).containsExactly("linearizability-violation");
+    }
+
+    @Test
+    void a_search_that_gives_up_leaves_a_doubt() throws IOException {
+        Judgement run = new ScriptedRun().write("x", 1).write("x", 2).read("n2", "x", 1).judged(directory);
+        History history = HistoryReader.read(directory.resolve("history.jsonl"));
+
+        assertThat(run.checks().get(0).facts()).doesNotContainKey(Ruling.ALSO_UNKNOWN);
+        assertThat(RelaxationSearch.name(run.checks(), history, Budget.ofSteps(1, 1), result -> result).get(0).facts())
+                .containsEntry(Ruling.ALSO_UNKNOWN, "the search for a weaker guarantee gave up on x");
+    }
+
+    @Test
+    void a_loss_that_several_families_explain_is_accepted_after_a_power_loss() throws IOException {
+        ScriptedRun run = new ScriptedRun().add("n1", 0, 3).fault(10, "pause").fault(20, "power-cut").members("n1", 2);
+
+        assertThat(Baseline.NONE.missing(findings(run), "why", "")).flatExtracting(Baseline.Accepted::with)
+                .containsExactly("lost-write after power loss");
     }
 
     @Test
