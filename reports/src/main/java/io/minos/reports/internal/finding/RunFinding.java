@@ -117,6 +117,14 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
                         && sign.fingerprint().equals(head.fingerprint()))) || other.aliases().contains(id);
     }
 
+    /** Returns whether the finding can have arisen after this family of faults, for all that its history says. */
+    public boolean mayFollow(String family) {
+        Sign head = symptoms.get(0);
+        List<String> facts = head.explanations().isEmpty() ? head.facts() : head.explanations().stream()
+                .flatMap(List::stream).filter(fact -> causeIn(fact).equals(head.cause())).toList();
+        return facts.isEmpty() || facts.stream().anyMatch(fact -> fact.contains(Relaxation.AFTER + family));
+    }
+
     /** Returns a clause that says what the store did, such as "an acknowledged write is lost". */
     public String title() {
         return knownBug == null ? symptoms.get(0).title() : knownBug.what();

@@ -6,16 +6,37 @@ import io.minos.reports.internal.finding.Triage;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.shrink.Symptom;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * A finding of a hunt.
  *
  * @param runs all that show it, in the order of the hunt
+ * @param without the families of faults that earlier findings of its name need, and that its runs lack
  */
-record HuntFinding(Triage.Item item, List<HuntedRun> runs) {
+record HuntFinding(Triage.Item item, List<HuntedRun> runs, List<String> without) {
     private static final int NAME_LENGTH_MAX = 80;
     private static final int DIGEST_LENGTH = 6;
+
+    /** Returns its id, and what tells it from the hunt's other findings with that id. */
+    String title() {
+        return id() + (without.isEmpty() ? "" : " without " + String.join(" or ", without));
+    }
+
+    /** Returns the same finding, and then another for the runs that cannot have come from what this one needs. */
+    List<HuntFinding> dividedBy(Map<String, ShrunkFinding> shrunk) {
+        List<String> needs = shrunk.containsKey(name()) ? shrunk.get(name()).needs() : List.of();
+        List<HuntedRun> others = runs.stream().skip(1).filter(run -> run.item(id())
+                .filter(own -> !needs.stream().allMatch(own.finding()::mayFollow)).isPresent()).toList();
+        if (others.isEmpty()) return List.of(this);
+        var other = new HuntFinding(others.get(0).item(id()).orElseThrow(), others,
+                Stream.concat(without.stream(), Stream.of(String.join(" and ", needs))).toList());
+        // Its own experiment may show that it needs the same faults after all.
+        if (shrunk.containsKey(other.name()) && shrunk.get(other.name()).needs().equals(needs)) return List.of(this);
+        var own = new HuntFinding(item, runs.stream().filter(run -> !others.contains(run)).toList(), without);
+        return Stream.concat(Stream.of(own), other.dividedBy(shrunk).stream()).toList();
+    }
 
     String id() {
         return item.id();
@@ -59,7 +80,7 @@ record HuntFinding(Triage.Item item, List<HuntedRun> runs) {
 
     /** Returns a name for a directory. An id may hold any text, so a digest keeps names apart. */
     String name() {
-        return prefix(id()) + Sha256.ofText(id()).substring(0, DIGEST_LENGTH);
+        return prefix(title()) + Sha256.ofText(title()).substring(0, DIGEST_LENGTH);
     }
 
     /** Returns whether a directory is named after a fingerprint or an older name, as older hunts named them. */

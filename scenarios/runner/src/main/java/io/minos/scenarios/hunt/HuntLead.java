@@ -64,7 +64,7 @@ record HuntLead(HuntState hunt, Path directory, boolean running, String command,
     }
 
     private Point point(String kind, HuntFinding finding, boolean accepted) {
-        String label = kind + ": " + finding.id() + ", in " + Units.count(finding.runs().size(), "run");
+        String label = kind + ": " + finding.title() + ", in " + Units.count(finding.runs().size(), "run");
         String note = finding.item().note();
         String sentence = finding.sentence() + (note.isEmpty() ? "" : " " + note + (note.endsWith(".") ? "" : "."));
         String report = finding.firstRun().path() + "/" + Reports.HTML;

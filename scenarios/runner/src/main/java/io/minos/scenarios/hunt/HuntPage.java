@@ -138,7 +138,8 @@ final class HuntPage {
 
     private void finding(HuntFinding finding) {
         HuntedRun first = finding.firstRun();
-        page.open("div", "class", "entry invalid").leaf("h3", finding.id()).leaf("p", finding.summary()).open("dl");
+        page.open("div", "class", "entry invalid").leaf("h3", finding.title())
+                .leaf("p", finding.summary()).open("dl");
         KnownBug bug = finding.item().finding().knownBug();
         if (bug != null) {
             page.leaf("dt", "Known bug").open("dd").text(bug.sentence() + " ");

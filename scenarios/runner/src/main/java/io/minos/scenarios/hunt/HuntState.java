@@ -63,7 +63,7 @@ record HuntState(HuntSubject subject, long firstSeed, CampaignState campaign, Li
     }
 
     List<HuntFinding> fresh() {
-        return withRuns(triage.fresh());
+        return withRuns(triage.fresh()).stream().flatMap(finding -> finding.dividedBy(shrunk).stream()).toList();
     }
 
     List<HuntFinding> known() {
@@ -72,8 +72,8 @@ record HuntState(HuntSubject subject, long firstSeed, CampaignState campaign, Li
 
     private List<HuntFinding> withRuns(List<Triage.Item> items) {
         Map<String, HuntedRun> byName = runs.stream().collect(Collectors.toMap(HuntedRun::name, run -> run));
-        return items.stream().map(item -> new HuntFinding(item, item.runs().stream().map(byName::get).toList()))
-                .toList();
+        return items.stream()
+                .map(item -> new HuntFinding(item, item.runs().stream().map(byName::get).toList(), List.of())).toList();
     }
 
     /** Returns the directories in which a finding was shrunk. An older hunt may have shrunk several of its symptoms. */

@@ -42,7 +42,7 @@ final class HuntText {
         return limits.time().map(limit -> " of " + time(limit)).orElse("") + ": "
                 + Units.count(hunt.runsEnded(), "run") + ", " + hunt.runsPerHour() + " an hour, "
                 + coverage.reached().size() + "/" + coverage.possible().size() + " features, "
-                + hunt.triage().counts();
+                + hunt.fresh().size() + " new, " + hunt.triage().known().size() + " known";
     }
 
     /** Returns {@code 45s}, {@code 12m05s} or {@code 2h30m}. */
@@ -69,7 +69,7 @@ final class HuntText {
                 column(RunFeatures.values(features, Feature.WORKLOAD), ""),
                 column(RunFeatures.values(features, Feature.FAULT), withoutFaults(run)), remark(run, after)).strip());
         for (HuntFinding finding : newFindings(run, after)) {
-            lines.add(INDENT + "NEW FINDING " + finding.id());
+            lines.add(INDENT + "NEW FINDING " + finding.title());
             lines.add(INDENT + (finding.summary() + " " + finding.item().note()).strip());
             finding.otherCrashes().forEach(summary -> lines.add(INDENT + "and " + summary));
             lines.add(INDENT + "report " + directory.resolve(run.path()).resolve(Reports.HTML));
@@ -109,7 +109,7 @@ final class HuntText {
     }
 
     static String shrinking(HuntFinding finding, Duration budget) {
-        return INDENT + "Shrinking " + finding.id() + " for up to " + time(budget) + ".";
+        return INDENT + "Shrinking " + finding.title() + " for up to " + time(budget) + ".";
     }
 
     static List<String> ofShrinking(ShrinkOutput output) {
@@ -182,7 +182,7 @@ final class HuntText {
 
     /** Returns "3 of 4 runs had a violation, with 1 new finding and 1 known finding." */
     static String found(HuntState hunt) {
-        int fresh = hunt.triage().fresh().size();
+        int fresh = hunt.fresh().size();
         int known = hunt.triage().known().size();
         return Units.count(hunt.runs(Ending.INVALID).size()) + " of " + Units.count(hunt.runsEnded(), "run")
                 + " had a violation, with " + (fresh == 0 ? "no new finding" : Units.count(fresh, "new finding"))

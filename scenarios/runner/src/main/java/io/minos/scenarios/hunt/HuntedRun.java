@@ -51,6 +51,10 @@ record HuntedRun(long seed, Ending ending, Ending outcome, String cause, String 
         return CampaignDirectory.RUNS + "/" + name();
     }
 
+    Optional<Triage.Item> item(String id) {
+        return triage.fresh().stream().filter(item -> item.id().equals(id)).findFirst();
+    }
+
     /** Returns the symptoms that a finding has in this run; none if the run does not have the finding. */
     List<RunFinding.Sign> symptoms(String id) {
         return triage.all().stream().filter(item -> item.id().equals(id))

@@ -1,11 +1,14 @@
 package io.minos.scenarios.hunt;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
 import io.minos.scenarios.scenario.Passwords;
+import io.minos.scenarios.shrink.ShrinkResult;
 import io.minos.scenarios.suite.CampaignDirectory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -61,8 +64,11 @@ final class OpenShrinking {
         }
         Map<String, String> files = new LinkedHashMap<>();
         output.files().forEach((title, file) -> files.put(title, out.relativize(file).toString()));
+        Path measured = out.resolve(ShrinkResult.FILE);
+        List<String> needs = !Files.exists(measured) ? List.of() : HuntJson.read(measured, JsonNode.class)
+                .path("neededFamilies").valueStream().map(JsonNode::asText).toList();
         directory.endShrinking(finding,
-                new ShrunkFinding(finding.firstRun().seed(), took.toMillis(), output.outcome(), files));
+                new ShrunkFinding(finding.firstRun().seed(), took.toMillis(), output.outcome(), files, needs));
         return HuntText.ofShrinking(output);
     }
 

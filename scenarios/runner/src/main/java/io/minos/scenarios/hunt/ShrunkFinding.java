@@ -2,6 +2,7 @@ package io.minos.scenarios.hunt;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -11,11 +12,13 @@ import java.util.Map;
  * @param millis how much of the hunt's time it took
  * @param outcome the size that is left and the repeat rate, or why there are none
  * @param files paths from the finding's directory, by what people call them
+ * @param needs the families of the faults without which it did not recur; none in older hunts
  */
-record ShrunkFinding(long seed, long millis, String outcome, Map<String, String> files) {
+record ShrunkFinding(long seed, long millis, String outcome, Map<String, String> files, List<String> needs) {
     static final String FILE = "finding.json";
 
     ShrunkFinding {
+        needs = needs == null ? List.of() : List.copyOf(needs);
         files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
     }
 }

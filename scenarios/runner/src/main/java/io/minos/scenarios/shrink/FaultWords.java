@@ -134,14 +134,14 @@ record FaultWords(EventIndex events) {
     }
 
     /** Returns a noun for a title that names several faults, such as {@code a power cut}. */
-    String noun(FaultRecord fault) {
-        return switch (crashedAtCall(fault) ? "kill" : fault.kind()) {
-            case "kill" -> "a crash";
+    static String noun(String kind) {
+        return switch (kind) {
+            case "kill" -> "a kill";
             case "pause" -> "a pause";
-            case "partition", "partition-one-way" -> "a partition";
+            case "partition" -> "a partition";
             case "power-cut" -> "a power cut";
             case "disk-full" -> "a full disk";
-            default -> fault.kind().replace('-', ' ');
+            default -> "the fault " + kind;
         };
     }
 }

@@ -52,8 +52,10 @@ final class IssueDraft {
      *
      * @param documented the guarantees that the store itself gives
      * @param exhaustedLimit present if shrinking has run out of this time
+     * @param needed the kinds of fault without which the finding did not recur
      */
-    record Context(LogExcerpt logs, PassingLogs passing, Guarantees documented, Optional<Duration> exhaustedLimit) {}
+    record Context(LogExcerpt logs, PassingLogs passing, Guarantees documented, Optional<Duration> exhaustedLimit,
+            List<String> needed) {}
 
     private final Context context;
     private final FailingRun run;
@@ -93,11 +95,12 @@ final class IssueDraft {
 
     private void summary() {
         var words = new FaultWords(run.events().index());
-        List<String> each = faultsBefore().map(fault -> words.brief(fault, role(fault))).distinct().toList();
-        List<String> faults = each.size() == 1 ? each : faultsBefore().map(words::noun).distinct().toList();
-        // A reader takes what a title names for the cause, so it names faults only if few are left.
-        String circumstances = faults.isEmpty() ? ", without any fault"
-                : faults.size() <= 2 ? " after " + DraftText.list(faults) : "";
+        // A reader takes what a title names for the cause, so it names only faults that an experiment has confirmed.
+        List<String> each = faultsBefore().filter(fault -> context.needed().contains(fault.kind()))
+                .map(fault -> words.brief(fault, role(fault))).distinct().toList();
+        List<String> faults = each.size() == 1 ? each : context.needed().stream().map(FaultWords::noun).toList();
+        String circumstances = faultsBefore().findAny().isEmpty() ? ", without any fault"
+                : faults.isEmpty() ? "" : " after " + DraftText.list(faults);
         add("# " + DraftText.prose(store() + ": " + symptom() + circumstances));
         run.beyond(context.documented()).ifPresentOrElse(
                 why -> add("**Do not file this as it is.** With these settings,"
@@ -106,7 +109,7 @@ final class IssueDraft {
                 () -> add(run.scenario().promises().stated() ? "" : terms.caveat()));
         add("Found by Minos, a Jepsen-style test that records the requests and responses of concurrent clients while it"
                 + " injects faults, and checks them afterwards. " + rate()
-                + " The cause in the code has not been looked for.");
+                + " The cause in the code has not been looked for.", String.join(" ", result.cause()));
         KnownBug bug = run.finding().knownBug();
         add(bug != null ? duplicate(bug)
                 : "It matches none of the known bugs that Minos has on record; the tracker has not been searched.");
@@ -216,7 +219,8 @@ final class IssueDraft {
         if (!steps.isEmpty()) {
             String start = RunFacts.began(run.judgement().run()).map(began -> " at about "
                     + began.plusNanos(run.events().loadNanos()).truncatedTo(ChronoUnit.MILLIS)).orElse("");
-            boolean allNeeded = result.finished() || faultsBefore().findAny().isEmpty();
+            boolean allNeeded = faultsBefore().allMatch(fault -> result.finished() && !run.scenario().hasStorm()
+                    && context.needed().contains(fault.kind()));
             add("## What happened",
                     "These are the steps that matter in one failing run; other requests ran beside them."
                             + " Times count from the start of the load" + start + "."

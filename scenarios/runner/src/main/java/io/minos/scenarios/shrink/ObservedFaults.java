@@ -21,12 +21,8 @@ final class ObservedFaults {
 
     private ObservedFaults() {}
 
-    /**
-     * Returns one fault for each injection, in order.
-     *
-     * @param byRole whether a drawn target becomes {@code leader} or {@code follower}, or else the node's name
-     */
-    static List<FaultSpec> of(Scenario scenario, List<Injection> injections, boolean byRole) {
+    /** Returns one fault for each injection, in order. A drawn target becomes a role, if the leader is known. */
+    static List<FaultSpec> of(Scenario scenario, List<Injection> injections) {
         List<FaultSpec> unused = new ArrayList<>(scenario.faults());
         List<FaultSpec> faults = new ArrayList<>();
         for (Injection injection : injections) {
@@ -43,7 +39,7 @@ final class ObservedFaults {
                     at = end(faults.get(earlier)).plusMillis(STEP_MILLIS);
                 }
             }
-            Target target = pinned(planned, injection, scenario.cluster().nodes(), byRole);
+            Target target = pinned(planned, injection, scenario.cluster().nodes());
             faults.add(at(ScenarioReductions.changed(planned, Map.of("target", target)), at));
         }
         return faults;
@@ -81,14 +77,14 @@ final class ObservedFaults {
         return !(target instanceof Target.All) || hit.size() > 1;
     }
 
-    private static Target pinned(FaultSpec planned, Injection injection, int nodes, boolean byRole) {
+    private static Target pinned(FaultSpec planned, Injection injection, int nodes) {
         Target target = planned.target();
         List<String> hit = injection.targets();
         if (!(target instanceof Target.Any || target instanceof Target.OneOf) || hit.isEmpty()) {
             return target;
         } else if (hit.size() == nodes) {
             return new Target.All();
-        } else if (byRole && hit.size() == 1 && injection.leader().isPresent()) {
+        } else if (hit.size() == 1 && injection.leader().isPresent()) {
             return hit.contains(injection.leader().get()) ? new Target.Leader() : new Target.Follower();
         }
         return new Target.Named(hit);

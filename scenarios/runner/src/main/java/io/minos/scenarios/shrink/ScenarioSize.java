@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * How large a scenario is.
  *
- * @param faults planned injections; a repeated fault counts as often as it is due during the load
+ * @param faults planned injections; a repeated fault counts as often as it is due, and a sweep once
  * @param settings the number of {@code cluster.flags}
  * @param stormKinds the entries of its storm, whose injections depend on the store and are not among the faults
  */
@@ -28,7 +28,8 @@ public record ScenarioSize(long faults, long loadMillis, int nodes, int workload
     public static ScenarioSize of(Scenario scenario) {
         return new ScenarioSize(scenario.faults().stream().filter(fault -> !fault.isOfStorm())
                 .mapToLong(fault -> injections(fault, scenario)).sum()
-                + scenario.episodes().stream().mapToLong(episode -> episode.faults().count() * episode.repeat()).sum(),
+                + scenario.episodes().stream().mapToLong(episode -> episode.faults().count() * episode.repeat()).sum()
+                + (scenario.sweep().isZero() ? 0 : 1),
                 scenario.expectedLoadTime().toMillis(), scenario.cluster().nodes(),
                 scenario.cluster().isMaelstrom() ? 1 : scenario.workloads().size(), scenario.concurrency(),
                 scenario.cluster().flags().size(), new StormTable(scenario.faults()).entries().size());

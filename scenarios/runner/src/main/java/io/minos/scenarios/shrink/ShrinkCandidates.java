@@ -10,7 +10,6 @@ import io.minos.scenarios.scenario.ScenarioValidator;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
-import io.minos.scenarios.shrink.Observation.Injection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Lists the smaller scenarios that are worth a real run, each with a guess of how likely it keeps the violation. */
@@ -62,63 +60,15 @@ final class ShrinkCandidates {
     }
 
     private void addFromEvidence() {
-        Optional<Scenario> involved = withInvolvedWorkloads();
-        involved.ifPresent(fewer -> add("only the workloads involved", 0.8, List.of(fewer)));
-        addTimelines(scenario, "", involved.isPresent() ? 0.9 : 1);
-        involved.ifPresent(fewer -> addTimelines(fewer, ", and the workloads involved", 0.8));
+        add("only the workloads involved", 0.8, withInvolvedWorkloads(scenario, observed).stream().toList());
+        observed.seen().filter(any -> scenario.episodes().isEmpty() && !scenario.hasStorm())
+                .ifPresent(seen -> add("only the time until the violation", 0.8, lasting(scenario, seen.plus(MARGIN))));
     }
 
-    private Optional<Scenario> withInvolvedWorkloads() {
+    static Optional<Scenario> withInvolvedWorkloads(Scenario scenario, Observation observed) {
         List<Workload> involved = scenario.workloads().stream()
                 .filter(workload -> observed.workloads().contains(workload.kind())).toList();
         return ScenarioReductions.with(scenario, "workloads", Stream.of(involved)).stream().findFirst();
-    }
-
-    /** Adds the faults as they happened until the violation, and the few of them that were nearest to it. */
-    private void addTimelines(Scenario base, String also, double chance) {
-        if (!scenario.episodes().isEmpty()) {
-            addEpisodes(base, also, chance);
-            return;
-        }
-        Duration seen = observed.seen().orElse(scenario.duration());
-        List<Injection> before = observed.injections().stream().filter(each -> each.at().compareTo(seen) <= 0).toList();
-        add("only the time until the violation" + also, 0.9 * chance, lasting(base, seen.plus(MARGIN)));
-        if (before.isEmpty()) {
-            add("no faults" + also, 0.9 * chance, lasting(base.withFaults(List.of()), seen.plus(MARGIN)));
-            return;
-        }
-        Duration from = observed.began().orElse(seen).minus(MARGIN);
-        int last = before.size() - 1;
-        add("no faults" + also, chanceWithoutFaults() * chance, lasting(base.withFaults(List.of()), seen.dividedBy(2)));
-        if (scenario.hasStorm()) return; // Timed faults take turns, and cannot replay its overlaps.
-        int first = IntStream.range(0, last).filter(i -> before.get(i).end().compareTo(from) >= 0).findFirst()
-                .orElse(last);
-        for (boolean byRole : List.of(true, false)) {
-            List<FaultSpec> faults = ObservedFaults.of(scenario, before, byRole);
-            double pinned = chance * (byRole ? 1 : 0.5);
-            add("only the faults that happened" + also, 0.8 * pinned,
-                    lasting(base.withFaults(faults), seen.plus(MARGIN)));
-            String nearest = "only the faults nearest to the violation" + also;
-            addMoved(nearest, 0.6 * pinned, base, faults.subList(first, last + 1), seen);
-            addMoved(nearest, 0.5 * pinned, base, faults.subList(first, first + 1), seen);
-            addMoved(nearest, 0.4 * pinned, base, faults.subList(last, last + 1), seen);
-            addMoved(nearest, 0.4 * pinned, base, faults.subList(Math.max(0, first - 1), first + 1), seen);
-            addMoved(nearest, 0.4 * pinned, base, faults.subList(Math.max(0, last - 2), last + 1), seen);
-        }
-    }
-
-    /** Adds the episodes until the violation, and the last few of those. An episode stays whole. */
-    private void addEpisodes(Scenario base, String also, double chance) {
-        int until = Math.min(base.episodes().size(), observed.episode().orElse(0));
-        boolean sawEnding = until == base.episodes().size();
-        for (int count : List.of(1, 2, 4, until)) {
-            Scenario fewer = base.withEpisodes(base.episodes().subList(Math.max(0, until - count), until));
-            double likely = chance * (count >= until ? 0.8 : 0.45 + 0.05 * count);
-            String step = "only the episodes nearest to the violation" + also;
-            add(step, likely * (sawEnding ? 0.7 : 1),
-                    lasting(fewer.withFaults(List.of()).withMajorityFirst(false), MARGIN));
-            if (sawEnding) add(step, likely, List.of(fewer));
-        }
     }
 
     /** Steps go only from the last episodes that are left. A step that waits for a sign stays, to aim the next one. */
@@ -139,31 +89,10 @@ final class ShrinkCandidates {
         }
     }
 
-    /** Damage can show long after its fault, but a violation during a fault seldom happens without it. */
-    private double chanceWithoutFaults() {
-        Duration seen = observed.seen().orElse(scenario.duration());
-        Duration from = observed.began().orElse(seen).minus(MARGIN);
-        return observed.injections().stream()
-                .anyMatch(each -> each.at().compareTo(seen) <= 0 && each.end().compareTo(from) >= 0) ? 0.16 : 0.45;
-    }
-
-    /** Adds these faults without the quiet time around them, and with the time that the violation took to show. */
-    private void addMoved(String step, double chance, Scenario base, List<FaultSpec> faults, Duration seen) {
-        List<FaultSpec> moved = ObservedFaults.withGapsOf(MARGIN, faults);
-        Duration end = ObservedFaults.end(moved).plus(MARGIN);
-        Duration delay = seen.minus(ObservedFaults.end(faults));
-        add(step, chance, lasting(base.withFaults(moved), end));
-        if (delay.compareTo(MARGIN) > 0 && seen.compareTo(scenario.duration()) < 0) {
-            add(step, chance * 0.6, lasting(base.withFaults(moved), end.plus(delay)));
-        }
-    }
-
     private void addBlind(List<Set<String>> optionalFlags) {
         for (Scenario fewer : ScenarioReductions.fewerFaults(scenario)) {
             double kept = (double) fewer.faults().size() / scenario.faults().size();
-            add(fewer.allFaults().isEmpty() ? "no faults" : "fewer faults",
-                    kept == 0 ? chanceWithoutFaults() : 0.2 + 0.4 * kept,
-                    List.of(fewer));
+            add("fewer faults", 0.2 + 0.4 * kept, List.of(fewer));
         }
         for (Scenario fewer : ScenarioReductions.fewerWorkloads(scenario)) {
             Workload dropped = scenario.workloads().stream().filter(each -> !fewer.workloads().contains(each))
@@ -200,6 +129,7 @@ final class ShrinkCandidates {
         add("plainer workloads", 0.5, ScenarioReductions.otherWorkloads(scenario, PlainWorkloads::variants));
         add("smaller workloads", 0.4, ScenarioReductions.otherWorkloads(scenario, workload ->
                 PlainWorkloads.stepsToSmallest(workload) > 0 ? Stream.of(workload.smaller()) : Stream.empty()));
+        if (scenario.hasStorm()) return; // Only a heavy load meets the moments that a storm brings about.
         add("the usual rate", 0.5, ScenarioReductions.with(scenario, "rate", Stream.of(USUAL_RATE)));
         // With fewer clients than nodes, it would be luck whether the node that matters has one.
         int nodes = scenario.cluster().nodes();
@@ -208,6 +138,7 @@ final class ShrinkCandidates {
     }
 
     private void addShorter() {
+        if (scenario.hasStorm()) return; // A storm ends at its violation anyway.
         add("a shorter load", 0.4, lasting(scenario, scenario.duration().dividedBy(2)).stream()
                 .filter(shorter -> shorter.faults().equals(scenario.faults())).toList());
         add("a shorter load", 0.3, lasting(scenario, scenario.duration().dividedBy(4)).stream()
@@ -226,7 +157,7 @@ final class ShrinkCandidates {
         }
     }
 
-    private static List<Scenario> tight(Scenario scenario, Duration margin) {
+    static List<Scenario> tight(Scenario scenario, Duration margin) {
         List<FaultSpec> moved = ObservedFaults.withGapsOf(margin, scenario.faults());
         return lasting(scenario.withFaults(moved), ObservedFaults.end(moved).plus(margin));
     }
@@ -258,7 +189,9 @@ final class ShrinkCandidates {
     private void add(String step, double chance, List<Scenario> scenarios) {
         for (Scenario smaller : scenarios) {
             double gain = weight - ScenarioSize.weight(smaller);
-            if (gain > 0 && isValid(smaller) && GuaranteeBounds.hold(scenario, smaller)) {
+            // The experiment has settled the kinds of fault.
+            if (gain > 0 && FaultSelection.kinds(smaller).equals(FaultSelection.kinds(scenario))
+                    && isValid(smaller) && GuaranteeBounds.hold(scenario, smaller)) {
                 candidates.merge(smaller, new Candidate(step, smaller, chance, gain),
                         (one, other) -> other.chance() > one.chance() ? other : one);
             }

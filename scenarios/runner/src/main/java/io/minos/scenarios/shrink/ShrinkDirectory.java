@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.internal.origin.Suspects;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
@@ -79,7 +80,7 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
         this.nanos = nanos;
         this.startNanos = startNanos;
         this.progress = progress;
-        this.state = new State<>(original.scenario(), original, RepeatRate.NONE, false, false);
+        this.state = new State<>(original.scenario(), original, RepeatRate.NONE, false, false, List.of());
         this.documented = GuaranteeBounds.documented(original.scenario());
         original.beyond(documented).ifPresent(why -> progress.accept(
                 "This may be no bug: the store documents that " + why
@@ -151,13 +152,14 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
             }
             otherCrash = failing.isPresent() ? Optional.empty()
                     : new Symptom(original.fingerprint(), "").exampleIn(judgement).map(Anomaly::summary)
+                            .filter(any -> !original.symptom().message().isEmpty())
                             .or(() -> Optional.of(Headline.of(judgement).line())
                                     .filter(any -> judgement.verdict() != Verdict.VALID));
             failuresInRow = 0;
             judged += isStopped() ? 0 : 1;
-            boolean endedByAnother = failFast && judgement.verdict() == Verdict.INVALID;
+            boolean endedByAnother = (failFast || scenario.hasStorm()) && judgement.verdict() == Verdict.INVALID;
             return new Attempt<>(failing.isPresent() ? Outcome.RECURRED
-                    : endedByAnother ? Outcome.INCONCLUSIVE : Outcome.MISSED, failing);
+                    : endedByAnother ? Outcome.DISPLACED : Outcome.MISSED, failing);
         } catch (RuntimeException e) {
             if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause).limit(CAUSES_MAX)
                     .anyMatch(InterruptedException.class::isInstance)) {
@@ -171,7 +173,7 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
         }
     }
 
-    private void note(Scenario scenario, Purpose purpose, String step, Outcome outcome) throws IOException {
+    private void note(Scenario scenario, Purpose purpose, String step, Outcome outcome) {
         ScenarioSize size = ScenarioSize.of(scenario);
         String word = outcome.name().toLowerCase(Locale.ROOT);
         ObjectNode attempt = attempts.addObject().put("run", begun).put("purpose", purpose.name().toLowerCase(Locale.ROOT))
@@ -184,9 +186,6 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
             progress.accept("        instead: " + summary);
         });
         otherCrash = Optional.empty();
-        if (outcome != Outcome.RECURRED && purpose != Purpose.MEASUREMENT) {
-            save(state); // the number of runs has changed, which the search does not count
-        }
     }
 
     @Override
@@ -209,7 +208,7 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
             excerpts.keySet().retainAll(Set.of(result.failingRun()));
             LogExcerpt logs = excerpts.computeIfAbsent(result.failingRun(), run -> new LogExcerpt(state.failure()));
             Reports.replace(result.issue(), IssueDraft.of(state.failure(), result, new IssueDraft.Context(logs, passing,
-                    documented, Optional.of(budget).filter(limit -> timedOut))));
+                    documented, Optional.of(budget).filter(limit -> timedOut), needed())));
             Reports.replace(directory.resolve(ShrinkResult.FILE), json(result).toPrettyString() + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -233,7 +232,13 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
         return new ShrinkResult(state.failure().fingerprint(), ScenarioSize.of(original.scenario()),
                 ScenarioSize.of(state.scenario()), state.repeated(), state.finished(), state.rate(), judged,
                 Optional.ofNullable(state.failure().finding().knownBug()), failure, directory,
-                state.failure().directory());
+                state.failure().directory(), state.repeated() && state.faults().isEmpty()
+                        && !state.scenario().majorityFirst() ? List.of("It needs no fault.")
+                        : state.faults().stream().map(fault -> fault.sentence(state.scenario())).toList());
+    }
+
+    private List<String> needed() {
+        return state.faults().stream().filter(NeededFault::isProved).map(fault -> fault.kind().text()).toList();
     }
 
     private ObjectNode json(ShrinkResult result) {
@@ -244,6 +249,12 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
                 .put("run", relative(original.directory())).put("failingRun", relative(result.failingRun()))
                 .put("repeated", result.repeated()).put("finished", result.finished()).put("runs", result.runs());
         json.set("repeatRate", JSON.valueToTree(result.repeatRate()));
+        ArrayNode faults = json.putArray("faults");
+        state.faults().forEach(fault -> faults.addObject().put("kind", fault.kind().text())
+                .put("needed", fault.isProved()).<ObjectNode>set("with", JSON.valueToTree(fault.with()))
+                .set("without", JSON.valueToTree(fault.without())));
+        state.failure().events().index().faults().stream().filter(fault -> needed().contains(fault.record().kind()))
+                .map(Suspects::family).distinct().sorted().forEach(json.putArray("neededFamilies")::add);
         json.set("before", JSON.valueToTree(result.before()));
         json.set("after", JSON.valueToTree(result.after()));
         result.knownBug().ifPresent(bug -> json.set("looksLike", JSON.valueToTree(bug)));

@@ -6,7 +6,9 @@ import io.minos.checker.verdict.KnownBug;
 import io.minos.reports.Reports;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What shrinking has found.
@@ -18,10 +20,18 @@ import java.util.Optional;
  * @param knownBug what the violation looks like in {@code failingRun}
  * @param failure why the runs ended early, if Minos could not perform them
  * @param failingRun the directory of a failing run of the scenario; the original one if no other failed
+ * @param cause a sentence for each kind of fault in the scenario, with the runs that tell whether it is needed
  */
 public record ShrinkResult(Fingerprint fingerprint, ScenarioSize before, ScenarioSize after, boolean repeated,
         boolean finished, RepeatRate repeatRate, int runs, Optional<KnownBug> knownBug, Optional<String> failure,
-        Path directory, Path failingRun) {
+        Path directory, Path failingRun, List<String> cause) {
+    public ShrinkResult(Fingerprint fingerprint, ScenarioSize before, ScenarioSize after, boolean repeated,
+            boolean finished, RepeatRate repeatRate, int runs, Optional<KnownBug> knownBug, Optional<String> failure,
+            Path directory, Path failingRun) {
+        this(fingerprint, before, after, repeated, finished, repeatRate, runs, knownBug, failure, directory, failingRun,
+                List.of());
+    }
+
     /** The name of the file that has the result as data. */
     public static final String FILE = "shrink.json";
 
@@ -51,8 +61,10 @@ public record ShrinkResult(Fingerprint fingerprint, ScenarioSize before, Scenari
         if (repeated) {
             String rate = repeatRate.runs() == 0 ? "; its repeat rate was not measured."
                     : ", which then failed in " + repeatRate.text() + ".";
-            boolean isSmaller = !after.equals(before) && after.faults() <= before.faults();
-            return (isSmaller ? "Shrunk to " : "It recurred with ") + after.line() + rate + ended;
+            boolean isSmaller = !after.equals(before) && after.faults() <= before.faults()
+                    && after.loadMillis() <= before.loadMillis();
+            return (isSmaller ? "Shrunk to " : "It recurred with ") + after.line() + rate
+                    + cause.stream().map(" "::concat).collect(Collectors.joining()) + ended;
         } else if (runs > 0) {
             return "It did not recur in " + Quantity.of(runs, "run") + "." + ended;
         }

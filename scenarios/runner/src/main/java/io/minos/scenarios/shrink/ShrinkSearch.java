@@ -1,51 +1,47 @@
 package io.minos.scenarios.shrink;
 
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.shrink.Amplifications.Variant;
 import io.minos.scenarios.shrink.ShrinkCandidates.Candidate;
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 
 /**
- * Searches for a small failing scenario with few, slow runs, each of which may miss the violation by chance.
- *
- * <p>The next run goes to the candidate that is expected to gain most. A miss lowers a candidate's chance by Bayes's
- * rule, by much if the current scenario fails in most runs and by little if it seldom does. After a row of misses the
- * current scenario itself is run again, which corrects that rate; and a step that has made the violation much rarer is
- * taken back. From the first miss on, a {@link RateSearch} makes the violation frequent, since further cuts can only be
- * judged then; it has the last word too. The repeat rate comes from further runs, since those that chose the
- * result are biased in its favour.
+ * Finds the kinds of fault that a finding needs and a scenario in which it is frequent, and then cuts what else that
+ * scenario can spare. The repeat rate comes from further runs, since those that chose the result favour it.
  *
  * @param <R> a failing run
  */
 final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     static final int MEASURED_RUNS_MIN = 5;
     static final int MEASURED_RUNS_MAX = 10;
-
-    private static final double MEASURING_SHARE_MAX = 0.4;
-    /** A scenario that has shown its violation only once is a worse bet than most of its variants. */
-    private static final double GUESS_BEFORE_RECURRENCE = 0.4;
-    private static final double FIRST_GUESS_OF_RATE = 0.6;
-    /** The guess of a rate counts as so many runs. */
-    private static final int WEIGHT_OF_GUESS = 2;
-    /** Even a violation that has always recurred may miss a run. */
-    private static final double RATE_MAX = 0.85;
-    private static final double CHANCE_MIN = 0.15;
-    private static final double SIGNIFICANCE = 0.1;
-    private static final int MISSES_BEFORE_CONTROL = 3;
-    private static final int CONTROLS_MAX = 10;
+    /** The search keeps this time for itself, and up to half of the rest for the measurement. */
+    private static final Duration SEARCH_MIN = Duration.ofMinutes(2);
+    /** The first run without faults has one in so many parts of the time. */
+    private static final int PARTS_PER_FIRST_RUN = 20;
+    private static final Duration CONTROL_MIN = Duration.ofSeconds(5);
+    private static final int CONTROLS_MAX = 5;
+    /** A scenario is reliable after so many failures, and one more than that for each miss. */
+    private static final int FAILURES_MIN = 3;
+    /** Up to so many kinds, each is left out in turn before the scenario is known to be reliable. */
+    private static final int FEW_KINDS = 3;
+    private static final double SUFFICES_MIN = 0.2;
+    /** Before any run, a rate is assumed as if so many runs had shown it. */
+    private static final double PRIOR_RUNS = 3;
+    private static final double PRIOR_RATE = 0.65;
 
     /** A run that showed the violation. */
     interface Failure {
@@ -54,295 +50,321 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         /** Returns how much longer than its load the run took. */
         Duration overhead();
 
-        /** Returns scenarios that may fail more often than this run's. */
-        default List<Amplifications.Variant> variants() {
-            return List.of();
-        }
+        /** Returns scenarios that may fail more often than this run's, or with fewer kinds of fault. */
+        List<Variant> variants();
     }
 
     enum Purpose { CANDIDATE, CONTROL, MEASUREMENT }
 
-    /** A run that says nothing about the violation is {@code INCONCLUSIVE}; {@code REFUSED} ones would never start. */
-    enum Outcome { RECURRED, MISSED, INCONCLUSIVE, REFUSED }
+    /** Another violation has ended a {@code DISPLACED} run, and Minos has failed in an {@code INCONCLUSIVE} one. */
+    enum Outcome { RECURRED, MISSED, DISPLACED, INCONCLUSIVE, REFUSED }
 
     record Attempt<R>(Outcome outcome, Optional<R> failure) {}
 
-    /** The smallest failing scenario so far; {@code finished} is true once no candidate is worth another run. */
-    record State<R>(Scenario scenario, R failure, RepeatRate rate, boolean repeated, boolean finished) {}
+    /** The best failing scenario so far; {@code finished} is true once no cut is left to try. */
+    record State<R>(Scenario scenario, R failure, RepeatRate rate, boolean repeated, boolean finished,
+            List<NeededFault> faults) {}
 
     /** Performs the runs, and keeps the result. */
     interface Runs<R> {
         Attempt<R> run(Scenario scenario, Purpose purpose, String step, boolean failFast);
 
-        /** Is called whenever the result has changed. */
+        /** Is called after each run. */
         void save(State<R> state);
 
         /** Returns zero once the search has to stop. */
         Duration timeLeft();
     }
 
-    /** A scenario that has failed, and how often. */
-    private final class Step {
+    /** A scenario with its runs so far. */
+    private final class Trial {
         final Scenario scenario;
-        final Set<String> change;
-        final double guess;
-        /** Each with the parts of the scenario that it changes. */
-        final Map<Candidate, Set<String>> candidates = new LinkedHashMap<>();
+        final String step;
+        final Set<FaultKind> kinds;
+        double guess;
+        RepeatRate record = RepeatRate.NONE;
+        int displaced;
+        boolean refused;
+        /** Its last failing run, or until it has one the run from which it comes. */
         R failure;
-        RepeatRate record;
 
-        Step(Scenario scenario, Set<String> change, double guess, R failure, RepeatRate record) {
+        Trial(Scenario scenario, String step, R failure) {
             this.scenario = scenario;
-            this.change = change;
-            this.guess = guess;
+            this.step = step;
             this.failure = failure;
-            this.record = record;
-            learnFrom(failure);
+            kinds = FaultSelection.kinds(scenario);
         }
 
-        /** Every failing run may point to other faults and workloads. */
-        void learnFrom(R run) {
-            failure = run;
-            Set<String> parts = parts(scenario);
-            ShrinkCandidates.of(scenario, run.observation(), optionalFlags.stream()
-                            .filter(scenario.cluster().flags().keySet()::containsAll).toList())
-                    .forEach(candidate -> candidates.computeIfAbsent(candidate,
-                            key -> change(parts, parts(key.scenario()))));
+        /** Returns the chance that it can fail at all. The flakier the bug, the less its misses say. */
+        double suffices() {
+            if (record.failed() > 0) return 1;
+            // Kinds that have only missed in other scenarios are likely to miss in this one.
+            List<Trial> alike = ran.stream().filter(other -> other != this && other.kinds.equals(kinds)).toList();
+            double misses = misses() + (alike.stream().anyMatch(Trial::hasFailed) ? 0 : alike.size() / 2.0);
+            double unlucky = guess * Math.pow(1 - usualRate(), misses);
+            return unlucky / (unlucky + 1 - guess);
         }
 
-        double rate() {
-            return Math.min(RATE_MAX, (record.failed() + WEIGHT_OF_GUESS * guess) / (record.runs() + WEIGHT_OF_GUESS));
+        /** Returns the chance that its next run fails. A few runs say little, so it is near the usual rate at first. */
+        double estimate() {
+            return hasFailed() ? (record.failed() + PRIOR_RUNS * usualRate()) / (record.runs() + PRIOR_RUNS)
+                    : suffices() * usualRate();
+        }
+
+        /** Each kind of fault and a long load make a scenario worth less than its rate. */
+        double simplicity() {
+            return Math.pow(0.85, Math.min(kinds.size(), 2 * FEW_KINDS))
+                    / load(scenario).plus(FaultSelection.LOAD).toMillis();
+        }
+
+        double worth() {
+            return estimate() * simplicity();
+        }
+
+        boolean hasFailed() {
+            return record.failed() > 0;
+        }
+
+        int misses() {
+            return record.runs() - record.failed();
+        }
+
+        boolean isReliable() {
+            return record.failed() >= FAILURES_MIN + (FAILURES_MIN + 1) * misses();
+        }
+
+        Duration seen() {
+            return failure.observation().seen().filter(any -> scenario.episodes().isEmpty())
+                    .filter(seen -> seen.compareTo(scenario.duration()) < 0).orElse(scenario.expectedLoadTime());
         }
     }
 
     private final Runs<R> runs;
     private final Duration budget;
-    private final List<Set<String>> optionalFlags;
-    private final Deque<Step> steps = new ArrayDeque<>();
-    /** By what a candidate changes, so that a cut that missed is not tried afresh after every other cut. */
-    private final Map<Set<String>, Integer> misses = new HashMap<>();
-    private final Set<Set<String>> ruledOut = new HashSet<>();
-    /** The runs of the variants, so that none that has missed is tried afresh. */
-    private final Map<Scenario, RepeatRate> tried = new HashMap<>();
+    private final Map<Scenario, Trial> trials = new LinkedHashMap<>();
+    /** The trial of each run so far. */
+    private final List<Trial> ran = new ArrayList<>();
+    private Trial best;
+    /** The scenario on which the kinds of fault were tested, and the earliest time at which it has failed. */
+    private Trial tested;
+    private final Map<Scenario, Duration> earliest = new HashMap<>();
     private RepeatRate measured = RepeatRate.NONE;
-    private int missesInRow;
-    private boolean failFast = true;
-    private boolean repeated;
+    private boolean failFast;
     private boolean finished;
 
     /** @param scenario with a seed */
     ShrinkSearch(Scenario scenario, R failure, Runs<R> runs) {
         this.runs = runs;
-        this.budget = runs.timeLeft();
-        this.optionalFlags = GuaranteeBounds.optionalFlags(scenario);
-        steps.push(new Step(scenario, Set.of(), FIRST_GUESS_OF_RATE, failure, RepeatRate.NONE));
+        budget = runs.timeLeft();
+        failFast = failure.observation().isFirst();
+        best = new Trial(scenario, "the same again", failure);
+        tested = best;
+        best.guess = 0.4;
+        trials.put(scenario, best);
     }
 
     void search() {
         save();
-        boolean goesOn = best().scenario.sweep().isZero(); // A sweep seldom meets its state twice unless it is aimed.
-        while (goesOn) {
-            goesOn = step() && missesInRow == 0;
-        }
-        amplify();
-        do {
-            goesOn = step();
-        } while (goesOn);
-        amplify();
-        confirm();
-        if (!repeated) {
-            measured = best().record; // these runs chose nothing
-        }
-        save();
-        while (measured.runs() < MEASURED_RUNS_MAX && fits(best().scenario, Duration.ZERO) && measure()) {
+        addVariants(best);
+        Observation observed = best.failure.observation();
+        boolean precedesFaults = best.scenario.sweep().isZero()
+                && observed.injections().stream().allMatch(fault -> fault.at().compareTo(best.seen()) > 0);
+        Trial plain = withoutFaults(precedesFaults ? best.seen().multipliedBy(2)
+                : Collections.min(List.of(best.seen(), budget.dividedBy(PARTS_PER_FIRST_RUN))));
+        plain.guess = precedesFaults ? 0.95 : 0.3;
+        // With time for a single run, that run must repeat the violation.
+        boolean isSpare = next().map(this::length).orElse(Duration.ZERO).plus(length(plain)).compareTo(budget) <= 0;
+        for (Optional<Trial> next = isSpare ? Optional.of(plain) : next(); next.isPresent(); next = next()) {
+            Trial trial = next.get();
+            if (run(trial, trial == best ? Purpose.CONTROL : Purpose.CANDIDATE)) addVariants(trial);
+            best = trials.values().stream().filter(one -> one.hasFailed() && !hasNeedlessKind(one))
+                    .max(Comparator.comparingDouble(Trial::worth)).orElse(best);
+            tested = best;
             save();
         }
+        if (best.hasFailed()) cut();
+        else measured = best.record; // These runs have chosen nothing.
+        measure();
     }
 
-    private Step best() {
-        return steps.element();
+    private Trial trial(Scenario scenario, String step, Trial parent) {
+        return trials.computeIfAbsent(scenario, absent -> new Trial(scenario, step, parent.failure));
     }
 
-    /** Takes back the last cuts if they rest on one failure each and miss a run, and the scenario before never did. */
-    private void confirm() {
-        Optional<Step> proven = steps.stream().filter(step -> step.record.failed() > 1).findFirst()
-                .filter(step -> step != best() && step.record.failed() == step.record.runs());
-        if (proven.isPresent() && best().record.runs() == 1 && fits(best().scenario, length(proven.get().scenario))) {
-            control();
+    private void addVariants(Trial parent) {
+        for (Variant variant : parent.failure.variants()) {
+            Trial one = trial(variant.scenario(), variant.step(), parent);
+            if (one.record.runs() == 0) one.guess = Math.max(one.guess, variant.chance());
         }
-        if (proven.isPresent() && best().record.failed() < best().record.runs()) {
-            while (best() != proven.get()) {
-                steps.pop();
+    }
+
+    /** Returns how often those scenarios fail that have failed at all, apart from the runs that showed this. */
+    private double usualRate() {
+        List<RepeatRate> rates = ran.stream().distinct().filter(Trial::hasFailed).map(one -> one.record).toList();
+        return (rates.stream().mapToInt(one -> one.failed() - 1).sum() + PRIOR_RUNS * PRIOR_RATE)
+                / (rates.stream().mapToInt(one -> one.runs() - 1).sum() + PRIOR_RUNS);
+    }
+
+    private boolean hasNeedlessKind(Trial trial) {
+        return ran.stream().anyMatch(other -> other.hasFailed()
+                && other.kinds.size() < trial.kinds.size() && trial.kinds.containsAll(other.kinds)
+                && (other.kinds.isEmpty() || other.estimate() >= 0.75 * trial.estimate()));
+    }
+
+    /** Returns the run without a kind of fault that is still in doubt, or else that of the most promising scenario. */
+    private Optional<Trial> next() {
+        boolean isSettled = best.isReliable() || best.record.runs() >= MEASURED_RUNS_MAX;
+        // The search for a higher rate has its share of the time. After that, only a simpler scenario is of use.
+        boolean isLate = best.hasFailed() && budget.minus(runs.timeLeft())
+                .compareTo(ObservedFaults.max(SEARCH_MIN, budget.dividedBy(4))) > 0 && best.misses() > 0;
+        Optional<Trial> promising = trials.values().stream()
+                .filter(one -> one.suffices() >= SUFFICES_MIN && !hasNeedlessKind(one) && fits(one))
+                .filter(one -> !(isSettled || isLate) || (best.kinds.containsAll(one.kinds)
+                        && one.simplicity() > 1.3 * best.simplicity() && one.record.runs() < CONTROLS_MAX))
+                .max(Comparator.comparing((Trial one) -> one == best && one.hasFailed() && one.misses() == 0
+                        && one.kinds.size() <= FEW_KINDS).thenComparingDouble(Trial::worth));
+        int controls = promising.isEmpty() ? CONTROLS_MAX
+                : best.kinds.size() == 1 || best.kinds.size() > FEW_KINDS ? 0 : 1;
+        return faults().stream()
+                .filter(one -> !one.isProved() && one.without().failed() == 0 && one.without().runs() < controls)
+                .sorted(Comparator.comparingInt(one -> one.without().runs())).map(one -> without(one.kind()))
+                .filter(one -> promising.isEmpty() || !one.kinds.equals(Set.of(FaultKind.LATENCY)))
+                .filter(one -> one.record.runs() < controls && fits(one)).findFirst().or(() -> promising);
+    }
+
+    private Trial without(FaultKind kind) {
+        Set<FaultKind> others = new TreeSet<>(best.kinds);
+        others.remove(kind);
+        Trial control = others.isEmpty() ? withoutFaults(fairLoad())
+                : trial(FaultSelection.only(others, best.scenario), "without " + kind.text(), best);
+        control.guess = Math.max(control.guess, SUFFICES_MIN);
+        return control;
+    }
+
+    /** A storm leaves the processors to its faults, so the load is heavier without it. */
+    private Trial withoutFaults(Duration load) {
+        Scenario plain = ScenarioReductions.changed(FaultSelection.only(Set.of(), best.scenario), Map.of("rate",
+                Math.max(best.scenario.rate(), best.scenario.hasStorm() ? 2 * ShrinkCandidates.USUAL_RATE : 0)));
+        return trial(ShrinkCandidates.lasting(plain, ObservedFaults.max(CONTROL_MIN, load)).get(0), "no faults", best);
+    }
+
+    /** A shorter run without a fault might pass only for lack of time. */
+    private Duration fairLoad() {
+        return earliest.getOrDefault(tested.scenario, Duration.ZERO);
+    }
+
+    private List<NeededFault> faults() {
+        List<NeededFault> faults = new ArrayList<>();
+        for (FaultKind kind : tested.hasFailed() ? best.kinds : Set.<FaultKind>of()) {
+            // Any failure without the kind counts, but a miss only if nothing else was changed.
+            List<Trial> controls = ran.stream().distinct()
+                    .filter(one -> !one.kinds.contains(kind) && tested.kinds.containsAll(one.kinds))
+                    .filter(one -> one.hasFailed() || isControl(one)).toList();
+            faults.add(new NeededFault(kind, tested.record,
+                    new RepeatRate(controls.stream().mapToInt(one -> one.record.failed()).sum(),
+                            controls.stream().mapToInt(one -> one.record.runs() - one.displaced).sum())));
+        }
+        return faults;
+    }
+
+    private boolean isControl(Trial trial) {
+        if (trial.kinds.size() != tested.kinds.size() - 1) return false;
+        return trial.kinds.isEmpty() ? load(trial.scenario).compareTo(fairLoad()) >= 0
+                : trial.scenario.equals(FaultSelection.only(trial.kinds, tested.scenario));
+    }
+
+    /** Tries each cut once, the most promising first. A cut stays if it fails twice about as readily as before. */
+    private void cut() {
+        Set<Set<String>> tried = new HashSet<>();
+        List<Set<String>> flags = GuaranteeBounds.optionalFlags(best.scenario);
+        int missesMax = best.isReliable() ? 0 : 2;
+        while (true) {
+            Optional<Candidate> next = ShrinkCandidates.of(best.scenario, best.failure.observation(), flags).stream()
+                    .filter(one -> !tried.contains(change(best.scenario, one.scenario())))
+                    .max(Comparator.comparingDouble(one -> one.chance() * one.gain()));
+            finished = next.isEmpty();
+            if (finished) return;
+            tried.add(change(best.scenario, next.get().scenario()));
+            var cut = new Trial(next.get().scenario(), next.get().step(), best.failure);
+            int late = 0;
+            while (cut.record.failed() < 2 && cut.misses() + late <= missesMax && !cut.refused) {
+                if (!fits(cut)) return;
+                // A storm that fails only near its end would often pass.
+                if (run(cut, Purpose.CANDIDATE) && cut.scenario.hasStorm()
+                        && cut.seen().multipliedBy(2).compareTo(cut.scenario.duration()) > 0) {
+                    late++;
+                }
+                if (cut.record.failed() == 2 && late <= missesMax) best = cut;
+                save();
             }
         }
     }
 
-    private void amplify() {
-        Step from = best();
-        var search = new RateSearch<>(from.scenario, from.failure, from.record,
-                repeated ? from.guess : GUESS_BEFORE_RECURRENCE, runs, tried);
-        while (search.step(scenario -> fits(scenario, repeated ? reserve(scenario) : Duration.ZERO))) {
-            RateSearch.Contender<R> leading = search.best();
-            while (best() != from) {
-                steps.pop();
-            }
-            if (!leading.scenario.equals(from.scenario)) {
-                steps.push(new Step(leading.scenario, Set.of(), leading.guess, leading.failure.orElseThrow(),
-                        leading.record));
-            }
-            best().record = leading.record;
-            best().learnFrom(leading.failure.orElseThrow());
-            if (leading.record.failed() > 0) recurred();
-        }
-    }
-
-    /** Performs one run, and returns false if there was none left to perform. */
-    private boolean step() {
-        Step best = best();
-        if (!repeated && best.record.runs() >= CONTROLS_MAX) {
-            return false;
-        }
-        List<Candidate> worthwhile = best.candidates.keySet().stream()
-                .filter(candidate -> chance(candidate) >= CHANCE_MIN).toList();
-        // A step that rests on a single failure is checked before the time ends.
-        boolean unconfirmed = best.record.failed() < (steps.size() > 1 ? 2 : 1);
-        Optional<Candidate> next = worthwhile.stream()
-                .filter(candidate -> fits(candidate.scenario(), reserve(candidate.scenario()).plus(
-                        unconfirmed && repeated ? length(candidate.scenario()) : Duration.ZERO)))
-                .filter(candidate -> !takesLastChance(candidate))
-                .max(Comparator.comparingDouble(candidate -> chance(candidate) * candidate.gain()));
-        boolean inDoubt = missesInRow >= MISSES_BEFORE_CONTROL && best.record.failed() < MISSES_BEFORE_CONTROL;
-        if ((next.isEmpty() ? unconfirmed : inDoubt) && best.record.runs() < CONTROLS_MAX
-                && fits(best.scenario, repeated ? reserve(best.scenario) : Duration.ZERO)) {
-            return control();
-        }
-        next.ifPresent(this::attempt);
-        finished = worthwhile.isEmpty();
-        return next.isPresent();
-    }
-
-    /** Returns whether a candidate that is not much quicker would use up the time to repeat the original run. */
-    private boolean takesLastChance(Candidate candidate) {
-        Duration length = length(candidate.scenario());
-        return !repeated && length.multipliedBy(2).compareTo(length(best().scenario)) > 0
-                && fits(best().scenario, Duration.ZERO) && !fits(best().scenario, length);
-    }
-
-    /** Returns how likely the candidate has the violation's cause, given the runs of it that did not show it. */
-    private double chance(Candidate candidate) {
-        Set<String> change = best().candidates.get(candidate);
-        double missedByChance = candidate.chance() * Math.pow(1 - best().rate(), misses.getOrDefault(change, 0));
-        return ruledOut.contains(change) ? 0 : missedByChance / (missedByChance + 1 - candidate.chance());
-    }
-
-    private void attempt(Candidate candidate) {
-        Set<String> change = best().candidates.get(candidate);
-        int missed = misses.getOrDefault(change, 0);
-        // A cut changes what a seed draws, so the seed that failed before may be an unlucky one now.
-        Scenario scenario = ScenarioReductions.changed(candidate.scenario(),
-                Map.of("seed", OptionalLong.of(best().scenario.seed().orElseThrow() + missed)));
-        boolean endsEarly = failFast && best().failure.observation().isFirst();
-        Attempt<R> attempt = runs.run(scenario, Purpose.CANDIDATE, candidate.step(), endsEarly);
-        if (attempt.failure().isPresent()) {
-            steps.push(new Step(scenario, change, best().rate(), attempt.failure().get(),
-                    new RepeatRate(1, 1 + missed)));
-            recurred();
-        } else if (attempt.outcome() == Outcome.MISSED) {
-            misses.put(change, missed + 1);
-            missesInRow++;
-        } else if (attempt.outcome() == Outcome.INCONCLUSIVE && endsEarly) {
-            failFast = false; // another violation may have ended the load before this one could show
-        } else {
-            ruledOut.add(change);
-        }
-    }
-
-    private boolean control() {
-        Step best = best();
-        Attempt<R> attempt = runs.run(best.scenario, Purpose.CONTROL, "the same again", false);
-        if (attempt.outcome() == Outcome.REFUSED || attempt.outcome() == Outcome.INCONCLUSIVE) {
-            return attempt.outcome() != Outcome.REFUSED;
-        }
-        best.record = best.record.and(attempt.failure().isPresent());
-        if (attempt.failure().isPresent()) {
-            best.learnFrom(attempt.failure().get());
-            recurred();
-        } else if (steps.size() > 1 && hasBecomeRare(best)) {
-            ruledOut.add(steps.pop().change);
-            missesInRow = 0;
-            save();
-        } else if (steps.size() == 1 || best.record.failed() > 1) {
-            missesInRow = 0;
-        }
-        return true;
-    }
-
-    private void recurred() {
-        repeated = true;
-        missesInRow = 0;
-        save();
-    }
-
-    /**
-     * Returns whether so few failures are unlikely at the rate of the scenario before, by the binomial distribution.
-     */
-    private boolean hasBecomeRare(Step step) {
-        // The failure that made it a step is no evidence: it would not be here without one.
-        int runsSince = step.record.runs() - 1;
-        int failedSince = step.record.failed() - 1;
-        double term = Math.pow(1 - step.guess, runsSince);
-        double atMost = term;
-        for (int k = 1; k <= failedSince; k++) {
-            term *= (runsSince - k + 1.0) / k * step.guess / (1 - step.guess);
-            atMost += term;
-        }
-        return atMost < SIGNIFICANCE && 2 * step.record.failed() < step.record.runs();
-    }
-
-    private boolean measure() {
-        Attempt<R> attempt = runs.run(best().scenario, Purpose.MEASUREMENT, "repeat rate", false);
-        if (attempt.outcome() == Outcome.RECURRED || attempt.outcome() == Outcome.MISSED) {
-            measured = measured.and(attempt.failure().isPresent());
+    /** Returns whether the violation recurred. */
+    private boolean run(Trial trial, Purpose purpose) {
+        boolean endsEarly = failFast && purpose != Purpose.MEASUREMENT;
+        Attempt<R> attempt = runs.run(trial.scenario, purpose, purpose == Purpose.MEASUREMENT ? "repeat rate"
+                : trial.step, endsEarly);
+        trial.refused = attempt.outcome() == Outcome.REFUSED
+                || (attempt.outcome() == Outcome.INCONCLUSIVE && purpose == Purpose.CANDIDATE);
+        if (attempt.outcome() == Outcome.DISPLACED && endsEarly && !trial.scenario.hasStorm()) {
+            failFast = false;
+            return fits(trial) && run(trial, purpose);
+        } else if (!trial.refused && attempt.outcome() != Outcome.INCONCLUSIVE) {
+            trial.record = trial.record.and(attempt.failure().isPresent());
+            ran.add(trial);
+            if (attempt.outcome() == Outcome.DISPLACED) trial.displaced++;
+            if (purpose == Purpose.MEASUREMENT) measured = measured.and(attempt.failure().isPresent());
         }
         attempt.failure().ifPresent(failure -> {
-            best().failure = failure;
-            repeated = true;
+            trial.failure = failure;
+            earliest.merge(trial.scenario, trial.seen(), BinaryOperator.minBy(Comparator.naturalOrder()));
         });
-        return attempt.outcome() != Outcome.REFUSED;
+        return attempt.failure().isPresent();
     }
 
-    private Duration length(Scenario scenario) {
-        return scenario.expectedLoadTime().plus(best().failure.overhead())
-                .plus(scenario.sweepAt().isPresent() ? Duration.ZERO : scenario.sweep());
+    private void measure() {
+        save();
+        while (measured.runs() < MEASURED_RUNS_MAX && !best.refused && length(best).compareTo(runs.timeLeft()) <= 0) {
+            run(best, Purpose.MEASUREMENT);
+            if (best != tested && tested.isReliable() && measured.runs() - measured.failed() > 1
+                    && length(tested).multipliedBy(MEASURED_RUNS_MIN).compareTo(runs.timeLeft()) <= 0) {
+                best = tested; // The cuts have made the violation rarer.
+                measured = RepeatRate.NONE;
+            }
+            save();
+        }
     }
 
-    /** Returns the time that is kept for the repeat rate if this scenario is the result. */
-    private Duration reserve(Scenario scenario) {
-        return Duration.ofMillis(Math.min(length(scenario).toMillis() * MEASURED_RUNS_MIN,
-                (long) (budget.toMillis() * MEASURING_SHARE_MAX)));
+    private static Duration load(Scenario scenario) {
+        return scenario.expectedLoadTime().plus(scenario.sweepAt().isPresent() ? Duration.ZERO : scenario.sweep());
     }
 
-    private boolean fits(Scenario scenario, Duration afterwards) {
-        return length(scenario).plus(afterwards).compareTo(runs.timeLeft()) <= 0;
+    private Duration length(Trial trial) {
+        return load(trial.scenario).plus(trial.failure.overhead());
+    }
+
+    /** Once the violation has recurred, some time is kept for its repeat rate. */
+    private boolean fits(Trial trial) {
+        Duration reserve = best.record.failed() == 0 ? Duration.ZERO : Collections.min(
+                List.of(ObservedFaults.max(length(best), length(trial)).multipliedBy(MEASURED_RUNS_MIN),
+                        ObservedFaults.max(length(best), budget.minus(SEARCH_MIN).dividedBy(2))));
+        return !trial.refused && length(trial).plus(reserve).compareTo(runs.timeLeft()) <= 0;
     }
 
     private void save() {
-        runs.save(new State<>(best().scenario, best().failure, measured, repeated, finished));
+        runs.save(new State<>(best.scenario, best.failure, measured, best.hasFailed(), finished, faults()));
     }
 
-    /** Returns the parts that only one of two scenarios has. */
-    private static Set<String> change(Set<String> before, Set<String> after) {
-        return Stream.concat(before.stream().filter(part -> !after.contains(part)).map("-"::concat),
-                after.stream().filter(part -> !before.contains(part)).map("+"::concat)).collect(Collectors.toSet());
-    }
-
-    private static Set<String> parts(Scenario scenario) {
-        Map<String, Object> components = new HashMap<>(Components.of(scenario));
-        components.remove("cluster");
-        components.putAll(Components.of(scenario.cluster()));
+    /** Returns the parts that only one of two scenarios has, so that a cut is not tried afresh after each other one. */
+    private static Set<String> change(Scenario before, Scenario after) {
         Set<String> parts = new HashSet<>();
-        components.forEach((name, value) -> (value instanceof Map<?, ?> map ? map.entrySet()
-                : value instanceof List<?> list ? list : List.of(value)).forEach(part -> parts.add(name + " " + part)));
+        for (Record each : List.of(before, before.cluster(), after, after.cluster())) {
+            Components.of(each).forEach((name, value) -> (value instanceof Map<?, ?> map ? map.entrySet()
+                    : value instanceof List<?> list ? list : List.of(value)).forEach(part -> {
+                        if (!name.equals("cluster") && !parts.add(name + part)) parts.remove(name + part);
+                    }));
+        }
         return parts;
     }
 }

@@ -51,6 +51,8 @@ final class FakeHuntRunner implements HuntRunner {
     /** By seed, what a run calls when it has stopped its nodes. */
     final Map<Long, Runnable> nodeStops = new ConcurrentHashMap<>();
     final List<Duration> shrinkBudgets = new CopyOnWriteArrayList<>();
+    /** By the name of a run, the family of faults that shrinking finds it to need. */
+    final Map<String, String> needs = new HashMap<>();
     boolean shrinkingFails;
     boolean sweeps;
     LongFunction<String> themes = seed -> "";
@@ -139,6 +141,10 @@ final class FakeHuntRunner implements HuntRunner {
         nanos.addAndGet(budget.toNanos());
         if (shrinkingFails) {
             throw new IOException("no space left");
+        }
+        if (!needs.isEmpty()) {
+            Files.writeString(out.resolve("shrink.json"),
+                    "{\"neededFamilies\":[\"" + needs.get(run.getFileName().toString()) + "\"]}");
         }
         return new ShrinkOutput("One fault is left.",
                 Map.of("draft", Files.writeString(out.resolve("draft.md"), symptom.toString())));

@@ -36,7 +36,8 @@ class HuntFindingTest {
     private static List<HuntFinding> hunted(List<RunFinding> oneForEachRun) {
         Map<String, List<RunFinding>> runs = new LinkedHashMap<>();
         oneForEachRun.forEach(finding -> runs.put(String.valueOf(runs.size() + 1), List.of(finding)));
-        return Triage.of(runs, Baseline.NONE).fresh().stream().map(item -> new HuntFinding(item, List.of())).toList();
+        return Triage.of(runs, Baseline.NONE).fresh().stream().map(item -> new HuntFinding(item, List.of(), List.of()))
+                .toList();
     }
 
     @Test

@@ -44,7 +44,7 @@ class ShrinkCandidatesTest {
     }
 
     @Test
-    void episodes_are_dropped_whole_and_the_one_that_showed_the_violation_is_tried_alone() {
+    void episodes_are_dropped_whole_and_no_kind_of_fault_goes_with_them() {
         Scenario run = ScenarioFile.parse("s", """
                 name: s
                 workloads: [{kind: register}]
@@ -55,7 +55,7 @@ class ShrinkCandidatesTest {
                 """);
         var observed = new Observation(List.of(), Optional.empty(), Optional.empty(), Set.of(), true, OptionalInt.of(2));
         assertThat(ShrinkCandidates.of(run, observed, List.of())).map(candidate -> candidate.scenario().episodes())
-                .contains(run.episodes().subList(1, 2)).allMatch(run.episodes()::containsAll);
+                .contains(run.episodes().subList(0, 2)).allMatch(run.episodes()::containsAll);
     }
 
     @Test
@@ -97,13 +97,11 @@ class ShrinkCandidatesTest {
         Scenario scenario = scenario("faults: [{kind: kill, target: random, at: 1s, every: 2s, for: 2s}]");
         List<Injection> happened = List.of(injection(FaultKind.KILL, "n1", 1_060, 3_010),
                 injection(FaultKind.KILL, "n3", 3_020, 5_020));
-        assertThat(ScenarioText.faults(ObservedFaults.of(scenario, happened, true))).isEqualTo("""
+        assertThat(ScenarioText.faults(ObservedFaults.of(scenario, happened))).isEqualTo("""
                 faults:
                   - {kind: kill, target: leader, at: 1.1s, for: 2s}
                   - {kind: kill, target: follower, at: 3.2s, for: 2s}
                 """);
-        assertThat(ScenarioText.faults(ObservedFaults.of(scenario, happened, false)))
-                .contains("target: n1", "target: n3");
     }
 
     @Test

@@ -17,12 +17,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -52,18 +52,22 @@ class ShrinkSearchTest {
                 && scenario.cluster().flags().containsKey("election-timeout") && scenario.cluster().nodes() >= 3;
     }
 
-    /** @param variants of the scenario, each with another timeout */
-    private record FakeFailure(Scenario scenario, List<Amplifications.Variant> variants)
-            implements ShrinkSearch.Failure {
-        FakeFailure(Scenario scenario) {
-            this(scenario, List.of());
+    private record FakeFailure(Scenario scenario) implements ShrinkSearch.Failure {
+        @Override
+        public List<Amplifications.Variant> variants() {
+            Observation observed = observation();
+            return Amplifications.of(scenario, observed.injections().stream()
+                    .filter(one -> one.at().compareTo(observed.seen().orElse(scenario.duration())) <= 0)
+                    .map(one -> new Strike(one, Optional.empty(), Optional.empty())).toList(),
+                    observed, Optional.empty());
         }
 
         @Override
         public Observation observation() {
             List<Injection> injections = new ArrayList<>();
             for (FaultSpec fault : scenario.faults()) {
-                Duration period = fault.trigger().repetition().map(Trigger.Every::period).orElse(scenario.duration());
+                Duration period = fault.isOfStorm() ? scenario.duration()
+                        : fault.trigger().repetition().map(Trigger.Every::period).orElse(scenario.duration());
                 Duration first = fault.trigger().first();
                 for (Duration at = first; at.compareTo(scenario.duration()) < 0; at = at.plus(period)) {
                     injections.add(new Injection(fault.kind(), List.of("n1"), fault.parameters(), at,
@@ -90,6 +94,7 @@ class ShrinkSearchTest {
         private final ToDoubleFunction<Scenario> rate;
         private final SplittableRandom random;
         private Duration left;
+        Predicate<Scenario> cause = ShrinkSearchTest::hasCause;
 
         FlakyStore(long seed, Duration budget, ToDoubleFunction<Scenario> rate) {
             this.random = new SplittableRandom(seed);
@@ -100,7 +105,7 @@ class ShrinkSearchTest {
         @Override
         public Attempt<FakeFailure> run(Scenario scenario, Purpose purpose, String step, boolean failFast) {
             left = left.minus(scenario.duration()).minus(OVERHEAD);
-            boolean failed = hasCause(scenario) && random.nextDouble() < rate.applyAsDouble(scenario);
+            boolean failed = cause.test(scenario) && random.nextDouble() < rate.applyAsDouble(scenario);
             performed.add(new Performed(scenario, purpose, failFast, failed));
             return failed ? new Attempt<>(Outcome.RECURRED, Optional.of(new FakeFailure(scenario)))
                     : new Attempt<>(Outcome.MISSED, Optional.empty());
@@ -135,8 +140,38 @@ class ShrinkSearchTest {
         assertThat(result.scenario().compactEvery()).isZero();
         assertThat(result.finished()).isTrue();
         assertThat(result.rate()).isEqualTo(new RepeatRate(10, 10));
-        assertThat(ScenarioSize.of(store.performed.get(0).scenario()).faults()).as("the first cut is bold")
-                .isEqualTo(1);
+        assertThat(store.performed.get(0).scenario().allFaults()).isEmpty();
+        assertThat(result.faults()).singleElement().extracting(fault -> fault.sentence(result.scenario())).isEqualTo(
+                "It needs a pause of the leader: 3 of 3 runs failed with that fault, and 0 of 2 without.");
+    }
+
+    private static State<FakeFailure> shrunk(long seed, Predicate<Scenario> cause, double rate) {
+        var store = new FlakyStore(seed, Duration.ofMinutes(20), scenario -> rate);
+        store.cause = cause;
+        return store.shrink();
+    }
+
+    @Test
+    void a_bug_that_needs_no_fault_is_seldom_blamed_on_one_even_if_it_is_flaky() {
+        assertThat(shrunk(1, scenario -> true, 1).scenario().allFaults()).isEmpty();
+        assertThat(LongStream.rangeClosed(1, 20).mapToObj(seed -> shrunk(seed, scenario -> true, 0.6))
+                .filter(result -> result.faults().stream().anyMatch(NeededFault::isProved))).hasSizeLessThan(3);
+    }
+
+    @Test
+    void each_of_two_needed_kinds_is_confirmed_by_runs_without_it() {
+        List<FaultKind> both = List.of(FaultKind.KILL, FaultKind.PAUSE);
+
+        assertThat(shrunk(1, scenario -> scenario.faultKinds().containsAll(both), 1).faults())
+                .allMatch(NeededFault::isProved).map(NeededFault::kind).containsExactlyInAnyOrderElementsOf(both);
+    }
+
+    @Test
+    void a_bug_that_only_a_storm_repeats_gets_a_storm_of_its_kind() {
+        State<FakeFailure> result = shrunk(1, scenario -> hasCause(scenario) && scenario.hasStorm(), 1);
+
+        assertThat(result.scenario().faultKinds()).containsExactly(FaultKind.PAUSE);
+        assertThat(result.rate()).isEqualTo(new RepeatRate(10, 10));
     }
 
     @Test
@@ -148,7 +183,8 @@ class ShrinkSearchTest {
             State<FakeFailure> result = store.shrink();
             assertThat(store.saved).allMatch(state -> hasCause(state.scenario()));
             assertThat(store.timeLeft().isNegative()).isFalse();
-            assertThat(result.rate().runs()).isGreaterThanOrEqualTo(ShrinkSearch.MEASURED_RUNS_MIN);
+            assertThat(result.rate().runs()).as("seed %d: %s", seed, ScenarioSize.of(result.scenario()))
+                    .isGreaterThanOrEqualTo(ShrinkSearch.MEASURED_RUNS_MIN);
             small += isSmall(result) ? 1 : 0;
         }
         assertThat(small).isGreaterThanOrEqualTo(18);
@@ -169,42 +205,15 @@ class ShrinkSearchTest {
 
     @Test
     @Tag("long")
-    void a_cut_that_makes_the_bug_much_rarer_is_mostly_taken_back() {
+    void a_cut_that_makes_the_bug_much_rarer_is_not_kept() {
         int keptByLuck = 0;
-        int takenBack = 0;
         for (long seed = 1; seed <= 30; seed++) {
             var store = new FlakyStore(seed, Duration.ofMinutes(20),
                     scenario -> scenario.concurrency() < 12 ? 0.15 : 0.95);
             boolean kept = store.shrink().scenario().concurrency() < 12;
             keptByLuck += kept ? 1 : 0;
-            takenBack += !kept && store.saved.stream().anyMatch(state -> state.scenario().concurrency() < 12) ? 1 : 0;
         }
-        assertThat(takenBack).isGreaterThan(keptByLuck);
-    }
-
-    @Test
-    void a_cut_that_fails_just_once_as_the_search_ends_is_taken_back() {
-        var store = new FlakyStore(1, Duration.ofHours(1), scenario -> 1) {
-            private int cuts;
-            private int later;
-
-            /** The cuts miss until the original has failed twice, and the next one fails only once. */
-            @Override
-            public Attempt<FakeFailure> run(Scenario scenario, Purpose purpose, String step, boolean failFast) {
-                later += cuts;
-                if (scenario.equals(LARGE)) return super.run(scenario, purpose, step, failFast);
-                if (performed.size() < 2 || cuts > 0) return new Attempt<>(Outcome.MISSED, Optional.empty());
-                cuts++;
-                return new Attempt<>(Outcome.RECURRED, Optional.of(new FakeFailure(scenario)));
-            }
-
-            @Override
-            public Duration timeLeft() {
-                return cuts == 0 ? super.timeLeft() : Duration.ofSeconds(later == 0 ? 65 : 0);
-            }
-        };
-        assertThat(store.shrink().scenario()).isEqualTo(LARGE);
-        assertThat(store.saved).anyMatch(state -> !state.scenario().equals(LARGE));
+        assertThat(keptByLuck).isLessThanOrEqualTo(1);
     }
 
     @Test
@@ -215,24 +224,6 @@ class ShrinkSearchTest {
         assertThat(result.scenario()).isEqualTo(LARGE);
         assertThat(result.rate()).isEqualTo(new RepeatRate(0, 10));
         assertThat(store.performed.stream().filter(run -> run.scenario().equals(LARGE))).hasSize(10);
-    }
-
-    private static State<FakeFailure> amplified(long seed, double rateOfOriginal) {
-        List<Amplifications.Variant> variants = Stream.of(1, 2, 4).map(seconds -> new Amplifications.Variant("variant",
-                ScenarioReductions.changed(LARGE, Map.of("timeout", Duration.ofSeconds(seconds))),
-                0.7 - seconds / 20.0)).toList();
-        var store = new FlakyStore(seed, Duration.ofMinutes(20),
-                scenario -> scenario.timeout().toSeconds() == 4 ? 1 : rateOfOriginal);
-        new ShrinkSearch<>(LARGE, new FakeFailure(LARGE, variants), store).search();
-        return store.saved.get(store.saved.size() - 1);
-    }
-
-    @Test
-    void a_bug_that_does_not_recur_is_amplified_first_and_then_shrunk() {
-        State<FakeFailure> result = amplified(1, 0);
-        assertThat(result.scenario().timeout()).hasSeconds(4);
-        assertThat(isSmall(result)).isTrue();
-        assertThat(result.rate()).isEqualTo(new RepeatRate(10, 10));
     }
 
     @Test
@@ -251,7 +242,8 @@ class ShrinkSearchTest {
     @Test
     void without_time_for_a_run_the_original_is_the_result() {
         var store = new FlakyStore(1, Duration.ofSeconds(5), scenario -> 1);
-        assertThat(store.shrink()).isEqualTo(new State<>(LARGE, new FakeFailure(LARGE), RepeatRate.NONE, false, false));
+        assertThat(store.shrink())
+                .isEqualTo(new State<>(LARGE, new FakeFailure(LARGE), RepeatRate.NONE, false, false, List.of()));
         assertThat(store.performed).isEmpty();
     }
 
@@ -261,7 +253,7 @@ class ShrinkSearchTest {
             @Override
             public Attempt<FakeFailure> run(Scenario scenario, Purpose purpose, String step, boolean failFast) {
                 Attempt<FakeFailure> attempt = super.run(scenario, purpose, step, failFast);
-                return failFast ? new Attempt<>(Outcome.INCONCLUSIVE, Optional.empty()) : attempt;
+                return failFast ? new Attempt<>(Outcome.DISPLACED, Optional.empty()) : attempt;
             }
         };
         assertThat(isSmall(store.shrink())).isTrue();

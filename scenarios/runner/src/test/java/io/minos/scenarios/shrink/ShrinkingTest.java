@@ -95,7 +95,9 @@ class ShrinkingTest {
         assertThat(json.at("/repeatRate/runs").asInt()).isEqualTo(result.repeatRate().runs());
         assertThat(json.at("/before/faults").asInt()).isEqualTo(3);
         assertThat(json.path("attempts")).hasSize(result.runs());
-        assertThat(Files.readString(result.issue())).contains("recurred in **" + result.repeatRate().text() + "**");
+        assertThat(json.path("neededFamilies")).hasToString("[\"isolation\"]");
+        assertThat(Files.readString(result.issue())).contains("recurred in **" + result.repeatRate().text() + "**",
+                "is lost after the leader is partitioned", "It needs a partition of the leader: ");
     }
 
     @Test
@@ -115,7 +117,7 @@ class ShrinkingTest {
         try {
             result = shrink((file, directory, failFast) -> {
                 Judgement judgement = losesUnderPartitions(file, directory, failFast);
-                if (runs.incrementAndGet() == 2) {
+                if (runs.incrementAndGet() == 3) {
                     Thread.currentThread().interrupt();
                 }
                 return judgement;
@@ -123,8 +125,8 @@ class ShrinkingTest {
         } finally {
             assertThat(Thread.interrupted()).isTrue();
         }
-        assertThat(runs).hasValue(2);
-        assertThat(result.runs()).isEqualTo(1);
+        assertThat(runs).hasValue(3);
+        assertThat(result.runs()).isEqualTo(2);
         assertThat(ScenarioFile.read(result.scenario()).faults()).hasSize(1);
         assertThat(Files.readString(result.issue())).contains("how often it recurs was not measured");
     }
@@ -141,7 +143,7 @@ class ShrinkingTest {
 
     @Test
     void the_draft_tells_the_events_in_the_words_of_the_store() throws IOException {
-        assertThat(draft("e1", LostWriteRun.SCENARIO)).startsWith("# etcd 3.6.1: an acknowledged write is lost after")
+        assertThat(draft("e1", LostWriteRun.SCENARIO)).startsWith("# etcd 3.6.1: an acknowledged write is lost\n")
                 .contains("""
                         3. **12.000 s** n1 (the leader) is cut off from the other nodes; clients still reach it.
                         4. **12.500 s** Client 0 sends `write s/0/1=e1` (Put) to n1. It succeeds at 12.600 s, \

@@ -19,7 +19,7 @@ public final class Repeats {
 
     /** Returns the fewest runs that catch the bug in 95% of the cases, up to a limit. */
     static int needed(RepeatRate rate) {
-        return IntStream.range(1, RUNS_MAX).filter(runs -> miss(rate, runs) <= MISS_MAX).findFirst().orElse(RUNS_MAX);
+        return IntStream.range(1, RUNS_MAX).filter(runs -> rate.chanceToMiss(runs) <= MISS_MAX).findFirst().orElse(RUNS_MAX);
     }
 
     /** Says how sure it is that the bug is gone if so many runs pass. */
@@ -30,15 +30,15 @@ public final class Repeats {
         }
         double lowest = lowestRate(rate);
         return "The bug showed in " + rate.text() + ", so it would slip through " + Quantity.of(runs, "run") + " in "
-                + percent(miss(rate, runs)) + " of jobs. That sample allows a rate as low as " + percent(lowest)
+                + percent(rate.chanceToMiss(runs)) + " of jobs. That sample allows a rate as low as " + percent(lowest)
                 + ", at which it would in " + percent(Math.pow(1 - lowest, runs)) + ".";
     }
 
     /** Says how many runs 95% would take, if that is more than {@link #needed} asks for. */
     static Optional<String> shortfall(RepeatRate rate, int runs) {
-        return Optional.of(rate).filter(any -> rate.failed() > 0 && runs >= RUNS_MAX && miss(rate, runs) > MISS_MAX)
+        return Optional.of(rate).filter(any -> rate.failed() > 0 && runs >= RUNS_MAX && rate.chanceToMiss(runs) > MISS_MAX)
                 .map(any -> "Minos asks for at most " + RUNS_MAX + " runs by itself. To catch the bug in 95% of jobs, "
-                        + IntStream.rangeClosed(runs, ScenarioFile.REPEAT_MAX).filter(more -> miss(rate, more) <= MISS_MAX)
+                        + IntStream.rangeClosed(runs, ScenarioFile.REPEAT_MAX).filter(more -> rate.chanceToMiss(more) <= MISS_MAX)
                                 .mapToObj(more -> "set repeat to " + more + ", or ").findFirst().orElse("")
                         + "shrink it for longer.");
     }
@@ -61,14 +61,5 @@ public final class Repeats {
             logTerm += Math.log((seen.runs() - failed) / (failed + 1.0) * rate / (1 - rate));
         }
         return sum;
-    }
-
-    /** Returns the probability that so many runs all pass although the bug is there. */
-    static double miss(RepeatRate rate, int runs) {
-        double miss = 1;
-        for (int passed = 0; passed < runs; passed++) {
-            miss *= (rate.runs() - rate.failed() + passed + 1.0) / (rate.runs() + passed + 2.0);
-        }
-        return miss;
     }
 }
