@@ -68,24 +68,27 @@ public record Exhibit(CheckResult check, Fingerprint fingerprint, long count, An
         return impossible == null ? Optional.empty() : anomaly.calls().stream().filter(call -> call.index() == impossible.operation()).findFirst();
     }
 
-    /** Returns one for each fingerprint, and one for each finding that none of those shows. */
+    /** Returns one for each fingerprint, and the first example of each finding. */
     static List<Exhibit> ofAllFindings(Judgement judgement) {
         List<Exhibit> exhibits = new ArrayList<>(of(judgement));
         for (RunFinding finding : RunFindings.of(judgement)) {
-            if (exhibits.stream().noneMatch(exhibit -> exhibit.shows(finding))) {
-                RunFindings.examples(judgement, finding).stream().limit(1).forEach(example ->
-                        exhibits.add(new Exhibit(example.check(), example.fingerprint(), 1, example.anomaly())));
-            }
+            RunFindings.examples(judgement, finding).stream().limit(1)
+                    .filter(example -> exhibits.stream().noneMatch(exhibit -> exhibit.leads(finding)))
+                    .forEach(example ->
+                            exhibits.add(new Exhibit(example.check(), example.fingerprint(), 1, example.anomaly())));
         }
         return exhibits;
     }
 
-    /** Returns the most telling exhibit of each of these findings. Among equals, a cause comes before its consequences. */
+    /** Returns the first example of each of these findings, which the console and JUnit date and draw too. */
     static List<Exhibit> leading(List<Exhibit> exhibits, List<Triage.Item> findings) {
-        return findings.stream().flatMap(item -> exhibits.stream().filter(each -> each.shows(item.finding()))
-                        .sorted(Comparator.comparingInt(Exhibit::rank).thenComparingInt(
-                                each -> item.finding().fingerprints().indexOf(each.fingerprint().toString()))).limit(1))
+        return findings.stream().flatMap(item -> exhibits.stream().filter(each -> each.leads(item.finding())).limit(1))
                 .distinct().toList();
+    }
+
+    private boolean leads(RunFinding finding) {
+        return finding.fingerprints().get(0).equals(fingerprint.toString())
+                && finding.summary().equals(anomaly.summary());
     }
 
     /** Returns the exhibit with which reports begin, which is of a new finding if there is one. */

@@ -1,17 +1,13 @@
 package io.minos.reports;
 
-import io.minos.checker.internal.durability.DurableWrites;
 import io.minos.checker.internal.liveness.RecoveryCheck;
-import io.minos.checker.internal.weak.FreshReads;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.internal.ViolationHeadline;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The judgement in one breath: the same words in every report and on the terminal.
@@ -69,7 +65,10 @@ public record Headline(Verdict verdict, String sentence) {
             case 0 -> "The store violated a guarantee: " + ended(judgement.reason());
             case 1 -> "The store violated a guarantee, " + broken.get(0).check() + ": " + ended(reason(judgement, broken.get(0)));
             default -> "The store violated " + broken.size() + " of " + judgement.checks().size() + " guarantees: " + broken.stream().map(CheckResult::check).collect(Collectors.joining(", ")) + "."
-                    + broken.stream().filter(Headline::isLastingDamage).findFirst().or(() -> lostOrStale(broken)).map(check -> " " + ended(check.reason())).orElse("");
+                    + Exhibit.first(judgement).filter(first -> !isLastingDamage(first.check()))
+                            .map(first -> " " + ended(first.anomaly().summary())).orElse("")
+                    + broken.stream().filter(Headline::isLastingDamage).findFirst()
+                            .map(check -> " " + ended(reason(judgement, check))).orElse("");
         };
     }
 
@@ -83,11 +82,6 @@ public record Headline(Verdict verdict, String sentence) {
     /** A cluster that stays down or divided is what an operator needs to hear, whatever else was violated. */
     private static boolean isLastingDamage(CheckResult check) {
         return check.check().equals(RecoveryCheck.NAME) || check.anomalies().stream().limit(1).anyMatch(anomaly -> anomaly.kind().equals("behind"));
-    }
-
-    /** Returns the check that says whether writes were lost or, failing that, whether reads were stale. */
-    private static Optional<CheckResult> lostOrStale(List<CheckResult> broken) {
-        return Stream.of(DurableWrites.NAME, FreshReads.NAME).flatMap(name -> broken.stream().filter(check -> check.check().equals(name))).findFirst();
     }
 
     private static String searchesGaveUp(Judgement judgement) {

@@ -46,7 +46,7 @@ public final class Summary {
         line("**" + escaped(TriageText.outcome(judgement).orElse(headline.sentence())) + "**");
         line("");
         TriageText.causes(judgement).forEach(cause -> line(escaped(cause) + "\n"));
-        if (triage.known().isEmpty() && !judgement.reason().isBlank() && !headline.sentence().contains(judgement.reason().strip())) {
+        if (Exhibit.of(judgement).isEmpty() && !judgement.reason().isBlank() && !headline.sentence().contains(judgement.reason().strip())) {
             line(escaped(judgement.reason()));
             line("");
         }

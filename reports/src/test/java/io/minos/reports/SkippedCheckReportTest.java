@@ -44,13 +44,6 @@ class SkippedCheckReportTest {
     }
 
     @Test
-    void the_headline_says_whether_a_write_was_lost_or_a_read_was_stale() {
-        List<CheckResult> checks = List.of(check("linearizable-register", Verdict.INVALID, "No order."), check("fresh-reads", Verdict.INVALID, "A stale read."));
-
-        assertThat(Headline.of(judgement(Verdict.INVALID, checks, List.of())).sentence()).endsWith("fresh-reads. A stale read.");
-    }
-
-    @Test
     void the_headline_and_the_summary_name_weaker_promises_and_excused_violations() {
         var weaker = new Judgement(1, Verdict.VALID, "a reason", Map.of(Judge.WEAKER_PROMISES, "reads are eventual", Judge.EXCUSED_VIOLATIONS, List.of("set: one is lost")),
                 SKIPPED.checks(), List.of(), SKIPPED.availability(), SKIPPED.counts());

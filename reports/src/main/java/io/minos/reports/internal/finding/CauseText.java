@@ -49,7 +49,9 @@ public final class CauseText {
     private String span() {
         Origin onset = finding.onset().orElse(origin);
         if (judgement.injectedFaults().stream().allMatch(fault -> fault.injectedNanos() > onset.wrongNanos())) {
-            return "No fault had been injected when it first showed.";
+            return onset.equals(origin) ? "No fault had been injected when it first showed."
+                    : "The finding first showed at " + Units.moment(onset.wrongNanos())
+                            + ", before any fault. This violation showed at " + Units.moment(origin.wrongNanos()) + ".";
         }
         return (onset.wrongNanos() < origin.rightNanos()
                 ? "The finding first showed at " + Units.moment(onset.wrongNanos()) + ". " : "")
@@ -97,7 +99,9 @@ public final class CauseText {
     }
 
     private String words(FaultRecord fault) {
-        return "at " + Units.moment(fault.effectNanos()) + PlayedEpisode.in(judgement.run()).stream()
+        // A client may feel a fault before the nemesis has its evidence.
+        long nanos = fault.effectNanos() <= origin.wrongNanos() ? fault.effectNanos() : fault.injectedNanos();
+        return "at " + Units.moment(nanos) + PlayedEpisode.in(judgement.run()).stream()
                 .filter(one -> one.beganNanos() <= fault.injectedNanos() && fault.injectedNanos() <= one.endedNanos())
                 .findFirst().map(episode -> ", in the episode “" + episode.name() + "”").orElse("")
                 + ", " + Sighting.hit(judgement, fault);

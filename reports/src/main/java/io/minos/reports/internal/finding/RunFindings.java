@@ -252,6 +252,8 @@ public final class RunFindings {
     /** Returns whether an anomaly that no search has named is just what another check sees of this cause. */
     private static boolean isSideOf(ListedAnomaly head, ListedAnomaly other) {
         if (head.cause().equals(AnomalyGroup.LOSS)) return other.looksLikeLoss();
+        // Every earlier state of a bank has the right total.
+        if (head.cause().equals("stale-read") && other.kind().endsWith("/wrong-total")) return false;
         boolean isUsersModel = other.rule().isListed() && !other.cause().equals(other.rule().name());
         return other.isAmong(head.rule().explains()) && !Relaxation.isName(other.cause()) && !other.rule().damages()
                 && !other.cause().equals("missing-key") && !isUsersModel && !other.isNeverAdded();

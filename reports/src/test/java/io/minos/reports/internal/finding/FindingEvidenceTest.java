@@ -13,6 +13,7 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
+import io.minos.reports.Summary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,6 +162,57 @@ class FindingEvidenceTest {
         assertThat(later.key()).isEqualTo("y");
         assertThat(RunFindings.cause(run, later).orElseThrow().sentences()).singleElement().asString()
                 .contains("first showed at 13.", "This violation arose between 23.");
+    }
+
+    @Test
+    void the_verdict_quotes_the_violation_that_is_dated_and_drawn() throws IOException {
+        Judgement run = new ScriptedRun().write("x", 1).write("x", 2).add("n1", 0, 3).fault(10, "kill")
+                .read("n1", "x", 1).members("n1", 2).judged(directory);
+
+        String example = RunFindings.examples(run, RunFindings.of(run).get(0)).get(0).anomaly().summary();
+
+        assertThat(Headline.of(run).sentence()).startsWith("Lost write").contains("guarantees: ").endsWith(example);
+        assertThat(Summary.markdown(run).split("## Checks", -1)[0]).doesNotContain("operations on x");
+    }
+
+    @Test
+    void the_read_of_a_failed_write_is_shown_with_that_write() throws IOException {
+        String request = "'key':'x','value':'2'";
+        Judgement run = new ScriptedRun().write("x", 1).event("1", "n1", "invoke", "write", request)
+                .event("1", "n1", "fail", "write", request).read("n1", "x", 2).judged(directory);
+
+        assertThat(RunFindings.examples(run, RunFindings.of(run).get(0)).get(0).anomaly().operations())
+                .containsExactly(3L, 5L);
+    }
+
+    private static ScriptedRun staleInPause() {
+        return new ScriptedRun().at(10).inject("pause", "n1").write("x", 1).write("x", 2).read("n2", "x", 1)
+                .read("n2", "x", 2);
+    }
+
+    @Test
+    void an_accepted_stale_read_hides_no_wrong_total() throws IOException {
+        Baseline stale = baseline("stale-read", "stale-read after isolation");
+        for (int balance : List.of(5, 6)) {
+            ScriptedRun run = staleInPause().call("n1", "open-accounts", "'accounts':['a','b'],'balance':5", "")
+                    .call("n2", "balances", "'accounts':['a','b']",
+                            ",'balances':[{'account':'a','balance':5},{'account':'b','balance':" + balance + "}]");
+
+            assertThat(findings(run.heal()).stream().allMatch(stale::accepts)).isEqualTo(balance == 5);
+        }
+    }
+
+    @Test
+    void an_accepted_stale_read_passes_a_stale_transaction_but_no_fractured_one() throws IOException {
+        Baseline stale = baseline("stale-read", "stale-read after isolation");
+        for (int second : List.of(1, 2)) {
+            ScriptedRun run = staleInPause().call("n1", "txn", "'ops':[['w','t/a','1'],['w','t/b','1']]", "")
+                    .call("n1", "txn", "'ops':[['w','t/a','2'],['w','t/b','2']]", "")
+                    .event("1", "n2", "invoke", "txn", "'ops':[['r','t/a',null],['r','t/b',null]]")
+                    .event("1", "n2", "ok", "txn", "'ops':[['r','t/a','1'],['r','t/b','" + second + "']]");
+
+            assertThat(findings(run.heal()).stream().allMatch(stale::accepts)).isEqualTo(second == 1);
+        }
     }
 
     @Test
