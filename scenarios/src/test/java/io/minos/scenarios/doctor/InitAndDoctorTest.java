@@ -169,6 +169,17 @@ class InitAndDoctorTest {
     }
 
     @Test
+    void an_adapter_that_logs_among_its_responses_is_blamed_instead_of_the_store() throws IOException {
+        init("python");
+        edit("adapter.py", "import sys\n", "import sys\nprint('connecting', flush=True)\n");
+
+        assertThat(doctor()).as(said).isEqualTo(2);
+
+        assertThat(lines("FAILED")).singleElement().asString().startsWith("adapter")
+                .contains("connecting", "log to stderr").doesNotContain("foreground");
+    }
+
+    @Test
     void a_failed_request_has_the_output_of_its_adapter_whose_start_is_timed() throws IOException {
         init("python");
         edit("kv.yaml", "nodes: 3", "nodes: 1");

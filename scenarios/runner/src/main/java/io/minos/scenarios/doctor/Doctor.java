@@ -97,6 +97,10 @@ public final class Doctor {
                 cluster.capabilities().get(AdapterStarts.class).lastAdapterStart().map(this::adapter)
                         .ifPresent(this::report);
                 examineRunning(cluster, history, new Clients(cluster, history, ids, scenario.timeout()));
+            } else if (failure.get().matches("(?s)the adapter of \\S+ (printed|answered) .*")) {
+                report(Diagnosis.failed("adapter", failure.get(),
+                        "The adapter must print nothing but responses, and log to stderr; " + remedies.manual()));
+                report(Diagnosis.skipped("the rest", "it can be tried only after the adapter works"));
             } else if (hasProxies && mayUseNamespaces && NamespacePrivileges.missing().isEmpty()) {
                 report(Diagnosis.skipped("start", "no cluster formed through the proxies: " + failure.get()));
                 return Optional.empty();

@@ -9,13 +9,14 @@ record Remedies(String version, String start, String restart, String addLeader, 
     private static final Remedies ADAPTER = new Remedies(
             "add a command version",
             "The command start must run the store in the foreground, listening at {host} and {port}.",
-            "The command start must also work on the data of a killed node",
+            "The command start must also work on the data of a killed node, and the adapter must connect again",
             "add a command leader",
             "The command leader must print the leader's name or address in its last line.",
             "Check how the adapter sends this request; its log is in nodes/adapters.",
             "Answer error 20 for a missing key.",
             "Answer error 22 and write nothing if the key does not hold \"from\", or error 10 to every cas.",
-            "Compare values of one type: \"from\" is a number, and the store may return a string.",
+            "The key's value must be compared with \"from\", and replaced by \"to\". Compare values of one type:"
+                    + " \"from\" is a number, and the store may return a string.",
             "The adapter must ask only the node at {host} and {port}",
             "{peers}, {cluster} or a list",
             "docs/adapters.md has the messages.");

@@ -27,6 +27,6 @@ record NeededFault(FaultKind kind, RepeatRate with, RepeatRate without) {
                 + (targets.equals(Set.of(new Target.Leader())) ? " of the leader" : "");
         return (isProved() ? "It needs " : without.failed() > 0 ? "It does not need "
                 : "Too few runs tell whether it needs ") + fault + ": " + with.text() + " failed with that fault, and "
-                + (without.runs() == 0 ? "none was made" : without.failed() + " of " + without.runs()) + " without.";
+                + (without.runs() == 0 ? "no comparable run was made" : without.failed() + " of " + without.runs()) + " without.";
     }
 }
