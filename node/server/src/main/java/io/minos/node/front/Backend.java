@@ -4,6 +4,7 @@ import io.minos.etcd.api.*;
 import io.minos.node.snapshot.etcd.EtcdSnapshot;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /**
  * What the client API is made of; the front only translates. Every call returns at once and completes on any thread;
@@ -17,6 +18,11 @@ public interface Backend {
     AuthApi auth();
 
     CompletableFuture<RangeResponse> range(RangeRequest request);
+
+    /** Returns a backend that evaluates ranges and read-only transactions on this executor. */
+    default Backend readingOn(Executor longReads) {
+        return this;
+    }
 
     CompletableFuture<PutResponse> put(PutRequest request);
 

@@ -4,6 +4,7 @@ import io.minos.node.config.ClientConnections;
 import io.minos.node.front.connection.Connectors;
 import io.minos.node.front.port.ClientPort;
 import io.minos.node.tls.Tls;
+import io.minos.node.transport.internal.ConnectionLimits;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -71,9 +72,9 @@ public final class Front implements AutoCloseable {
     private Front(Options options, Served served) {
         this.served = served;
         Connectors connectors = new Connectors(options.tls(), options.connections(), IDLE_MILLIS);
-        servers.add(server(connectors, options.clientUrls(), served.clients(), "front"));
+        servers.add(server(connectors, options.clientUrls(), served.clients(), "front", 0.5));
         if (!options.metricsUrls().isEmpty()) {
-            servers.add(server(connectors, options.metricsUrls(), served.metrics(), "front-metrics"));
+            servers.add(server(connectors, options.metricsUrls(), served.metrics(), "front-metrics", 0.125));
         }
     }
 
@@ -177,13 +178,13 @@ public final class Front implements AutoCloseable {
         return addresses;
     }
 
-    private Server server(Connectors connectors, List<URI> urls, Handler handler, String name) {
+    private Server server(Connectors connectors, List<URI> urls, Handler handler, String name, double shareOfFiles) {
         QueuedThreadPool threads = new QueuedThreadPool(THREADS_MAX, 1);
         threads.setName(name);
         threads.setDaemon(true);
         Server server = new Server(threads);
         connectors.at(urls, server).forEach(server::addConnector);
-        server.setHandler(handler);
+        ConnectionLimits.serve(server, handler, shareOfFiles);
         server.setErrorHandler(served.errors());
         return server;
     }

@@ -1,6 +1,7 @@
 package io.minos.node.front;
 
 import com.google.protobuf.Message;
+import io.minos.node.transport.internal.ConnectionAccount;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -19,6 +20,8 @@ public final class ResponseStream implements Callback, ReaderWatch.Watched {
     private static final int READY_BYTES = 64 << 10;
     /** Encoded at a time. */
     private static final int WRITE_BYTES = 256 << 10;
+    /** The objects of a waiting message take about this much. Its keys and values are the store's own. */
+    private static final long MESSAGE_BYTES = 256;
 
     /** The last two are final: all has been said, or the client is gone. */
     private enum State { OPEN, ENDING, ENDED, GONE }
@@ -28,6 +31,7 @@ public final class ResponseStream implements Callback, ReaderWatch.Watched {
     private final StreamForm form;
     private final Executor executor;
     private final UnsentBytes unsent;
+    private final ConnectionAccount account;
     private final Runnable onWritten;
     private final Runnable onReady;
     private final Consumer<ResponseStream> onEnded;
@@ -57,6 +61,7 @@ public final class ResponseStream implements Callback, ReaderWatch.Watched {
         this.form = form;
         this.executor = executor;
         this.unsent = unsent;
+        this.account = ConnectionAccount.of(exchange.request());
         this.onWritten = onWritten;
         this.onReady = onReady;
         this.onEnded = onEnded;
@@ -78,6 +83,7 @@ public final class ResponseStream implements Callback, ReaderWatch.Watched {
             }
             int bytes = message.getSerializedSize();
             waiting.add(message);
+            account.add(MESSAGE_BYTES);
             waitingBytes += bytes;
             unsentBytes += bytes;
             unsent.add(bytes);
@@ -219,6 +225,7 @@ public final class ResponseStream implements Callback, ReaderWatch.Watched {
                     return last;
                 }
                 next = waiting.remove();
+                account.add(-MESSAGE_BYTES);
             }
             form.encode(next, bytes);
             synchronized (this) {
@@ -276,6 +283,7 @@ public final class ResponseStream implements Callback, ReaderWatch.Watched {
                 return;
             }
             state = State.GONE;
+            account.add(-MESSAGE_BYTES * waiting.size());
             waiting.clear();
             sent(unsentBytes);
         }

@@ -1,7 +1,9 @@
 package io.minos.node.front;
 
 import io.minos.node.outcome.EtcdError.Code;
+import io.minos.node.transport.internal.ConnectionAccount;
 import java.util.concurrent.atomic.AtomicLong;
+import org.eclipse.jetty.server.Request;
 
 /**
  * What this process holds of answers and events until their clients have read them. A client may ask for much, in many calls at
@@ -11,6 +13,9 @@ public final class UnsentBytes {
     /** However much there is, an answer of this size is given: there are no more of them than calls. */
     private static final int SMALL_BYTES = 64 << 10;
     private static final RpcException TOO_MUCH = new RpcException(Code.RESOURCE_EXHAUSTED, "etcdserver: too many answers are waiting for clients to read them");
+
+    /** A connection that holds next to nothing gets this part of the room, whatever the others hold. */
+    private static final int ASSURED_PART = 32;
 
     private final long bytesMax;
     private final AtomicLong bytes = new AtomicLong();
@@ -43,5 +48,21 @@ public final class UnsentBytes {
         if (answerBytes > SMALL_BYTES && now > 0 && now + answerBytes > bytesMax) {
             throw TOO_MUCH;
         }
+    }
+
+    /**
+     * Counts a response before it is encoded, until the returned action runs. One connection gets half of the room.
+     *
+     * @throws RpcException as {@link #mayAdd} does
+     */
+    public Runnable reserve(long answerBytes, Request request) {
+        if (answerBytes <= SMALL_BYTES) return () -> { };
+        long own = ConnectionAccount.of(request).bytes();
+        synchronized (this) {
+            if (own > SMALL_BYTES || answerBytes > bytesMax / ASSURED_PART) mayAdd(answerBytes);
+            if (Math.min(own, bytes.get()) >= bytesMax / 2 - Math.min(answerBytes, bytesMax / 4)) throw TOO_MUCH;
+            add(answerBytes);
+        }
+        return () -> add(-answerBytes);
     }
 }

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -73,6 +74,12 @@ final class NodeBackend implements Backend {
             return as(tokens.claim(caller.token().get()));
         }
         return caller.commonName().isPresent() && config.auth().commonNames() ? as(new Claim.CommonName(caller.commonName().get())) : this;
+    }
+
+    @Override
+    public Backend readingOn(Executor longReads) {
+        return new NodeBackend(config, replica.readingOn(longReads), streams, published, leader, metrics, passwords,
+                tokens, leaseIds);
     }
 
     private Backend as(Claim claim) {

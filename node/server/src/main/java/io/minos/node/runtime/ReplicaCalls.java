@@ -41,6 +41,11 @@ final class ReplicaCalls {
         return new ReplicaCalls(shared, other);
     }
 
+    ReplicaCalls readingOn(Executor longReads) {
+        return new ReplicaCalls(new Shared(shared.calls(), shared.admission(), shared.events(),
+                shared.requestBytesMax(), longReads, shared.metrics(), shared.isLearner()), claim);
+    }
+
     Claim claim() {
         return claim;
     }

@@ -3,6 +3,7 @@ package io.minos.node.transport;
 import com.google.protobuf.ByteString;
 import io.minos.node.raft.Message;
 import io.minos.node.tls.Tls;
+import io.minos.node.transport.internal.ConnectionLimits;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -50,6 +51,7 @@ public final class HttpPeerTransport implements PeerTransport {
     /** Answers a GET with {@link #describe}; asks for no name. */
     public static final String MEMBERS_PATH = PeerPort.MEMBERS;
     private static final int THREADS_MAX = 24;
+    private static final double SHARE_OF_FILES = 0.125;
     private static final long STOP_MILLIS = 1_000;
     private static final int ANSWER_BYTES_MAX = 16 << 20;
 
@@ -102,7 +104,7 @@ public final class HttpPeerTransport implements PeerTransport {
         threads.setName("peer");
         threads.setDaemon(true);
         options.listenUrls().forEach(url -> server.addConnector(connector(url)));
-        server.setHandler(port);
+        ConnectionLimits.serve(server, port, SHARE_OF_FILES);
         this.client = client();
         members(options.peers(), removed);
     }

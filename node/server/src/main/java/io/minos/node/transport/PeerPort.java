@@ -41,6 +41,7 @@ final class PeerPort extends Handler.Abstract.NonBlocking {
     private static final String JSON = "application/json";
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final int CALL_BYTES_MAX = 4 << 20;
+    private static final int COMPLAINTS_MAX = 1_000;
 
     private final long cluster;
     private final long self;
@@ -150,7 +151,7 @@ final class PeerPort extends Handler.Abstract.NonBlocking {
         String theirs = identity.map(i -> "from member " + Long.toHexString(i.from()) + " of cluster " + Long.toHexString(i.cluster())
                 + " for member " + Long.toHexString(i.to())).orElse("without its sender's name");
         String text = "refused a peer connection " + theirs + ": this is member " + Long.toHexString(self) + " of cluster " + Long.toHexString(cluster);
-        if (refused.add(theirs)) {
+        if (refused.size() < COMPLAINTS_MAX && refused.add(theirs)) {
             LOG.warn(text);
         }
         answer(response, HttpStatus.PRECONDITION_FAILED_412, text + "\n", callback);

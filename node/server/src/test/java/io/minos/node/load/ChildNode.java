@@ -29,6 +29,7 @@ final class ChildNode implements AutoCloseable {
     private final Path directory;
     private final int port;
     private final int metricsPort;
+    private final int peerPort = Ports.free();
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /** What a node holds of, and for, its clients. */
@@ -38,7 +39,7 @@ final class ChildNode implements AutoCloseable {
         this.directory = directory;
         port = Ports.free();
         metricsPort = Ports.free();
-        String peer = "http://127.0.0.1:" + Ports.free();
+        String peer = "http://127.0.0.1:" + peerPort;
         List<String> command = new ArrayList<>(List.of(JAVA_BIN.resolve("java").toString(), "-Xmx" + heapMib + "m", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError",
                 "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages", "-XX:MetaspaceSize=256m",
                 "--add-opens=java.base/java.lang.reflect=ALL-UNNAMED", "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED", "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
@@ -70,6 +71,10 @@ final class ChildNode implements AutoCloseable {
 
     InetSocketAddress address() {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    }
+
+    int peerPort() {
+        return peerPort;
     }
 
     URI url(String path) {

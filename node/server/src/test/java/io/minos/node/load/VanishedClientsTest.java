@@ -338,7 +338,7 @@ class VanishedClientsTest {
      */
     @Test
     void who_asks_on_and_reads_nothing_is_cut_off() throws Exception {
-        start("--grpc-keepalive-interval=1s", "--grpc-keepalive-timeout=1s"); // No living client is connected.
+        start();
         ChildNode.Held before = node.held();
         try (Socket rogue = new Socket()) {
             rogue.setReceiveBufferSize(4 << 10);

@@ -1,6 +1,7 @@
 package io.minos.node.front.connection;
 
 import io.minos.node.transport.RoundConnector;
+import io.minos.node.transport.internal.FairEndPoint;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -18,7 +19,6 @@ final class ClientConnector extends RoundConnector {
 
     ClientConnector(Server server, ConnectionFactory... protocols) {
         super(server, protocols);
-        setAcceptQueueSize(Integer.MAX_VALUE); // The kernel lowers it to somaxconn, which etcd uses. Java's default is 50.
     }
 
     /** As etcd does (pkg/transport/keepalive_listener.go): a machine that is gone without a word is noticed within minutes. */
@@ -38,7 +38,7 @@ final class ClientConnector extends RoundConnector {
 
     @Override
     protected SocketChannelEndPoint newEndPoint(SocketChannel channel, ManagedSelector selector, SelectionKey key) {
-        SocketChannelEndPoint endPoint = new SocketChannelEndPoint(channel, selector, key, getScheduler()) {
+        SocketChannelEndPoint endPoint = new FairEndPoint(channel, selector, key, getScheduler()) {
             private final AuthorityScheme authorities = new AuthorityScheme();
 
             @Override

@@ -26,6 +26,9 @@ public final class ConnectionWatch implements Connection.Listener {
     private static final long UNREAD_FRAMES_PER_STREAM = 4;
     private static final long UNREAD_FRAMES_OF_CONNECTION = 1_000;
 
+    /** A client may send some requests before it has read the limit on streams. */
+    private static final int REFUSED_STREAMS_MAX = 1_000;
+
     private final ClientConnections options;
     private final Scheduler scheduler;
 
@@ -55,6 +58,8 @@ public final class ConnectionWatch implements Connection.Listener {
         /** When it was asked, if it said nothing since. */
         private long askedNanos;
         private boolean asked;
+        private int refusedInARow;
+        private boolean givenUp;
 
         Watched(HTTP2Session session) {
             this.session = session;
@@ -67,9 +72,16 @@ public final class ConnectionWatch implements Connection.Listener {
                 // told first: Jetty would drop what is not written yet, the word itself included
                 session.close(ErrorCode.ENHANCE_YOUR_CALM_ERROR.code, "too_many_pings", Callback.from(this::cut));
             }
-            if (session.getFrameQueueSize() > unreadFramesMax()) {
-                session.onConnectionFailure(ErrorCode.ENHANCE_YOUR_CALM_ERROR.code, "reads less than it asks for");
-                session.onWriteFailure(new TimeoutException("the client does not read"));
+            if (frame.getType() == FrameType.HEADERS) {
+                // Streams that wait for flow control are in no queue of frames, but they stay open.
+                long open = session.getStreamsOpened() - session.getStreamsClosed();
+                refusedInARow = open < options.streamsMax() ? 0 : refusedInARow + 1;
+            }
+            if (!givenUp && (session.getFrameQueueSize() > unreadFramesMax() || refusedInARow > REFUSED_STREAMS_MAX)) {
+                givenUp = true;
+                // Failing thousands of streams would hold up the selector.
+                scheduler.schedule(() -> session.onWriteFailure(new TimeoutException("the client does not read")),
+                        0, TimeUnit.SECONDS);
             }
         }
 

@@ -9,6 +9,7 @@ import io.minos.node.front.OpenStreams;
 import io.minos.node.front.RequestCaller;
 import io.minos.node.front.ResponseStream;
 import io.minos.node.front.Traffic;
+import io.minos.node.front.UnsentBytes;
 import io.minos.node.front.grpc.Observed;
 import io.minos.node.front.grpc.Services;
 import io.minos.node.front.http.Answers;
@@ -57,6 +58,10 @@ public final class Gateway extends Handler.Abstract.NonBlocking {
     /** As far as this request's caller may use it. */
     Backend backend(Request request) {
         return backend.as(RequestCaller.ofJson(request));
+    }
+
+    UnsentBytes unsent() {
+        return streams.unsent();
     }
 
     Limits limits() {

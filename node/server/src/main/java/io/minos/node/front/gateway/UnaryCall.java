@@ -1,6 +1,7 @@
 package io.minos.node.front.gateway;
 
 import com.google.protobuf.Message;
+import io.minos.node.front.Backend;
 import io.minos.node.front.Exchange;
 import io.minos.node.front.Limits;
 import io.minos.node.front.RpcException;
@@ -9,24 +10,31 @@ import io.minos.node.front.grpc.Services.Manner;
 import io.minos.node.front.grpc.Services.Unary;
 import io.minos.node.front.http.Answers;
 import io.minos.node.front.http.ClientProbe;
+import io.minos.node.front.internal.LongTasks;
 import io.minos.node.front.json.JsonCodec;
 import io.minos.node.outcome.EtcdError.Code;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.io.EofException;
+import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /** One request, one answer. */
 final class UnaryCall<Q extends Message, A extends Message> {
     private static final RpcException TOO_LARGE = new RpcException(Code.INVALID_ARGUMENT, "etcdserver: request is too large");
 
+    /** The buffer for the JSON of a message is about so many times as large as the message. */
+    private static final long JSON_GROWTH = 3;
+
     private final Gateway gateway;
     private final Unary<Q, A> method;
     private final Exchange exchange;
+    private final LongTasks longTasks;
 
     private UnaryCall(Gateway gateway, Unary<Q, A> method, Exchange exchange) {
         this.gateway = gateway;
         this.method = method;
         this.exchange = exchange;
+        this.longTasks = LongTasks.of(exchange.request().getConnectionMetaData());
     }
 
     static <Q extends Message, A extends Message> void start(Gateway gateway, Unary<Q, A> method, Exchange exchange) {
@@ -45,7 +53,9 @@ final class UnaryCall<Q extends Message, A extends Message> {
         if (method.manner() == Manner.COMMAND && bytes > limits.commandBytesMax()) {
             refuse(traffic, TOO_LARGE);
         } else {
-            answerWith(traffic, method.call().apply(gateway.backend(exchange.request()), message));
+            Backend backend = gateway.backend(exchange.request());
+            if (method.traffic().service().equals(LongTasks.SERVICE)) backend = backend.readingOn(longTasks::read);
+            answerWith(traffic, method.call().apply(backend, message));
         }
     }
 
@@ -79,11 +89,25 @@ final class UnaryCall<Q extends Message, A extends Message> {
     private void answer(Observed traffic, @Nullable A answer, @Nullable Throwable failure) {
         if (answer == null) {
             refuse(traffic, RpcException.of(failure));
+        } else if (answer.getSerializedSize() <= LongTasks.SMALL_BYTES_MAX) {
+            write(traffic, answer);
+        } else {
+            longTasks.encode(() -> write(traffic, answer));
+        }
+    }
+
+    private void write(Observed traffic, A answer) {
+        Runnable release;
+        try {
+            release = gateway.unsent().reserve(JSON_GROWTH * answer.getSerializedSize(), exchange.request());
+        } catch (RpcException tooMuch) {
+            refuse(traffic, tooMuch);
             return;
         }
         traffic.sent(answer.getSerializedSize());
         traffic.over();
-        Answers.json(exchange.response(), JsonCodec.write(answer).asBuffer(), exchange.callback());
+        Answers.json(exchange.response(), JsonCodec.write(answer).asBuffer(),
+                Callback.from(exchange.callback(), release));
     }
 
     private void refuse(Observed traffic, RpcException why) {

@@ -1,5 +1,6 @@
 package io.minos.node.front.grpc;
 
+import io.minos.node.front.internal.LongTasks;
 import io.minos.node.rounds.Round;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -16,14 +17,17 @@ final class Answering implements Executor {
     private static final String ATTRIBUTE = Answering.class.getName();
     /** At a time, while what was written before waits for its end. */
     private static final int TASKS_MAX = 64;
-    private static final int SMALL_BYTES_MAX = 16 << 10;
+    /** A thread that other connections need leaves the rest of the tasks after this time. */
+    private static final long TURN_NANOS = 1_000_000;
 
     private final Executor threads;
+    private final Executor longTasks;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean coming = new AtomicBoolean();
 
-    Answering(Executor threads) {
+    Answering(Executor threads, Executor longTasks) {
         this.threads = threads;
+        this.longTasks = longTasks;
     }
 
     /** Should two calls be the first at a time, a connection has two of them, and is none the worse for it. */
@@ -31,7 +35,7 @@ final class Answering implements Executor {
         if (connection.getAttribute(ATTRIBUTE) instanceof Answering known) {
             return known;
         }
-        Answering fresh = new Answering(threads);
+        Answering fresh = new Answering(threads, LongTasks.of(connection)::encode);
         connection.setAttribute(ATTRIBUTE, fresh);
         return fresh;
     }
@@ -47,17 +51,22 @@ final class Answering implements Executor {
 
     /** Called by a task that is about to encode so many bytes. Much is left to the pool, since the task may be on a selector's thread. */
     void encode(long bytes, Runnable encoding) {
-        if (bytes <= SMALL_BYTES_MAX) {
+        if (bytes <= LongTasks.SMALL_BYTES_MAX) {
             encoding.run();
         } else {
-            threads.execute(encoding);
+            longTasks.execute(encoding);
         }
     }
 
     private void comeForAll() {
         coming.set(false); // who adds a task from here on is seen below, or sends another thread
+        long startNanos = System.nanoTime();
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             task.run();
+            if (System.nanoTime() - startNanos > TURN_NANOS && !tasks.isEmpty()) {
+                longTasks.execute(this::comeForAll);
+                return;
+            }
         }
     }
 

@@ -16,6 +16,7 @@ import io.minos.node.outcome.EtcdError.Code;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements OpenStreams.Liste
     private static final Executor AT_ONCE = Runnable::run;
 
     private final Serving serving;
+    private final Request httpRequest;
     private final Observed traffic;
     private final Answering answering;
     private final MethodDescriptor<Q, R> method;
@@ -45,6 +47,7 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements OpenStreams.Liste
 
     private GrpcCall(Serving serving, Answering answering, Exchange exchange, Observed traffic, MethodDescriptor<Q, R> method, Encoding encoding) {
         this.serving = serving;
+        this.httpRequest = exchange.request();
         this.answering = answering;
         this.traffic = traffic;
         this.method = method;
@@ -138,7 +141,8 @@ final class GrpcCall<Q, R> extends ServerCall<Q, R> implements OpenStreams.Liste
         traffic.ends(Code.OK);
         if (onlyAnswer != null) {
             try {
-                serving.streams().unsent().mayAdd(((Message) onlyAnswer).getSerializedSize());
+                // From here on the stream counts the response.
+                serving.streams().unsent().reserve(((Message) onlyAnswer).getSerializedSize(), httpRequest).run();
             } catch (RpcException tooMuch) {
                 out.fail(tooMuch);
                 return;

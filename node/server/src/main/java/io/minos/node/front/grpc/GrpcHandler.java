@@ -7,6 +7,7 @@ import io.minos.node.front.OpenStreams;
 import io.minos.node.front.RequestCaller;
 import io.minos.node.front.RpcException;
 import io.minos.node.front.Traffic;
+import io.minos.node.front.internal.LongTasks;
 import java.util.concurrent.Executor;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpVersion;
@@ -55,7 +56,11 @@ public final class GrpcHandler extends Handler.Abstract.NonBlocking {
                 traffic.handled(LeaderWatch.NO_LEADER.code());
                 throw LeaderWatch.NO_LEADER;
             }
-            GrpcCall.start(serving, answering, new Exchange(request, response, callback), new Observed(traffic), headers, method.of(backend.as(RequestCaller.ofGrpc(request)), answering));
+            Backend caller = backend.as(RequestCaller.ofGrpc(request));
+            if (method.traffic().service().equals(LongTasks.SERVICE)) {
+                caller = caller.readingOn(LongTasks.of(request.getConnectionMetaData())::read);
+            }
+            GrpcCall.start(serving, answering, new Exchange(request, response, callback), new Observed(traffic), headers, method.of(caller, answering));
         } catch (RpcException refusal) {
             GrpcForm.refuse(response, refusal, callback);
         }

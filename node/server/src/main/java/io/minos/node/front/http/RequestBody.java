@@ -27,7 +27,8 @@ public final class RequestBody implements Invocable.Task {
         this.request = request;
         this.bytesMax = bytesMax;
         this.collector = collector;
-        this.body = new Bytes((int) Math.min(bytesMax, Math.max(USUAL_BYTES, request.getLength())));
+        // A client that only announces a large body must cost little.
+        this.body = new Bytes(USUAL_BYTES);
     }
 
     public static void collect(Request request, int bytesMax, Collector collector) {
