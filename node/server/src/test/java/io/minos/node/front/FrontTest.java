@@ -132,12 +132,12 @@ class FrontTest {
     }
 
     @Test
-    void an_error_of_the_backend_has_etcds_shape_and_trailer() throws IOException {
+    void an_error_of_the_backend_has_etcds_shape_and_no_trailer() throws IOException {
         Answer answer = post("/v3/kv/put", "{}");
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.body()).isEqualTo("{\"error\":\"etcdserver: key is not provided\",\"message\":\"etcdserver: key is not provided\",\"code\":3}");
-        assertThat(answer.header("Trailer")).isEqualTo("Grpc-Trailer-Content-Type");
-        assertThat(answer.trailers()).containsEntry("grpc-trailer-content-type", "application/grpc");
+        assertThat(answer.header("Trailer")).isEmpty();
+        assertThat(answer.trailers()).isEmpty();
         assertThat(answer.header("Grpc-Metadata-Content-Type")).isEmpty();
         assertThat(post("/v3/kv/put", "{\"key\":\"Zm9v\",\"lease\":\"5\"}").status()).isEqualTo(404);
     }

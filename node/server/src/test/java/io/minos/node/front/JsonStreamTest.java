@@ -80,7 +80,7 @@ class JsonStreamTest {
             assertThat(wire.answer(true).body().lines()).hasSize(2);
             assertThat(wire.ask("POST", "/v3/kv/put", "{\"key\":\"Zm9v\"}").status()).isEqualTo(200);
             ask("/v3/kv/put", "{}");
-            assertThat(wire.answer(true).trailers()).as("an error is one chunk and trailers").containsKey("grpc-trailer-content-type");
+            assertThat(wire.answer(true).status()).isEqualTo(400);
             ask("/v3/lease/keepalive", "");
             assertThat(wire.answer(true).body()).isEmpty();
             assertThat(wire.ask("HEAD", "/v3/kv/put", "").status()).isEqualTo(405);

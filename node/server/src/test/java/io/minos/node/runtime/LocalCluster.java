@@ -36,7 +36,6 @@ import org.jspecify.annotations.Nullable;
 final class LocalCluster implements AutoCloseable {
     static final Duration DEADLINE = Duration.ofSeconds(30);
 
-    /** The JDK's client cannot parse the trailer that follows an error of the gateway. */
     private HttpClient http = new HttpClient();
     private final List<NodeConfig> configs = new ArrayList<>();
     private final SortedMap<Integer, Node> running = new TreeMap<>();

@@ -6,7 +6,6 @@ import io.minos.node.outcome.EtcdError.Code;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.eclipse.jetty.http.HttpField;
-import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.PreEncodedHttpField;
@@ -21,8 +20,6 @@ public final class Answers {
     private static final HttpField METRICS = new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, "text/plain; version=0.0.4; charset=utf-8");
     private static final HttpField NO_SNIFF = new PreEncodedHttpField("X-Content-Type-Options", "nosniff");
     private static final HttpField ALLOW_GET = new PreEncodedHttpField(HttpHeader.ALLOW, "GET");
-    private static final HttpField TRAILER = new PreEncodedHttpField(HttpHeader.TRAILER, "Grpc-Trailer-Content-Type");
-    private static final HttpFields TRAILERS = HttpFields.from(new HttpField("Grpc-Trailer-Content-Type", "application/grpc"));
     private static final HttpField CORS_METHODS = new PreEncodedHttpField("Access-Control-Allow-Methods", "POST, GET, OPTIONS, PUT, DELETE");
     private static final HttpField CORS_ORIGIN = new PreEncodedHttpField("Access-Control-Allow-Origin", "*");
     private static final HttpField CORS_HEADERS = new PreEncodedHttpField("Access-Control-Allow-Headers", "accept, content-type, authorization");
@@ -51,10 +48,8 @@ public final class Answers {
         response.getHeaders().add(JSON);
     }
 
-    /** A unary call that the backend answered with an error: it has a gRPC trailer, as the call went through. */
+    /** Sends the backend's error. It lacks etcd 3.4's trailer, which the JDK's HTTP client cannot read. */
     public static void error(Response response, RpcException error, Callback callback) {
-        response.getHeaders().add(TRAILER);
-        response.setTrailersSupplier(() -> TRAILERS);
         error(response, httpStatus(error.code()), error.code(), message(error), callback);
     }
 
