@@ -1,3 +1,4 @@
+<!-- This is for programs that embed a node. The node's own process is configured by runtime.Logs. -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <turboFilter class="io.minos.node.runtime.ConnectRaceFilter"/>

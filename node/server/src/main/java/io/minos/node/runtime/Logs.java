@@ -2,13 +2,13 @@ package io.minos.node.runtime;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.joran.spi.ConsoleTarget;
 import io.minos.node.config.LogOptions;
+import io.minos.node.runtime.internal.BareLogbackProvider;
 import java.io.FileNotFoundException;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -21,9 +21,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where this process logs, and how: of what is set up by {@code logback.xml}, everything but the levels of libraries. */
+/** Configures the log of the node's own process. {@code logback.xml} serves only programs that embed a node. */
 final class Logs {
-    private static final String TEXT = "%d{yyyy-MM-dd'T'HH:mm:ss.SSS} %-5level %msg%n%ex{short}";
     /** Of what such messages would say, the process ends. */
     private static final Set<String> NOTHING_LESS_THAN_ERRORS = Set.of("dpanic", "panic", "fatal");
 
@@ -35,6 +34,32 @@ final class Logs {
             "wal", List.of("io.minos.node.wal", "io.minos.node.runtime.WalThread"));
 
     private Logs() {}
+
+    /** Configures Logback without XML, unless the user names a file. Call it before the first logger is created. */
+    static void install() {
+        if (System.getProperty("logback.configurationFile") != null) {
+            return;
+        }
+        System.setProperty("slf4j.provider", BareLogbackProvider.class.getName());
+        System.setProperty("slf4j.internal.verbosity", "WARN"); // SLF4J would announce the provider on stderr.
+        configure((LoggerContext) LoggerFactory.getILoggerFactory());
+    }
+
+    /** Sets what applies until the flags are read, and the levels of libraries. */
+    static void configure(LoggerContext context) {
+        context.addTurboFilter(new ConnectRaceFilter());
+        context.getLogger("net.openhft").setLevel(Level.WARN);
+        context.getLogger("net.openhft.affinity").setLevel(Level.ERROR); // It misses a library that nothing needs.
+        context.getLogger("org.eclipse.jetty").setLevel(Level.WARN);
+        var stderr = new OutputStreamAppender<ILoggingEvent>();
+        stderr.setContext(context);
+        stderr.setEncoder(encoder(false, context));
+        stderr.setOutputStream(ConsoleTarget.SystemErr.getStream());
+        stderr.start();
+        var root = context.getLogger(Logger.ROOT_LOGGER_NAME);
+        root.setLevel(Level.INFO);
+        root.addAppender(stderr);
+    }
 
     static void level(Level level) {
         root().setLevel(level);
@@ -77,15 +102,9 @@ final class Logs {
     }
 
     private static Encoder<ILoggingEvent> encoder(boolean json, LoggerContext context) {
-        Encoder<ILoggingEvent> encoder = json ? new JsonLines() : text();
+        Encoder<ILoggingEvent> encoder = json ? new JsonLines() : new TextLogEncoder();
         encoder.setContext(context);
         encoder.start();
-        return encoder;
-    }
-
-    private static Encoder<ILoggingEvent> text() {
-        PatternLayoutEncoder encoder = new PatternLayoutEncoder();
-        encoder.setPattern(TEXT);
         return encoder;
     }
 

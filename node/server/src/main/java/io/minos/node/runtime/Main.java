@@ -20,6 +20,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws InterruptedException {
+        Logs.install();
         List<String> words = List.of(arguments);
         if (startsWith(words, "wal", "dump")) {
             exit(new WalDump(Commands::describe).run(words.subList(2, words.size()), System.out, System.err));

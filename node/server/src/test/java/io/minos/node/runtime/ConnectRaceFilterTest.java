@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import org.junit.jupiter.api.Test;
@@ -13,9 +12,7 @@ class ConnectRaceFilterTest {
     @Test
     void the_nodes_log_omits_only_the_cast_that_fails_when_a_connection_meets_its_timeout() throws Exception {
         var context = new LoggerContext();
-        var configurator = new JoranConfigurator();
-        configurator.setContext(context);
-        configurator.doConfigure(ConnectRaceFilter.class.getResource("/logback.xml"));
+        Logs.configure(context);
         var logged = new ListAppender<ILoggingEvent>();
         logged.start();
         Logger selector = context.getLogger("org.eclipse.jetty.io.ManagedSelector");
