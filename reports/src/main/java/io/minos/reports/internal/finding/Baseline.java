@@ -142,6 +142,10 @@ public record Baseline(String file, String today, List<Accepted> entries) {
 
     /** Returns the entries that list a fact of the symptom, or that grant its relaxation or a whole explanation. */
     private List<Accepted> granting(RunFinding finding, RunFinding.Sign sign) {
+        // A new version of a profile must not fail the runs that a team has accepted under another name.
+        if (!sign.unrecognized().isEmpty() && sign.unrecognized().stream().allMatch(this::accepts)) {
+            return sign.unrecognized().stream().flatMap(former -> inForce(former).stream()).toList();
+        }
         List<String> granted = Stream.concat(Stream.of(sign.needs()), sign.explanations().stream())
                 .filter(facts -> facts.stream().allMatch(fact -> isGranted(fact, finding, sign))).findFirst()
                 .orElse(List.of());

@@ -85,6 +85,10 @@ record ListedAnomaly(CheckResult check, Anomaly anomaly, Fingerprint fingerprint
         return new ListedAnomaly(check, anomaly, fingerprint, kind, other, name, releasedName);
     }
 
+    ListedAnomaly unrecognized() {
+        return new ListedAnomaly(check, anomaly.like(null), fingerprint, kind, rule, cause, released);
+    }
+
     /** Returns nothing for an older result, and for an anomaly without a time. */
     Optional<Origin> origin() {
         return Optional.ofNullable(anomaly.prelude()).map(Prelude::origin);

@@ -32,18 +32,21 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
      * @param olderNames what older baselines call the cause
      * @param olderFinding the finding under which older baselines list the symptom; empty if that is not known
      * @param explanations the sets of facts that make the history legal, if the cause is a relaxation that it needs
+     * @param unrecognized for a known bug, the findings that this symptom was before a profile described the bug
      */
     public record Sign(String cause, String fingerprint, String title, String summary, boolean withoutFault,
-            List<String> facts, List<String> olderNames, String olderFinding, List<List<String>> explanations) {
+            List<String> facts, List<String> olderNames, String olderFinding, List<List<String>> explanations,
+            List<RunFinding> unrecognized) {
         public Sign {
             facts = facts == null ? List.of() : List.copyOf(facts);
             olderNames = olderNames == null ? List.of() : List.copyOf(olderNames);
             explanations = explanations == null ? List.of() : List.copyOf(explanations);
+            unrecognized = unrecognized == null ? List.of() : List.copyOf(unrecognized);
             olderFinding = Objects.requireNonNullElse(olderFinding, "");
         }
 
         public Sign(String cause, String fingerprint, String title, String summary, boolean withoutFault) {
-            this(cause, fingerprint, title, summary, withoutFault, List.of(), List.of(), "", List.of());
+            this(cause, fingerprint, title, summary, withoutFault, List.of(), List.of(), "", List.of(), List.of());
         }
 
         /** Returns what an entry without facts must list to accept this symptom. */

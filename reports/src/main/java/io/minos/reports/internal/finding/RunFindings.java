@@ -46,8 +46,11 @@ public final class RunFindings {
     private final IdentityHashMap<Anomaly, ListedAnomaly> olderHeads = new IdentityHashMap<>();
 
     private RunFindings(Judgement judgement) {
+        this(judgement, listed(judgement));
+    }
+
+    private RunFindings(Judgement judgement, List<ListedAnomaly> all) {
         this.judgement = judgement;
-        List<ListedAnomaly> all = listed(judgement);
         Map<Boolean, List<ListedAnomaly>> isKnown =
                 all.stream().collect(Collectors.partitioningBy(each -> each.anomaly().looksLike() != null));
         List<AnomalyGroup> known = by(isKnown.getOrDefault(true, List.of()), RunFindings::name);
@@ -196,6 +199,9 @@ public final class RunFindings {
         Map<List<?>, RunFinding.Sign> signs = new LinkedHashMap<>();
         // A profile states what its bugs need, and a crash has its message and frame, so neither needs more facts.
         boolean needsFacts = head.anomaly().looksLike() == null && !head.isCrash();
+        List<RunFinding> unrecognized = head.anomaly().looksLike() == null ? List.of()
+                : new RunFindings(judgement, finding.members().stream().map(ListedAnomaly::unrecognized).toList())
+                        .findings();
         for (AnomalyGroup symptom : symptoms(finding.members())) {
             for (ListedAnomaly each : symptom.members()) {
                 ListedAnomaly older = olderHead(each);
@@ -210,7 +216,9 @@ public final class RunFindings {
                                 causeWithin(head, each, ListedAnomaly::cutCause)).filter(holds).distinct().toList(),
                         each.isNeverAdded() && older.rule().name().equals(AnomalyGroup.LOSS) ? ""
                                 : older.anomaly().looksLike() == null ? older.released() : name(older),
-                        needsFacts ? each.origin().map(Origin::explanations).orElse(List.of()) : List.of());
+                        needsFacts ? each.origin().map(Origin::explanations).orElse(List.of()) : List.of(),
+                        unrecognized.stream().filter(one -> one.fingerprints().contains(each.fingerprint().toString()))
+                                .toList());
                 signs.putIfAbsent(List.of(sign.label(), sign.fingerprint(), Set.copyOf(sign.facts()),
                         sign.olderNames(), sign.explanations()), sign);
             }

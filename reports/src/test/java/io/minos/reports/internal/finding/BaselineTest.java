@@ -71,6 +71,17 @@ class BaselineTest {
     }
 
     @Test
+    void an_accepted_finding_stays_accepted_when_a_profile_learns_its_bug() {
+        var baseline = new Baseline("b", "", Baseline.NONE.missing(
+                RunFindings.of(new Violating().at(12, "watch/unique").run()), "why", ""));
+
+        assertThat(triage(baseline, new Violating().like("bug 1", 12, "watch/unique")).counts())
+                .isEqualTo("0 new, 1 known");
+        assertThat(triage(baseline, new Violating().like("bug 1", 2, "watch/unique")).counts())
+                .as("it was accepted only after a fault").isEqualTo("1 new, 0 known");
+    }
+
+    @Test
     void the_headline_is_of_the_cause_and_not_of_a_consequence() {
         Judgement run = new Violating().at(12, "api/wrong-kvs", "revision/applied-twice").run();
 
