@@ -102,14 +102,15 @@ archive() {
   rm -rf "$making" "$state/$1.jsa"
   mkdir "$making"
   : >"$state/$1.archive.log"
-  for step in ${1/scenarios/list scenarios}; do
-    recording "$step" "$making"
+  for step in list dump; do
+    recording "$1" "$step" "$making"
     # whatever the exit code: on a busy machine a short run may well be UNKNOWN
     attend timeout 120 "${jvm[@]}" >>"$state/$1.archive.log" 2>&1 </dev/null
     [ -z "$signal" ] || fail "ended by SIG$signal"
   done
   [ "$ended" != 124 ] || rm -f "$making/$1.jsa"   # it may be cut off
   keep "$1.archived" "$home"
+  mv "$making/loaded" "$state/$1.classes" 2>/dev/null || true
   mv "$making/$1.jsa" "$state" 2>/dev/null || say "no class-data archive for $1 (see target/$1.archive.log): it will start more slowly"
   rm -rf "$making"
 }

@@ -30,7 +30,6 @@ public record MadeUpCheckout(Path home) {
             #!/bin/bash
             for word in "$@"; do
               case $word in
-                -XX:ArchiveClassesAtExit=*) eval "${JAVA_RECORDS:-}"; echo archive >"${word#*=}"; exit ;;
                 -XX:DumpLoadedClassList=*) echo some/Class >"${word#*=}"; exit ;;
                 -Xshare:dump) eval "${JAVA_RECORDS:-}"; last=${!#}; echo archive >"${last#*=}"; exit ;;
                 -XshowSettings:properties) echo "  java.specification.version = 17"; exit ;;
@@ -63,6 +62,7 @@ public record MadeUpCheckout(Path home) {
     static MadeUpCheckout packaged(Path home) throws IOException {
         Path lib = Files.createDirectories(home.resolve("lib"));
         Files.writeString(lib.resolve("version"), "7.8 0123abcd 4567ef\n");
+        Files.writeString(lib.resolve("node.classes"), "some/Class\n");
         Files.writeString(lib.resolve("node.classpath"), "node-7.8.jar\nsome-1.jar\n");
         Files.writeString(lib.resolve("scenarios.classpath"), "scenarios-7.8.jar\nsome-1.jar\nother-2.jar\n");
         for (String jar : List.of("node-7.8.jar", "scenarios-7.8.jar", "some-1.jar", "other-2.jar", "byte-buddy-agent-3.jar")) {

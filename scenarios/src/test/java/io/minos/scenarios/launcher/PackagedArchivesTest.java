@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,11 +69,25 @@ class PackagedArchivesTest {
     void after_the_first_command_all_others_find_their_classes_ready() throws Exception {
         assertThat(run("")).isEqualTo(WELL);
         assertThat(minos.javaWords()).noneMatch(word -> word.startsWith("-XX:SharedArchiveFile="));
-        assertThat(kept()).containsExactly("classes-7.8-0123abcd", "classes-7.8-0123abcd/node.jsa", "classes-7.8-0123abcd/scenarios.jsa");
+        assertThat(kept()).containsExactly("classes-7.8-0123abcd", "classes-7.8-0123abcd/scenarios.jsa");
 
         assertThat(run("exit 1")).isEqualTo(WELL);
         assertThat(minos.javaWords()).contains("-XX:SharedArchiveFile=" + archives().resolve("scenarios.jsa"));
         assertThat(archives().resolve("scenarios.jsa")).hasContent("archive");
+    }
+
+    @Test
+    void the_first_node_makes_its_archive_before_it_starts_even_in_ci() throws Exception {
+        Path asked = directory.resolve("asked");
+        ProcessBuilder node = minos.launcher("exit 0", "node");
+        node.environment().putAll(Map.of("CI", "true", "XDG_CACHE_HOME", cache.getParent().toString(),
+                "JAVA_RECORDS", "echo >>'" + asked + "'"));
+
+        for (int start = 0; start < 2; start++) {
+            assertThat(MadeUpCheckout.end(node.start())).isEqualTo(WELL);
+            assertThat(minos.javaWords()).contains("-XX:SharedArchiveFile=" + archives().resolve("node.jsa"));
+        }
+        assertThat(asked).hasContent("\n");
     }
 
     @Test
@@ -86,7 +101,7 @@ class PackagedArchivesTest {
         Files.createDirectories(archives().resolve("making/run"));
         run("");
 
-        assertThat(kept()).containsExactly("classes-7.7", "classes-7.8-0123abcd", "classes-7.8-0123abcd/node.jsa", "classes-7.8-0123abcd/scenarios.jsa", "junit");
+        assertThat(kept()).containsExactly("classes-7.7", "classes-7.8-0123abcd", "classes-7.8-0123abcd/scenarios.jsa", "junit");
     }
 
     @Test
@@ -119,7 +134,7 @@ class PackagedArchivesTest {
         assertThat(kept()).containsExactly("classes-7.8-0123abcd");
 
         run("");
-        assertThat(archives().resolve("node.jsa")).hasContent("archive");
+        assertThat(archives().resolve("scenarios.jsa")).hasContent("archive");
     }
 
     @Test
@@ -129,7 +144,7 @@ class PackagedArchivesTest {
             assertThat(run("echo >>'" + asked + "'; exit 1")).isEqualTo(WELL);
         }
         assertThat(minos.javaWords()).noneMatch(word -> word.startsWith("-XX:SharedArchiveFile="));
-        assertThat(asked).hasContent("\n\n");
+        assertThat(asked).hasContent("\n");
     }
 
     @Test

@@ -18,11 +18,14 @@ import java.util.function.DoubleSupplier;
 final class Instruments {
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final EtcdNames names = new EtcdNames();
-    private final PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.create();
+    private boolean hasProcessMetrics;
 
-    /** What every process has: {@code process_*} and {@code jvm_*}. */
-    void jvm() {
+    /** Adds {@code process_*} and {@code jvm_*}. They wait for the first scrape, because JMX takes long to start. */
+    private synchronized void addProcessMetrics() {
+        if (hasProcessMetrics) return;
+        hasProcessMetrics = true;
         JvmMetrics.builder().register(registry);
+        OpenFiles.register(this);
     }
 
     Counter counter(String name, String help, String... labels) {
@@ -55,9 +58,10 @@ final class Instruments {
     }
 
     String text() {
+        addProcessMetrics();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
-            writer.write(out, registry.scrape());
+            PrometheusTextFormatWriter.create().write(out, registry.scrape());
         } catch (IOException neverInMemory) {
             throw new UncheckedIOException(neverInMemory);
         }

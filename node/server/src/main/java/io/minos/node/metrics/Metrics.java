@@ -44,8 +44,6 @@ public final class Metrics {
     /** @param extensive etcd's {@code --metrics=extensive}: how long calls take as well */
     public Metrics(boolean extensive) {
         grpc = new GrpcMetrics(instruments, extensive);
-        instruments.jvm();
-        OpenFiles.register(instruments);
         instruments.gauge("etcd_disk_wal_write_bytes_total", "Bytes of commands given to the WAL.", walBytes::get);
         instruments.gauge("etcd_disk_defrag_inflight", "Whether or not defrag is active on the member. 1 means active, 0 means not.", defragmenting::get);
     }

@@ -2,6 +2,7 @@ package io.minos.node.runtime;
 
 import io.minos.node.config.Invocation;
 import io.minos.node.config.NodeConfig;
+import io.minos.node.tool.WalDigest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
@@ -27,9 +28,12 @@ public final class WarmUp {
     private WarmUp() {}
 
     public static void main(String[] arguments) throws Exception {
+        Main.main(new String[] {"--version"});
+        DeadlySignals.after(() -> { });
         Path directory = Files.createTempDirectory("minos-warm-up");
         try {
             List<NodeConfig> configs = configs(directory);
+            Logs.apply(configs.get(0).log());
             for (int start = 0; start < 2; start++) { // the second reads what the first has written
                 List<Node> nodes = new ArrayList<>();
                 try {
@@ -38,11 +42,13 @@ public final class WarmUp {
                     }
                     for (NodeConfig config : configs) {
                         exercise(config.listenClientUrls().get(0));
+                        WarmUpCalls.make(config.listenClientUrls().get(0));
                     }
                 } finally {
                     nodes.forEach(Node::close);
                 }
             }
+            new WalDigest().run(List.of(directory.resolve("n0/member/wal").toString()), System.out, System.err);
         } finally {
             NewDataDirectory.delete(directory);
         }
@@ -74,7 +80,7 @@ public final class WarmUp {
             Invocation invocation = NodeConfig.parse(List.of("--name=n" + i, "--data-dir=" + directory.resolve("n" + i),
                     "--listen-peer-urls=" + peers.get(i), "--initial-advertise-peer-urls=" + peers.get(i),
                     "--listen-client-urls=" + client, "--advertise-client-urls=" + client,
-                    "--initial-cluster=" + cluster, "--initial-cluster-state=new"), Map.of());
+                    "--initial-cluster=" + cluster, "--initial-cluster-state=new", "--snapshot-count=20"), Map.of());
             configs.add(((Invocation.Run) invocation).config());
         }
         return configs;

@@ -287,7 +287,7 @@ public final class HttpPeerTransport implements PeerTransport {
         ClientConnector connector = new ClientConnector();
         connector.setSelectors(1);
         connector.setExecutor(threads);
-        options.tls().ifPresent(tls -> connector.setSslContextFactory(tls.dialer()));
+        connector.setSslContextFactory(options.tls().map(Tls::dialer).orElseGet(LazyTls::new));
         HttpClient made = new HttpClient(new HttpClientTransportOverHTTP(connector));
         made.setExecutor(threads);
         options.tls().ifPresent(tls -> made.addBean(tls.doorkeeperOfDialed()));

@@ -82,18 +82,13 @@ final class Repair {
 
     /** Writes zeros where there is something else, and nowhere else. */
     private static void zero(FileChannel file, long from) throws IOException {
-        ByteBuffer page = ByteBuffer.allocate(PAGE_BYTES);
-        ByteBuffer zeros = ByteBuffer.allocate(PAGE_BYTES);
-        for (long at = from; at < file.size(); at += page.limit()) {
-            page.clear();
-            int read = file.read(page, at);
-            if (read <= 0) {
-                return;
-            }
-            page.flip();
-            zeros.clear().limit(read);
-            if (page.mismatch(zeros) >= 0) {
-                writeFully(file, zeros, at);
+        ByteBuffer chunk = ByteBuffer.allocateDirect(SegmentDirectory.READ_BYTES);
+        ByteBuffer zeros = ByteBuffer.allocateDirect(SegmentDirectory.READ_BYTES);
+        for (long at = from; file.read(chunk.clear(), at) > 0; at += chunk.limit()) {
+            if (chunk.flip().equals(zeros.slice(0, chunk.limit()))) continue;
+            for (int page = 0; page < chunk.limit(); page += PAGE_BYTES) {
+                ByteBuffer blank = zeros.slice(0, Math.min(PAGE_BYTES, chunk.limit() - page));
+                if (!chunk.slice(page, blank.limit()).equals(blank)) writeFully(file, blank, at + page);
             }
         }
     }

@@ -13,6 +13,8 @@ import java.util.TreeSet;
 
 /** The segments in a directory, read as files, without Chronicle and without a mapping. */
 public record SegmentDirectory(SortedMap<Long, Path> files) implements StoredSegments {
+    static final int READ_BYTES = 128 << 10;
+
     /** Those that are there now. */
     public static SegmentDirectory of(Path dir) throws IOException {
         return new SegmentDirectory(SegmentFiles.segments(dir));
@@ -42,7 +44,8 @@ public record SegmentDirectory(SortedMap<Long, Path> files) implements StoredSeg
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             long size = Math.min(channel.size(), 2 * SegmentSize.BLOCK_BYTES_MAX);
             ByteBuffer into = ByteBuffer.allocate((int) size);
-            while (into.hasRemaining() && channel.read(into) >= 0) {
+            // Java reads through a native buffer as large as the read, and fresh memory is slow.
+            while (into.position() < size && channel.read(into.limit((int) Math.min(size, into.position() + READ_BYTES))) >= 0) {
                 // reads on; a file that shrinks meanwhile ends in zeros
             }
             return into.array();
