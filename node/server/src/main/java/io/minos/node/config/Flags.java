@@ -138,6 +138,11 @@ final class Flags {
                 "Deprecated. Log level per etcd package, e.g. 'etcdserver=WARNING,rafthttp=DEBUG' ('*': all "
                         + "packages).");
         used("log-level", Kind.TEXT, "info", MONITORING, "Configures log level. Only supports debug, info, warn, error, panic, or fatal.");
+        used("debug", Kind.BOOL, "false", MONITORING, "Deprecated; the same as --log-level=debug.");
+        used("enable-log-rotation", Kind.BOOL, "false", MONITORING, "Rotate the single file in --log-outputs.");
+        used("log-rotation-config-json", Kind.TEXT,
+                "{\"maxsize\": 100, \"maxage\": 0, \"maxbackups\": 0, \"localtime\": false, \"compress\": false}",
+                MONITORING, "Rotate at maxsize MiB, and keep maxbackups old files for maxage days (0: no limit).");
         used("version", Kind.BOOL, "false", MONITORING, "Print the version and exit.");
     }
 
@@ -145,7 +150,7 @@ final class Flags {
         ignored(Kind.UINT32, "max-snapshots", "max-wals", "proxy-failure-wait", "proxy-refresh-interval", "proxy-dial-timeout",
                 "proxy-write-timeout", "proxy-read-timeout");
         ignored(Kind.INT64, "backend-batch-limit", "experimental-compaction-batch-limit");
-        ignored(Kind.BOOL, "initial-election-tick-advance", "enable-pprof", "debug",
+        ignored(Kind.BOOL, "initial-election-tick-advance", "enable-pprof",
                 "experimental-enable-lease-checkpoint", "experimental-enable-lease-checkpoint-persist");
         ignored(Kind.DURATION, "backend-batch-interval", "experimental-warning-apply-duration");
         ignored(Kind.TEXT, "discovery-fallback", "discovery-proxy",

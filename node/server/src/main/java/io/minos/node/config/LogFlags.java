@@ -1,6 +1,8 @@
 package io.minos.node.config;
 
+import io.minos.node.config.internal.LogRotation;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -22,7 +24,18 @@ final class LogFlags {
             case "zap" -> checkJson(given);
             default -> throw refusal("unknown logger option \"" + logger + "\"");
         }
-        return new LogOptions(logger.equals("zap"), settings.text("log-level"), given.stream().map(output -> output.equals(DEFAULT) ? LogOptions.STDERR : output).toList(), packageLevels);
+        List<String> outputs = given.stream().map(name -> name.equals(DEFAULT) ? LogOptions.STDERR : name).toList();
+        Optional<LogRotation> rotation = settings.isTrue("enable-log-rotation")
+                ? Optional.of(LogRotationFlags.read(settings, outputs)) : Optional.empty();
+        return new LogOptions(logger.equals("zap"), level(settings), outputs, packageLevels, rotation);
+    }
+
+    private static String level(Settings settings) {
+        if (!settings.isTrue("debug")) {
+            return settings.text("log-level");
+        }
+        settings.notice("Deprecated '--debug' flag is set to true (use '--log-level=debug' instead)");
+        return "debug";
     }
 
     /** The deprecated {@code --log-output} counts only if it names more outputs than {@code --log-outputs}. */

@@ -1,7 +1,9 @@
 package io.minos.node.config;
 
+import io.minos.node.config.internal.LogRotation;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -12,8 +14,10 @@ import java.util.TreeMap;
  * @param level etcd's word for it
  * @param outputs {@link #STDERR}, {@link #STDOUT}, {@link #JOURNAL}, or a file's path; each once
  * @param packageLevels levels by etcd's names for its packages, "*" for all: for these in the place of {@code level}
+ * @param rotation how the one file among the outputs is rotated, if it is
  */
-public record LogOptions(boolean json, String level, List<String> outputs, SortedMap<String, String> packageLevels) {
+public record LogOptions(boolean json, String level, List<String> outputs, SortedMap<String, String> packageLevels,
+        Optional<LogRotation> rotation) {
     public static final String STDERR = "stderr";
     public static final String STDOUT = "stdout";
     public static final String JOURNAL = "systemd/journal";
@@ -21,5 +25,10 @@ public record LogOptions(boolean json, String level, List<String> outputs, Sorte
     public LogOptions {
         outputs = List.copyOf(outputs);
         packageLevels = Collections.unmodifiableSortedMap(new TreeMap<>(packageLevels));
+    }
+
+    /** Creates options without rotation. */
+    public LogOptions(boolean json, String level, List<String> outputs, SortedMap<String, String> packageLevels) {
+        this(json, level, outputs, packageLevels, Optional.empty());
     }
 }

@@ -13,6 +13,7 @@ import java.io.FileNotFoundException;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -70,7 +71,7 @@ final class Logs {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         List<Appender<ILoggingEvent>> appenders = new ArrayList<>();
         for (String output : options.outputs()) {
-            Appender<ILoggingEvent> appender = appender(output, encoder(options.json(), context));
+            Appender<ILoggingEvent> appender = appender(output, options, encoder(options.json(), context));
             appender.setContext(context);
             appender.setName(output);
             appender.start();
@@ -108,13 +109,22 @@ final class Logs {
         return encoder;
     }
 
-    private static Appender<ILoggingEvent> appender(String output, Encoder<ILoggingEvent> encoder) throws StartException {
+    private static Appender<ILoggingEvent> appender(String output, LogOptions options, Encoder<ILoggingEvent> encoder)
+            throws StartException {
         if (output.equals(LogOptions.JOURNAL)) {
             try {
                 return Journal.open(Journal.SOCKET, encoder);
             } catch (IOException none) {
                 throw new StartException("can't find journal (" + none.getMessage() + " at " + Journal.SOCKET + ")");
             }
+        }
+        if (options.rotation().isPresent() && !output.equals(LogOptions.STDERR) && !output.equals(LogOptions.STDOUT)) {
+            try {
+                stream(output).close(); // Logback would not report a file that it cannot open.
+            } catch (IOException failed) {
+                throw new StartException("close " + output + ": " + failed.getMessage());
+            }
+            return LogRotationPolicy.appender(Path.of(output), options.rotation().get(), encoder);
         }
         OutputStreamAppender<ILoggingEvent> appender = new OutputStreamAppender<>();
         appender.setEncoder(encoder);

@@ -319,6 +319,10 @@ class NodeConfigTest {
     @CsvSource(delimiter = '|', value = {
         "--auto-compaction-retention 1x | error parsing CompactionRetention",
         "--auto-compaction-retention -1 | error parsing CompactionRetention",
+        "--enable-log-rotation | requires --logger=zap and a single file path",
+        "--enable-log-rotation --logger zap --log-outputs a,b | a single file path",
+        "--enable-log-rotation --logger zap --log-outputs a --log-rotation-config-json { | is not JSON",
+        "--enable-log-rotation --logger zap --log-outputs a --log-rotation-config-json {\"MaxAge\":-1} | maxage must",
         "--log-level loud | unknown level \"loud\"",
         "--listen-peer-urls unixs://x:1 | TLS over unix sockets is not supported",
         "--initial-cluster foo | error setting up initial cluster: URL scheme must be",

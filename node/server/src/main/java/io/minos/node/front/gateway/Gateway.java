@@ -29,9 +29,13 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The client port: etcd's JSON gateway under {@code /v3/} and {@code /v3beta/}, and the pages every port has. */
 public final class Gateway extends Handler.Abstract.NonBlocking {
+    private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
+
     private final Backend backend;
     private final Limits limits;
     private final Executor executor;
@@ -75,6 +79,10 @@ public final class Gateway extends Handler.Abstract.NonBlocking {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
+        if (LOG.isDebugEnabled()) {
+            LOG.debug("[{}] {} remote:{}", request.getMethod(), request.getHttpURI().getPath(),
+                    request.getConnectionMetaData().getRemoteSocketAddress());
+        }
         Answers.allowAnyOrigin(response);
         if (HttpMethod.OPTIONS.is(request.getMethod())) {
             response.setStatus(HttpStatus.OK_200);
