@@ -126,12 +126,16 @@ final class ConfigReader {
     }
 
     /** etcd's prefixes are not the same throughout; a client's common name is not a flag. */
-    private TlsOptions tls(String prefix, String ofCrl, String ofAllowed, boolean checkAddress) {
+    private TlsOptions tls(String prefix, String ofCrl, String ofAllowed, boolean checkAddress) throws ConfigException {
+        String clientCert = settings.text(prefix + "client-cert-file");
+        String clientKey = settings.text(prefix + "client-key-file");
+        refuseIf(clientCert.isEmpty() != clientKey.isEmpty(), "--" + prefix + "client-cert-file and --" + prefix
+                + "client-key-file must both be present or both absent");
         String suites = settings.text("cipher-suites");
         return new TlsOptions(settings.text(prefix + "cert-file"), settings.text(prefix + "key-file"), settings.text(prefix + "trusted-ca-file"),
                 settings.text(ofCrl + "crl-file"), settings.isTrue(prefix + "client-cert-auth"), Flags.named(ofAllowed + "allowed-cn").map(cn -> settings.text(cn.name())).orElse(""),
                 settings.text(ofAllowed + "allowed-hostname"), checkAddress, settings.isTrue(prefix + "auto-tls"),
-                suites.isEmpty() ? List.of() : List.of(suites.split(",", -1)));
+                suites.isEmpty() ? List.of() : List.of(suites.split(",", -1)), clientCert, clientKey);
     }
 
     // ---- checks, in the order in which etcd makes them

@@ -95,6 +95,9 @@ final class Flags {
     private void security() {
         used("cert-file", Kind.TEXT, "", SECURITY, "Path to the client server TLS cert file.");
         used("key-file", Kind.TEXT, "", SECURITY, "Path to the client server TLS key file.");
+        used("client-cert-file", Kind.TEXT, "", SECURITY,
+                "Path to the TLS cert that a proxy presents to members, in place of --cert-file.");
+        used("client-key-file", Kind.TEXT, "", SECURITY, "Path to the key of --client-cert-file.");
         used("client-cert-auth", Kind.BOOL, "false", SECURITY, "Enable client cert authentication.");
         used("client-crl-file", Kind.TEXT, "", SECURITY, "Path to the client certificate revocation list file.");
         used("client-cert-allowed-hostname", Kind.TEXT, "", SECURITY, "Allowed TLS hostname for client cert authentication.");
@@ -102,6 +105,9 @@ final class Flags {
         used("auto-tls", Kind.BOOL, "false", SECURITY, "Client TLS using generated certificates.");
         used("peer-cert-file", Kind.TEXT, "", SECURITY, "Path to the peer server TLS cert file.");
         used("peer-key-file", Kind.TEXT, "", SECURITY, "Path to the peer server TLS key file.");
+        used("peer-client-cert-file", Kind.TEXT, "", SECURITY,
+                "Path to the TLS cert to present when dialing peers, in place of --peer-cert-file.");
+        used("peer-client-key-file", Kind.TEXT, "", SECURITY, "Path to the key of --peer-client-cert-file.");
         used("peer-client-cert-auth", Kind.BOOL, "false", SECURITY, "Enable peer client cert authentication.");
         used("peer-trusted-ca-file", Kind.TEXT, "", SECURITY, "Path to the peer server TLS trusted CA file.");
         used("peer-cert-allowed-cn", Kind.TEXT, "", SECURITY, "Required CN for client certs connecting to the peer endpoint.");

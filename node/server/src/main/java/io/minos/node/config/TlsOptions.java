@@ -11,13 +11,22 @@ import java.util.List;
  * @param checkAddress whether the name in a certificate must be that of the address it comes from
  * @param auto make a certificate if there is none
  * @param cipherSuites as Go spells them; empty: the defaults
+ * @param clientCertFile the certificate to present when dialing, in place of {@code certFile}
  */
 public record TlsOptions(String certFile, String keyFile, String trustedCaFile, String crlFile, boolean clientCertAuth,
-        String allowedCn, String allowedHostname, boolean checkAddress, boolean auto, List<String> cipherSuites) {
+        String allowedCn, String allowedHostname, boolean checkAddress, boolean auto, List<String> cipherSuites,
+        String clientCertFile, String clientKeyFile) {
     public static final TlsOptions NONE = new TlsOptions("", "", "", "", false, "", "", false, false, List.of());
 
     public TlsOptions {
         cipherSuites = List.copyOf(cipherSuites);
+    }
+
+    /** Creates options with one certificate for both listening and dialing. */
+    public TlsOptions(String certFile, String keyFile, String trustedCaFile, String crlFile, boolean clientCertAuth,
+            String allowedCn, String allowedHostname, boolean checkAddress, boolean auto, List<String> cipherSuites) {
+        this(certFile, keyFile, trustedCaFile, crlFile, clientCertAuth, allowedCn, allowedHostname, checkAddress, auto,
+                cipherSuites, "", "");
     }
 
     /** Neither a certificate nor a key, as etcd counts it. */
@@ -27,7 +36,7 @@ public record TlsOptions(String certFile, String keyFile, String trustedCaFile, 
 
     /** Nothing at all is asked for that could matter to cleartext. */
     public boolean isUnset() {
-        return isEmpty() && trustedCaFile.isEmpty() && !auto && cipherSuites.isEmpty();
+        return isEmpty() && trustedCaFile.isEmpty() && !auto && cipherSuites.isEmpty() && clientCertFile.isEmpty();
     }
 
     public boolean isCertificateRequired() {
@@ -36,7 +45,8 @@ public record TlsOptions(String certFile, String keyFile, String trustedCaFile, 
 
     /** The same with the certificate and key that were made for it. */
     public TlsOptions with(String madeCertFile, String madeKeyFile) {
-        return new TlsOptions(madeCertFile, madeKeyFile, trustedCaFile, crlFile, clientCertAuth, allowedCn, allowedHostname, checkAddress, auto, cipherSuites);
+        return new TlsOptions(madeCertFile, madeKeyFile, trustedCaFile, crlFile, clientCertAuth, allowedCn,
+                allowedHostname, checkAddress, auto, cipherSuites, clientCertFile, clientKeyFile);
     }
 
     /** What etcd 3.4 says of options that do nothing where they are (embed/etcd.go). */

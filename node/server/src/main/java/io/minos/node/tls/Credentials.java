@@ -1,5 +1,6 @@
 package io.minos.node.tls;
 
+import com.google.protobuf.ByteString;
 import io.minos.node.config.TlsOptions;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -16,16 +17,21 @@ import java.util.Set;
  * What one reading of the files has given.
  *
  * @param identity none when the options name none
+ * @param clientIdentity what is presented when dialing
  * @param authorities empty: those that the JVM trusts
  * @param revoked serial numbers, whoever gave them out, as etcd takes them
  */
-record Credentials(Optional<Identity> identity, List<X509Certificate> authorities, Set<BigInteger> revoked) {
+record Credentials(Optional<Identity> identity, Optional<Identity> clientIdentity, List<X509Certificate> authorities,
+        Set<BigInteger> revoked) {
 
     /** @param chain the leaf first, whose key {@code key} is */
     record Identity(PrivateKey key, List<X509Certificate> chain) {}
 
     static Credentials of(TlsOptions options, TlsFiles files) throws TlsException {
-        Optional<Identity> identity = options.isEmpty() ? Optional.empty() : Optional.of(identity(options, files));
+        Optional<Identity> identity = options.isEmpty() ? Optional.empty()
+                : Optional.of(identity(options.certFile(), files.cert(), options.keyFile(), files.key()));
+        Optional<Identity> clientIdentity = options.clientCertFile().isEmpty() ? identity : Optional.of(
+                identity(options.clientCertFile(), files.clientCert(), options.clientKeyFile(), files.clientKey()));
         List<X509Certificate> authorities = options.trustedCaFile().isEmpty() ? List.of() : Pem.authorities(options.trustedCaFile(), files.trustedCa());
         Set<BigInteger> revoked = new HashSet<>();
         if (!options.crlFile().isEmpty()) {
@@ -36,17 +42,18 @@ record Credentials(Optional<Identity> identity, List<X509Certificate> authoritie
                 }
             }
         }
-        return new Credentials(identity, authorities, Set.copyOf(revoked));
+        return new Credentials(identity, clientIdentity, authorities, Set.copyOf(revoked));
     }
 
-    private static Identity identity(TlsOptions options, TlsFiles files) throws TlsException {
-        List<X509Certificate> chain = Pem.chain(options.certFile(), files.cert());
-        PrivateKey key = Pem.key(options.keyFile(), files.key());
+    private static Identity identity(String certFile, ByteString certPem, String keyFile, ByteString keyPem)
+            throws TlsException {
+        List<X509Certificate> chain = Pem.chain(certFile, certPem);
+        PrivateKey key = Pem.key(keyFile, keyPem);
         PublicKey publicKey = chain.get(0).getPublicKey();
         String what = !publicKey.getAlgorithm().equals(key.getAlgorithm()) ? "tls: private key type does not match public key type"
                 : areOnePair(key, publicKey) ? "" : "tls: private key does not match public key";
         if (!what.isEmpty()) {
-            throw new TlsException(what + ": " + options.keyFile() + ", " + options.certFile());
+            throw new TlsException(what + ": " + keyFile + ", " + certFile);
         }
         return new Identity(key, chain);
     }

@@ -64,7 +64,9 @@ final class LiveContext {
         Credentials credentials = Credentials.of(options, contents);
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            KeyManager[] keys = credentials.identity().map(own -> new KeyManager[] {new OwnKey(own)}).orElse(new KeyManager[0]);
+            KeyManager[] keys = credentials.clientIdentity()
+                    .map(client -> new KeyManager[] {new OwnKey(credentials.identity().orElse(client), client)})
+                    .orElse(new KeyManager[0]);
             context.init(keys, selfMade ? new TrustManager[] {new AnyServer(trusted(credentials))} : trusted(credentials), new SecureRandom());
             return new Reading(context, credentials);
         } catch (GeneralSecurityException | IOException e) {

@@ -9,41 +9,54 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the one certificate there is to whoever asks, as Go does; the JDK's own would hold it back from a server that lists other CAs. */
+/**
+ * Shows the certificate of its role to whoever asks, as Go does; the JDK's own would hold it back from a server that
+ * lists other CAs.
+ */
 final class OwnKey extends X509ExtendedKeyManager {
-    private static final String ALIAS = "own";
+    private static final String SERVER = "server";
+    private static final String CLIENT = "client";
 
-    private final Credentials.Identity identity;
-    private final String algorithm;
+    private final Credentials.Identity server;
+    private final Credentials.Identity client;
 
     OwnKey(Credentials.Identity identity) {
-        this.identity = identity;
-        this.algorithm = identity.key().getAlgorithm();
+        this(identity, identity);
+    }
+
+    OwnKey(Credentials.Identity server, Credentials.Identity client) {
+        this.server = server;
+        this.client = client;
+    }
+
+    private Credentials.Identity identity(String alias) {
+        return alias.equals(CLIENT) ? client : server;
     }
 
     @Override
     public @Nullable String chooseEngineClientAlias(String[] keyTypes, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        return Arrays.stream(keyTypes).anyMatch(this::isOurs) ? ALIAS : null;
+        return Arrays.stream(keyTypes).anyMatch(keyType -> hasType(client, keyType)) ? CLIENT : null;
     }
 
     @Override
     public @Nullable String chooseEngineServerAlias(String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        return isOurs(keyType) ? ALIAS : null;
+        return hasType(server, keyType) ? SERVER : null;
     }
 
     /** Old cipher suites say {@code EC_RSA} and the like. */
-    private boolean isOurs(String keyType) {
+    private static boolean hasType(Credentials.Identity identity, String keyType) {
+        String algorithm = identity.key().getAlgorithm();
         return keyType.equals(algorithm) || keyType.startsWith(algorithm + "_");
     }
 
     @Override
     public X509Certificate @Nullable [] getCertificateChain(String alias) {
-        return identity.chain().toArray(X509Certificate[]::new);
+        return identity(alias).chain().toArray(X509Certificate[]::new);
     }
 
     @Override
     public @Nullable PrivateKey getPrivateKey(String alias) {
-        return identity.key();
+        return identity(alias).key();
     }
 
     @Override
@@ -58,11 +71,11 @@ final class OwnKey extends X509ExtendedKeyManager {
 
     @Override
     public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
-        return isOurs(keyType) ? new String[] {ALIAS} : null;
+        return hasType(client, keyType) ? new String[] {CLIENT} : null;
     }
 
     @Override
     public String @Nullable [] getServerAliases(String keyType, Principal @Nullable [] issuers) {
-        return getClientAliases(keyType, issuers);
+        return hasType(server, keyType) ? new String[] {SERVER} : null;
     }
 }

@@ -323,6 +323,7 @@ class NodeConfigTest {
         "--enable-log-rotation --logger zap --log-outputs a,b | a single file path",
         "--enable-log-rotation --logger zap --log-outputs a --log-rotation-config-json { | is not JSON",
         "--enable-log-rotation --logger zap --log-outputs a --log-rotation-config-json {\"MaxAge\":-1} | maxage must",
+        "--peer-client-cert-file c | --peer-client-key-file must both be present or both absent",
         "--log-level loud | unknown level \"loud\"",
         "--listen-peer-urls unixs://x:1 | TLS over unix sockets is not supported",
         "--initial-cluster foo | error setting up initial cluster: URL scheme must be",
