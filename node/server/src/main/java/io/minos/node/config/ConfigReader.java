@@ -104,7 +104,8 @@ final class ConfigReader {
                 clientConnections(),
                 tls("", "client-", "client-cert-", false),
                 tls("peer-", "peer-", "peer-cert-", !settings.isTrue("experimental-peer-skip-client-san-verification")),
-                catchUpEntries());
+                catchUpEntries(),
+                corsOrigins());
     }
 
     /** etcd takes 0 for its default. */
@@ -173,6 +174,11 @@ final class ConfigReader {
     }
 
     // ---- values that take more than a look
+
+    private List<String> corsOrigins() {
+        List<String> origins = urls("cors");
+        return origins.contains("*") ? List.of() : origins;
+    }
 
     private Path dataDir() {
         String given = settings.text("data-dir");

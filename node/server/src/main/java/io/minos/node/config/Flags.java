@@ -115,6 +115,8 @@ final class Flags {
         used("peer-auto-tls", Kind.BOOL, "false", SECURITY, "Peer TLS using self-generated certificates if --peer-key-file and --peer-cert-file are not provided.");
         used("peer-crl-file", Kind.TEXT, "", SECURITY, "Path to the peer certificate revocation list file.");
         used("experimental-peer-skip-client-san-verification", Kind.BOOL, "false", SECURITY, "Skip verification of SAN field in client certificate for peer connections.");
+        used("cors", Kind.ORIGINS, "*", SECURITY,
+                "Comma-separated list of origins that are allowed cross-origin requests (empty or '*': all).");
         used("cipher-suites", Kind.TEXT, "", SECURITY,
                 "Comma-separated list of supported TLS cipher suites between client/server and peers (empty: JVM "
                         + "defaults).");
@@ -170,7 +172,6 @@ final class Flags {
         only(Kind.TEXT, "", "discovery", "discovery-srv", "discovery-srv-name");
         only(Kind.BOOL, "false", "unsafe-no-fsync");
         add(new Flag("proxy", Kind.TEXT, "off", new Use.OnlyAs(Set.of("off")), NOT_SHOWN, ""));
-        add(new Flag("cors", Kind.TEXT, "*", new Use.OnlyAs(Set.of("*", "")), NOT_SHOWN, ""));
         add(new Flag("host-whitelist", Kind.TEXT, "*", new Use.OnlyAs(Set.of("*", "")), NOT_SHOWN, ""));
         add(new Flag("enable-grpc-gateway", Kind.BOOL, "true", new Use.OnlyAs(Set.of("true")), NOT_SHOWN, ""));
     }
@@ -234,7 +235,7 @@ final class Flags {
                 text.append("  --").append(flag.name()).append(" '").append(flag.standard()).append("'\n    ").append(flag.help()).append('\n');
             }
         }
-        return text.append("\nOther etcd flags are accepted and ignored with a notice. Discovery, --proxy, --cors,\n"
+        return text.append("\nOther etcd flags are accepted and ignored with a notice. Discovery, --proxy,\n"
                 + "--host-whitelist, --unsafe-no-fsync and --enable-grpc-gateway accept only their defaults.\n")
                 .toString();
     }

@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** What a flag's value must look like, and Go's words for one that does not. */
 enum Kind {
-    TEXT, BOOL, UINT32, UINT64, INT64, DURATION, URLS, NEW_OR_EXISTING;
+    TEXT, BOOL, UINT32, UINT64, INT64, DURATION, URLS, ORIGINS, NEW_OR_EXISTING;
 
     private static final BigInteger UINT64_MAX = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
     private static final BigInteger UINT32_MAX = BigInteger.ONE.shiftLeft(32).subtract(BigInteger.ONE);
@@ -27,6 +27,7 @@ enum Kind {
             case INT64 -> number(value, INT64_MIN, INT64_MAX);
             case DURATION -> GoDuration.parse(value).isPresent() ? Optional.empty() : Optional.of("parse error");
             case URLS -> value.isEmpty() ? Optional.empty() : Urls.problem(List.of(value.split(",", -1)));
+            case ORIGINS -> value.isEmpty() ? Optional.empty() : Urls.originProblem(Urls.split(value));
             case NEW_OR_EXISTING -> value.equals("new") || value.equals("existing") ? Optional.empty() : Optional.of("invalid value");
         };
     }

@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param clientTls what holds for the https URLs of clients and of metrics
  * @param preVote etcd's default is off; here it is on unless switched off
  * @param catchUpEntries kept behind a snapshot for slow followers
+ * @param corsOrigins the origins whose pages may read responses; an empty list allows all
  */
 public record NodeConfig(
         String name,
@@ -53,7 +54,8 @@ public record NodeConfig(
         ClientConnections clientConnections,
         TlsOptions clientTls,
         TlsOptions peerTls,
-        int catchUpEntries) {
+        int catchUpEntries,
+        List<String> corsOrigins) {
     /** etcd's DefaultSnapshotCatchUpEntries. */
     static final int CATCH_UP_ENTRIES = 5_000;
 
@@ -72,6 +74,7 @@ public record NodeConfig(
         listenMetricsUrls = List.copyOf(listenMetricsUrls);
         advertisePeerUrls = List.copyOf(advertisePeerUrls);
         advertiseClientUrls = List.copyOf(advertiseClientUrls);
+        corsOrigins = List.copyOf(corsOrigins);
         initialCluster = Collections.unmodifiableSortedMap(new TreeMap<>(initialCluster));
         if (heartbeatInterval.toMillis() < 1 || electionTimeout.compareTo(heartbeatInterval.multipliedBy(5)) < 0) {
             throw new IllegalArgumentException("heartbeat " + heartbeatInterval + ", election " + electionTimeout);
@@ -79,6 +82,23 @@ public record NodeConfig(
         if (snapshotCount < 1 || requestBytesMax < 0 || txnOpsMax < 0) {
             throw new IllegalArgumentException("snapshotCount " + snapshotCount + ", requestBytesMax " + requestBytesMax + ", txnOpsMax " + txnOpsMax);
         }
+    }
+
+    /** Creates a configuration with the defaults of all components after {@code catchUpEntries}. */
+    public NodeConfig(String name, Path dataDir, Path walDir, long snapshotCount, Duration heartbeatInterval,
+            Duration electionTimeout, List<URI> listenPeerUrls, List<URI> listenClientUrls, List<URI> listenMetricsUrls,
+            List<URI> advertisePeerUrls, List<URI> advertiseClientUrls, SortedMap<String, List<URI>> initialCluster,
+            String initialClusterToken, boolean newCluster, long quotaBackendBytes, int requestBytesMax, int txnOpsMax,
+            Optional<AutoCompaction> autoCompaction, Duration watchProgressInterval, AuthOptions auth,
+            CorruptionChecks corruptionChecks, boolean extensiveMetrics, LogOptions log, boolean preVote,
+            boolean strictReconfigCheck, boolean forceNewCluster, boolean enableV2, ClientConnections clientConnections,
+            TlsOptions clientTls, TlsOptions peerTls, int catchUpEntries) {
+        this(name, dataDir, walDir, snapshotCount, heartbeatInterval, electionTimeout, listenPeerUrls, listenClientUrls,
+                listenMetricsUrls, advertisePeerUrls, advertiseClientUrls, initialCluster, initialClusterToken,
+                newCluster, quotaBackendBytes, requestBytesMax, txnOpsMax, autoCompaction, watchProgressInterval, auth,
+                corruptionChecks, extensiveMetrics, log, preVote, strictReconfigCheck, forceNewCluster, enableV2,
+                clientConnections, clientTls, peerTls,
+                catchUpEntries, List.of());
     }
 
     /** With as many entries behind a snapshot as etcd keeps. */

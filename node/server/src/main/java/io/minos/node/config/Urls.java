@@ -44,6 +44,11 @@ final class Urls {
         return Optional.empty();
     }
 
+    /** Unlike etcd, this accepts an origin without a port, which is how browsers send ports 80 and 443. */
+    static Optional<String> originProblem(List<String> origins) {
+        return problem(origins.stream().filter(origin -> !origin.matches("[*]|https?://[^:/?#]+")).toList());
+    }
+
     /** Splits, sorts. */
     static List<String> split(String commaSeparated) {
         return Arrays.stream(commaSeparated.split(",", -1)).map(String::strip).sorted().toList();

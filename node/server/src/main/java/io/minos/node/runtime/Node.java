@@ -163,7 +163,7 @@ public final class Node implements AutoCloseable {
         loop.start();
         corruption.serve(ways);
         front = ClientPort.bind(new Front.Options(config.listenClientUrls(), config.listenMetricsUrls(), config.requestBytesMax(), config.electionTimeout(),
-                config.clientConnections(), tls.clients()), backend, v2());
+                config.clientConnections(), tls.clients()), backend, v2(), config.corsOrigins());
         metrics.observe(front);
         opened.add(streams::endAll);
         isKnown.thenRunAsync(this::serve, serving -> workers.once("serve", serving));

@@ -276,6 +276,8 @@ class NodeConfigTest {
             {"--snapshot-count -1", "2", "invalid value \"-1\" for flag -snapshot-count: parse error"},
             {"--snapshot-count 99999999999999999999", "2", "invalid value \"99999999999999999999\" for flag -snapshot-count: value out of range"},
             {"--quota-backend-bytes 1G", "2", "invalid value \"1G\" for flag -quota-backend-bytes: parse error"},
+            {"--cors http://a:1/b", "2",
+                "invalid value \"http://a:1/b\" for flag -cors: URL must not contain a path: http://a:1/b"},
             {"--max-wals x", "2", "invalid value \"x\" for flag -max-wals: parse error"},
             {"--backend-batch-interval 5", "2", "invalid value \"5\" for flag -backend-batch-interval: parse error"},
             {"--pre-vote=foo", "2", "invalid boolean value \"foo\" for -pre-vote: parse error"},

@@ -19,6 +19,7 @@ import io.minos.node.front.json.JsonCodec;
 import io.minos.node.front.v2.V2Routes;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -44,9 +45,17 @@ public final class Gateway extends Handler.Abstract.NonBlocking {
     private final Pages pages;
     private final Optional<V2Routes> v2;
     private final OpenStreams streams;
+    private final List<String> corsOrigins;
 
     /** @param v2 if the v2 API is enabled */
     public Gateway(Backend backend, Optional<V2Routes> v2, Limits limits, Executor executor, OpenStreams streams) {
+        this(backend, v2, limits, executor, streams, List.of());
+    }
+
+    /** @param corsOrigins the allowed origins; an empty list allows all */
+    public Gateway(Backend backend, Optional<V2Routes> v2, Limits limits, Executor executor, OpenStreams streams,
+            List<String> corsOrigins) {
+        this.corsOrigins = List.copyOf(corsOrigins);
         this.backend = backend;
         this.limits = limits;
         this.executor = executor;
@@ -83,7 +92,7 @@ public final class Gateway extends Handler.Abstract.NonBlocking {
             LOG.debug("[{}] {} remote:{}", request.getMethod(), request.getHttpURI().getPath(),
                     request.getConnectionMetaData().getRemoteSocketAddress());
         }
-        Answers.allowAnyOrigin(response);
+        Answers.allowOrigins(corsOrigins, request, response);
         if (HttpMethod.OPTIONS.is(request.getMethod())) {
             response.setStatus(HttpStatus.OK_200);
             response.write(true, ByteBuffer.allocate(0), callback);

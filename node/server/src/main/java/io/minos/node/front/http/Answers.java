@@ -5,10 +5,12 @@ import io.minos.node.front.json.JsonCodec;
 import io.minos.node.outcome.EtcdError.Code;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.PreEncodedHttpField;
+import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
@@ -28,6 +30,18 @@ public final class Answers {
 
     public static void allowAnyOrigin(Response response) {
         response.getHeaders().add(CORS_HEADERS).add(CORS_METHODS).add(CORS_ORIGIN);
+    }
+
+    /** Adds the CORS headers if the request's origin is among {@code origins}, or if that list is empty. */
+    public static void allowOrigins(List<String> origins, Request request, Response response) {
+        if (origins.isEmpty()) {
+            allowAnyOrigin(response);
+            return;
+        }
+        String origin = request.getHeaders().get(HttpHeader.ORIGIN);
+        if (origin != null && origins.contains(origin)) {
+            response.getHeaders().add(CORS_HEADERS).add(CORS_METHODS).add(CORS_ORIGIN.getName(), origin);
+        }
     }
 
     /** The answer to a unary call. */

@@ -12,6 +12,7 @@ import io.minos.node.front.grpc.GrpcHandler;
 import io.minos.node.front.http.Answers;
 import io.minos.node.front.v2.V2Routes;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -48,12 +49,18 @@ public final class ClientPort {
      * @param v2 if the v2 API is enabled
      */
     public static Front bind(Front.Options options, Backend backend, Optional<V2Backend> v2) throws IOException {
+        return bind(options, backend, v2, List.of());
+    }
+
+    /** @param corsOrigins the allowed origins; an empty list allows all */
+    public static Front bind(Front.Options options, Backend backend, Optional<V2Backend> v2, List<String> corsOrigins)
+            throws IOException {
         OpenStreams streams = new OpenStreams(UnsentBytes.ofThisProcess());
         ExecutorService answering = answeringThreads();
         Limits limits = new Limits(options.requestBytesMax(), options.connections());
         GrpcHandler grpc = new GrpcHandler(backend, limits, answering, streams, options.electionTimeout().toMillis());
         Optional<V2Routes> v2Routes = v2.map(enabled -> new V2Routes(enabled, backend, limits, answering));
-        Gateway gateway = new Gateway(backend, v2Routes, limits, answering, streams);
+        Gateway gateway = new Gateway(backend, v2Routes, limits, answering, streams, corsOrigins);
         return Front.bind(options, new Front.Served(new Handler.Sequence(grpc, gateway), new Pages(backend, answering), ClientPort::plainError, streams, answering,
                 () -> v2Routes.ifPresent(V2Routes::endWatches)));
     }
