@@ -105,7 +105,9 @@ final class ConfigReader {
                 tls("", "client-", "client-cert-", false),
                 tls("peer-", "peer-", "peer-cert-", !settings.isTrue("experimental-peer-skip-client-san-verification")),
                 catchUpEntries(),
-                corsOrigins());
+                corsOrigins(),
+                fileLimit("max-snapshots"),
+                fileLimit("max-wals"));
     }
 
     /** etcd takes 0 for its default. */
@@ -178,6 +180,12 @@ final class ConfigReader {
     private List<String> corsOrigins() {
         List<String> origins = urls("cors");
         return origins.contains("*") ? List.of() : origins;
+    }
+
+    /** As in etcd, 0 means no limit. */
+    private int fileLimit(String flag) {
+        long files = number(flag);
+        return files == 0 ? Integer.MAX_VALUE : (int) Math.min(files, Integer.MAX_VALUE);
     }
 
     private Path dataDir() {

@@ -46,6 +46,10 @@ final class Flags {
         used("election-timeout", Kind.UINT32, "1000", MEMBER, "Time (in milliseconds) for an election to timeout.");
         used("listen-peer-urls", Kind.URLS, "http://localhost:2380", MEMBER, "List of URLs to listen on for peer traffic.");
         used("listen-client-urls", Kind.URLS, "http://localhost:2379", MEMBER, "List of URLs to listen on for client traffic.");
+        used("max-snapshots", Kind.UINT32, String.valueOf(NodeConfig.SNAPSHOTS_DEFAULT), MEMBER,
+                "Maximum number of snapshot files to retain (0: unlimited).");
+        used("max-wals", Kind.UINT32, "1", MEMBER,
+                "Maximum number of wal files to retain, unless recovery needs more (0: unlimited).");
         used("quota-backend-bytes", Kind.INT64, "0", MEMBER,
                 "Raise the NOSPACE alarm when the data exceeds this many bytes (0: 2 GiB, negative: no quota), or "
                         + "before it fills the heap.");
@@ -155,7 +159,7 @@ final class Flags {
     }
 
     private void withoutMeaningHere() {
-        ignored(Kind.UINT32, "max-snapshots", "max-wals", "proxy-failure-wait", "proxy-refresh-interval", "proxy-dial-timeout",
+        ignored(Kind.UINT32, "proxy-failure-wait", "proxy-refresh-interval", "proxy-dial-timeout",
                 "proxy-write-timeout", "proxy-read-timeout");
         ignored(Kind.INT64, "backend-batch-limit", "experimental-compaction-batch-limit");
         ignored(Kind.BOOL, "initial-election-tick-advance", "enable-pprof",

@@ -22,6 +22,8 @@ import java.util.TreeMap;
  * @param preVote etcd's default is off; here it is on unless switched off
  * @param catchUpEntries kept behind a snapshot for slow followers
  * @param corsOrigins the origins whose pages may read responses; an empty list allows all
+ * @param snapshotsMax how many snapshot files are retained, at least 1
+ * @param walsMax how many log segments are retained, at least 1; those that recovery needs are always retained
  */
 public record NodeConfig(
         String name,
@@ -55,9 +57,13 @@ public record NodeConfig(
         TlsOptions clientTls,
         TlsOptions peerTls,
         int catchUpEntries,
-        List<String> corsOrigins) {
+        List<String> corsOrigins,
+        int snapshotsMax,
+        int walsMax) {
     /** etcd's DefaultSnapshotCatchUpEntries. */
     static final int CATCH_UP_ENTRIES = 5_000;
+    /** Fewer than etcd's 5, because each of the node's snapshots holds all of its data. */
+    public static final int SNAPSHOTS_DEFAULT = 3;
 
     /** When to compact by itself. */
     public sealed interface AutoCompaction {
@@ -79,6 +85,9 @@ public record NodeConfig(
         if (heartbeatInterval.toMillis() < 1 || electionTimeout.compareTo(heartbeatInterval.multipliedBy(5)) < 0) {
             throw new IllegalArgumentException("heartbeat " + heartbeatInterval + ", election " + electionTimeout);
         }
+        if (snapshotsMax < 1 || walsMax < 1) {
+            throw new IllegalArgumentException("snapshotsMax " + snapshotsMax + ", walsMax " + walsMax);
+        }
         if (snapshotCount < 1 || requestBytesMax < 0 || txnOpsMax < 0) {
             throw new IllegalArgumentException("snapshotCount " + snapshotCount + ", requestBytesMax " + requestBytesMax + ", txnOpsMax " + txnOpsMax);
         }
@@ -98,7 +107,7 @@ public record NodeConfig(
                 newCluster, quotaBackendBytes, requestBytesMax, txnOpsMax, autoCompaction, watchProgressInterval, auth,
                 corruptionChecks, extensiveMetrics, log, preVote, strictReconfigCheck, forceNewCluster, enableV2,
                 clientConnections, clientTls, peerTls,
-                catchUpEntries, List.of());
+                catchUpEntries, List.of(), SNAPSHOTS_DEFAULT, 1);
     }
 
     /** With as many entries behind a snapshot as etcd keeps. */

@@ -11,6 +11,7 @@ import io.minos.node.front.V2Backend;
 import io.minos.node.front.port.ClientPort;
 import io.minos.node.metrics.Metrics;
 import io.minos.node.outcome.EtcdError;
+import io.minos.node.raft.SnapshotMark;
 import io.minos.node.replica.Effects;
 import io.minos.node.replica.Effects.Outcome;
 import io.minos.node.replica.Event;
@@ -147,7 +148,7 @@ public final class Node implements AutoCloseable {
         if (config.corruptionChecks().initial() && !isFirst) { // one that begins has nothing to compare
             corruption.initial(replica.view(), replica.published());
         }
-        EffectExecutor effects = effects(wal, snapshots);
+        EffectExecutor effects = effects(wal, snapshots, boot.snapshot());
         loop = new Loop(replica, settings.tickNanos(), (step, nanos) -> {
             metrics.stepped(step.applied(), nanos);
             carryOut(step, replica, effects);
@@ -177,9 +178,13 @@ public final class Node implements AutoCloseable {
         transport.show(() -> Optional.of(published).filter(now -> !now.members().isEmpty()).map(now -> MembersPage.json(now.members().values())));
     }
 
-    private EffectExecutor effects(Wal wal, FileSnapshotStore snapshots) {
+    private EffectExecutor effects(Wal wal, FileSnapshotStore snapshots, SnapshotMark base) throws StartException {
         SnapshotWork snapshotWork = new SnapshotWork(config.name(), self.memberId(), snapshots, transport, workers.snapshots, this::post, metrics);
-        walThread = new WalThread(wal, transport, this::post, snapshotWork::prune, this::fail, metrics);
+        Consumer<SnapshotMark> prune = mark -> snapshotWork.prune(mark, config.snapshotsMax());
+        if (settings.retainsExtraFiles()) {
+            prune = prune.andThen(new FileRetention(config, snapshots, base, settings.walBlockBytes()).start(workers));
+        }
+        walThread = new WalThread(wal, transport, this::post, prune, this::fail, metrics);
         Heartbeats heartbeats = new Heartbeats(config.heartbeatInterval().multipliedBy(2).toNanos(), metrics::heartbeatLate);
         return new EffectExecutor(config.name(), transport, peerStats, heartbeats, walThread, snapshotWork, new Deliveries(workers.replies, this::deliver));
     }

@@ -6,7 +6,9 @@ import io.minos.node.replica.ReplicaConfig;
 import io.minos.node.tls.Tls;
 import io.minos.node.transport.HttpPeerTransport;
 import io.minos.node.wal.chronicle.ChronicleWal;
+import io.minos.node.wal.chronicle.internal.RetainedSegments;
 import java.net.URI;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +52,12 @@ record NodeSettings(NodeConfig config) {
                     + (ChronicleWal.entryBytesMax(blockBytes) - COMMAND_OVERHEAD_BYTES));
         }
         return blockBytes;
+    }
+
+    /** Returns whether more files than by default are retained, or were before this start. */
+    boolean retainsExtraFiles() {
+        return config.walsMax() > 1 || config.snapshotsMax() > NodeConfig.SNAPSHOTS_DEFAULT
+                || Files.isDirectory(config.walDir().resolve(RetainedSegments.DIRECTORY));
     }
 
     StorageQuota quota() {

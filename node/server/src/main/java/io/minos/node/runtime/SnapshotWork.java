@@ -22,7 +22,6 @@ import org.slf4j.LoggerFactory;
 final class SnapshotWork {
     private static final Logger LOG = LoggerFactory.getLogger("io.minos.node");
     private static final int PART_BYTES = 1 << 20;
-    private static final int KEPT = 2;
 
     private final String name;
     private final long memberId;
@@ -49,10 +48,10 @@ final class SnapshotWork {
     }
 
     /** Older ones may go once the log itself begins at {@code durable}; some stay, a follower may be in the middle of one. */
-    void prune(SnapshotMark durable) {
+    void prune(SnapshotMark durable, int snapshotsMax) {
         thread.execute(() -> {
             try {
-                snapshots.prune(durable, KEPT);
+                snapshots.prune(durable, snapshotsMax - 1);
             } catch (IOException failed) {
                 LOG.warn("{} could not delete old snapshots: {}", name, failed.getMessage());
             }

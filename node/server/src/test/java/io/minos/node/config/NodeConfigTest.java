@@ -143,9 +143,9 @@ class NodeConfigTest {
 
     @Test
     void what_has_no_meaning_here_is_accepted_with_a_notice() {
-        Invocation.Run run = run(parse("--data-dir d --max-wals=5 --backend-batch-limit=7"));
+        Invocation.Run run = run(parse("--data-dir d --enable-pprof --backend-batch-limit=7"));
         assertThat(run.notices()).containsExactlyInAnyOrder(
-                "--max-wals is not supported, ignored", "--backend-batch-limit is not supported, ignored");
+                "--enable-pprof is not supported, ignored", "--backend-batch-limit is not supported, ignored");
     }
 
     @Test
@@ -457,7 +457,7 @@ class NodeConfigTest {
         assertThat(parse(line)).isInstanceOfSatisfying(Invocation.Print.class, print -> {
             Flags.all().stream().filter(flag -> flag.use() instanceof Flag.Use.Used && !flag.name().equals("version"))
                     .forEach(flag -> assertThat(print.text()).contains("--" + flag.name() + " '" + flag.standard() + "'"));
-            assertThat(print.text()).contains("Examples:").contains("bcrypt").doesNotContain("max-wals");
+            assertThat(print.text()).contains("Examples:").contains("bcrypt").doesNotContain("enable-pprof");
         });
     }
 

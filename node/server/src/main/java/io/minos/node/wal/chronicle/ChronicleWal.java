@@ -14,7 +14,6 @@ import io.minos.node.wal.WalFailedException;
 import io.minos.node.wal.WalRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -265,8 +264,8 @@ public final class ChronicleWal implements Wal {
         try {
             List<Long> superfluous = covered.upTo(end.snapshotIndex());
             for (long old : superfluous) {
-                Files.deleteIfExists(SegmentFiles.sealed(directory.path(), old));
-                Files.deleteIfExists(SegmentFiles.active(directory.path(), old));
+                SegmentFiles.retire(SegmentFiles.sealed(directory.path(), old));
+                SegmentFiles.retire(SegmentFiles.active(directory.path(), old));
                 covered.remove(old);
             }
             if (!superfluous.isEmpty()) {

@@ -104,7 +104,7 @@ final class Repair {
     private void deleteCovered(WalContents contents, SortedMap<Long, Path> files) throws IOException {
         List<Long> covered = contents.covered().upTo(contents.fold().end().snapshotIndex());
         for (long segment : covered) {
-            Files.delete(files.get(segment));
+            SegmentFiles.retire(files.get(segment));
             contents.covered().remove(segment);
         }
     }

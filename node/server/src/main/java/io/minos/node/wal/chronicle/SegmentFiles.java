@@ -1,5 +1,6 @@
 package io.minos.node.wal.chronicle;
 
+import io.minos.node.wal.chronicle.internal.RetainedSegments;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -46,6 +47,15 @@ final class SegmentFiles {
 
     static Path sealed(Path dir, long segment) {
         return dir.resolve(name(segment) + SEALED);
+    }
+
+    /** Removes a covered segment's file from the log, if it exists. See {@link RetainedSegments}. */
+    static void retire(Path file) throws IOException {
+        Path retained = file.resolveSibling(RetainedSegments.DIRECTORY);
+        // On a full disk the rename can fail, and the segment is deleted.
+        if (!Files.isDirectory(retained) || !file.toFile().renameTo(retained.resolve(file.getFileName()).toFile())) {
+            Files.deleteIfExists(file);
+        }
     }
 
     /** All segments, by number. */

@@ -15,6 +15,7 @@ import io.minos.node.wal.RecordCodec;
 import io.minos.node.wal.SegmentScan;
 import io.minos.node.wal.WalFailedException;
 import io.minos.node.wal.WalOpenException;
+import io.minos.node.wal.chronicle.internal.RetainedSegments;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -133,6 +134,25 @@ final class ChronicleWalTest {
             }
         }
         assertThat(recovered()).isEqualTo(entries(1, 1, last, 2000));
+    }
+
+    @Test
+    void retained_segments_are_purged_oldest_first_and_do_not_affect_recovery() throws IOException {
+        var retention = new RetainedSegments(dir);
+        Path retained = dir.resolve(RetainedSegments.DIRECTORY);
+        retention.purge(4, 0);
+        try (ChronicleWal wal = open()) {
+            wal.append(batch(entries(1, 1, 1000, 900), new HardState(1, 1, 1000)));
+            wal.release(mark(999, 1));
+            long last = SegmentFiles.segments(dir).lastKey();
+            assertThat(SegmentFiles.segments(retained)).containsKey(1L);
+            retention.purge(4, 0);
+            assertThat(SegmentFiles.segments(retained)).containsOnlyKeys(last - 3, last - 2, last - 1);
+            Files.writeString(SegmentFiles.active(retained, last - 2), "damaged");
+        }
+        assertThat(recovered()).isEqualTo(entries(1, 1000, 1000, 900));
+        retention.purge(1, 0);
+        assertThat(retained).doesNotExist();
     }
 
     @Test

@@ -1,0 +1,4 @@
+@NullMarked
+package io.minos.node.wal.chronicle.internal;
+
+import org.jspecify.annotations.NullMarked;
