@@ -87,7 +87,8 @@ class ArchitectureTest {
     @Test
     void only_the_rim_knows_its_libraries() {
         noClasses().that().resideOutsideOfPackage("..node.wal.chronicle..").should().dependOnClassesThat().resideInAPackage("net.openhft..").check(node);
-        noClasses().that().resideOutsideOfPackages("..node.front..", "..node.transport..", "..node.tls..").should().dependOnClassesThat().resideInAPackage("org.eclipse.jetty..").check(node);
+        noClasses().that().resideOutsideOfPackages("..node.front..", "..node.transport..", "..node.tls..", "..node.discovery..")
+                .should().dependOnClassesThat().resideInAPackage("org.eclipse.jetty..").check(node);
         // certificates; and the keys of tokens
         noClasses().that().resideOutsideOfPackages("..node.tls..", "..node.runtime..").should().dependOnClassesThat().resideInAPackage("org.bouncycastle..").check(node);
         classes().that().resideInAPackage("..node.tls..").should().onlyDependOnClassesThat().resideInAnyPackage("..node.tls..", "..node.config..", "java..", "javax..",

@@ -1,6 +1,7 @@
 package io.minos.node.config;
 
 import io.minos.node.config.NodeConfig.AutoCompaction;
+import io.minos.node.config.internal.DiscoveryOptions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,10 +58,12 @@ final class ConfigReader {
     private Invocation run() throws ConfigException {
         settings.checkSupported();
         checkUrls();
+        Optional<DiscoveryOptions> discovery =
+                settings.isAnySet("discovery") ? DiscoveryFlags.read(settings, fromFile) : Optional.empty();
         checkTimes();
         checkAdvertised();
         checkNames();
-        NodeConfig config = config();
+        NodeConfig config = config(discovery);
         if (!settings.isSet("data-dir") || settings.text("data-dir").isEmpty()) {
             settings.notice("no data-dir provided, using default data-dir ./" + config.dataDir());
         }
@@ -69,7 +72,7 @@ final class ConfigReader {
         return new Invocation.Run(config, settings.notices());
     }
 
-    private NodeConfig config() throws ConfigException {
+    private NodeConfig config(Optional<DiscoveryOptions> discovery) throws ConfigException {
         Path dataDir = dataDir();
         String walDir = settings.text("wal-dir");
         long snapshotCount = number("snapshot-count");
@@ -85,8 +88,8 @@ final class ConfigReader {
                 Urls.toUris(urls("listen-metrics-urls")),
                 Urls.toUris(urls("initial-advertise-peer-urls")),
                 Urls.toUris(urls("advertise-client-urls")),
-                initialCluster(),
-                settings.text("initial-cluster-token"),
+                initialCluster(discovery.isPresent()),
+                settings.text(settings.text("discovery").isEmpty() ? "initial-cluster-token" : "discovery"),
                 settings.text("initial-cluster-state").equals("new"),
                 Long.parseLong(settings.text("quota-backend-bytes")),
                 (int) Math.min(number("max-request-bytes"), Integer.MAX_VALUE / 4),
@@ -107,7 +110,8 @@ final class ConfigReader {
                 catchUpEntries(),
                 corsOrigins(),
                 fileLimit("max-snapshots"),
-                fileLimit("max-wals"));
+                fileLimit("max-wals"),
+                discovery);
     }
 
     /** etcd takes 0 for its default. */
@@ -194,11 +198,11 @@ final class ConfigReader {
     }
 
     /** With a name but no cluster given, the cluster is this member alone. */
-    private SortedMap<String, List<URI>> initialCluster() throws ConfigException {
+    private SortedMap<String, List<URI>> initialCluster(boolean discovers) throws ConfigException {
         String text = settings.text("initial-cluster");
         boolean ofNameOnly = !settings.text("name").equals("default") && text.equals(Flags.named("initial-cluster").orElseThrow().standard());
         SortedMap<String, List<URI>> cluster = new TreeMap<>();
-        if (ofNameOnly) {
+        if (ofNameOnly || discovers) {
             cluster.put(settings.text("name"), Urls.toUris(urls("initial-advertise-peer-urls")));
             return cluster;
         }

@@ -82,6 +82,12 @@ final class Flags {
         used("initial-cluster", Kind.TEXT, "default=http://localhost:2380", CLUSTERING, "Initial cluster configuration for bootstrapping.");
         used("initial-cluster-state", Kind.NEW_OR_EXISTING, "new", CLUSTERING, "Initial cluster state ('new' or 'existing').");
         used("initial-cluster-token", Kind.TEXT, "etcd-cluster", CLUSTERING, "Initial cluster token for the etcd cluster during bootstrap.");
+        used("discovery", Kind.TEXT, "", CLUSTERING, "Discovery URL used to bootstrap the cluster.");
+        used("discovery-fallback", Kind.FALLBACK, "proxy", CLUSTERING,
+                "What to do if the discovered cluster is full ('proxy' or 'exit').");
+        used("discovery-proxy", Kind.TEXT, "", CLUSTERING, "HTTP proxy to use for traffic to the discovery service.");
+        used("discovery-srv", Kind.TEXT, "", CLUSTERING, "DNS domain whose SRV records list the members.");
+        used("discovery-srv-name", Kind.TEXT, "", CLUSTERING, "Suffix of the service name in those SRV records.");
         used("strict-reconfig-check", Kind.BOOL, "true", CLUSTERING, "Reject reconfiguration requests that would cause quorum loss.");
         used("force-new-cluster", Kind.BOOL, "false", CLUSTERING,
                 "Force a new one-member cluster from this member's data. Writes that only other members have are "
@@ -165,15 +171,13 @@ final class Flags {
         ignored(Kind.BOOL, "initial-election-tick-advance", "enable-pprof",
                 "experimental-enable-lease-checkpoint", "experimental-enable-lease-checkpoint-persist");
         ignored(Kind.DURATION, "backend-batch-interval", "experimental-warning-apply-duration");
-        ignored(Kind.TEXT, "discovery-fallback", "discovery-proxy",
-                "experimental-backend-bbolt-freelist-type", "experimental-enable-v2v3");
+        ignored(Kind.TEXT, "experimental-backend-bbolt-freelist-type", "experimental-enable-v2v3");
         // no longer supported by etcd 3.4 itself
         ignored(Kind.BOOL, "cluster-active-size", "cluster-remove-delay", "cluster-sync-interval", "config", "force", "max-result-buffer",
                 "max-retry-attempts", "peer-heartbeat-interval", "peer-election-timeout", "retry-interval", "snapshot", "v", "vv");
     }
 
     private void notSupportedYet() {
-        only(Kind.TEXT, "", "discovery", "discovery-srv", "discovery-srv-name");
         only(Kind.BOOL, "false", "unsafe-no-fsync");
         add(new Flag("proxy", Kind.TEXT, "off", new Use.OnlyAs(Set.of("off")), NOT_SHOWN, ""));
         add(new Flag("host-whitelist", Kind.TEXT, "*", new Use.OnlyAs(Set.of("*", "")), NOT_SHOWN, ""));
@@ -239,7 +243,7 @@ final class Flags {
                 text.append("  --").append(flag.name()).append(" '").append(flag.standard()).append("'\n    ").append(flag.help()).append('\n');
             }
         }
-        return text.append("\nOther etcd flags are accepted and ignored with a notice. Discovery, --proxy,\n"
+        return text.append("\nOther etcd flags are accepted and ignored with a notice. --proxy,\n"
                 + "--host-whitelist, --unsafe-no-fsync and --enable-grpc-gateway accept only their defaults.\n")
                 .toString();
     }

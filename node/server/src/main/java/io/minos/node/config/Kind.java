@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** What a flag's value must look like, and Go's words for one that does not. */
 enum Kind {
-    TEXT, BOOL, UINT32, UINT64, INT64, DURATION, URLS, ORIGINS, NEW_OR_EXISTING;
+    TEXT, BOOL, UINT32, UINT64, INT64, DURATION, URLS, ORIGINS, NEW_OR_EXISTING, FALLBACK;
 
     private static final BigInteger UINT64_MAX = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
     private static final BigInteger UINT32_MAX = BigInteger.ONE.shiftLeft(32).subtract(BigInteger.ONE);
@@ -28,12 +28,17 @@ enum Kind {
             case DURATION -> GoDuration.parse(value).isPresent() ? Optional.empty() : Optional.of("parse error");
             case URLS -> value.isEmpty() ? Optional.empty() : Urls.problem(List.of(value.split(",", -1)));
             case ORIGINS -> value.isEmpty() ? Optional.empty() : Urls.originProblem(Urls.split(value));
-            case NEW_OR_EXISTING -> value.equals("new") || value.equals("existing") ? Optional.empty() : Optional.of("invalid value");
+            case NEW_OR_EXISTING -> oneOf(value, "new", "existing");
+            case FALLBACK -> oneOf(value, "proxy", "exit");
         };
     }
 
     static boolean isTrue(String value) {
         return TRUE.contains(value);
+    }
+
+    private static Optional<String> oneOf(String value, String... valid) {
+        return List.of(valid).contains(value) ? Optional.empty() : Optional.of("invalid value");
     }
 
     private static Optional<String> number(String value, BigInteger min, BigInteger max) {

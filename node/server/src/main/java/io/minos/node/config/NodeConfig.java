@@ -1,5 +1,6 @@
 package io.minos.node.config;
 
+import io.minos.node.config.internal.DiscoveryOptions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
  * @param corsOrigins the origins whose pages may read responses; an empty list allows all
  * @param snapshotsMax how many snapshot files are retained, at least 1
  * @param walsMax how many log segments are retained, at least 1; those that recovery needs are always retained
+ * @param discovery where the members are found; until then, {@code initialCluster} has only this one
  */
 public record NodeConfig(
         String name,
@@ -59,7 +61,8 @@ public record NodeConfig(
         int catchUpEntries,
         List<String> corsOrigins,
         int snapshotsMax,
-        int walsMax) {
+        int walsMax,
+        Optional<DiscoveryOptions> discovery) {
     /** etcd's DefaultSnapshotCatchUpEntries. */
     static final int CATCH_UP_ENTRIES = 5_000;
     /** Fewer than etcd's 5, because each of the node's snapshots holds all of its data. */
@@ -107,7 +110,7 @@ public record NodeConfig(
                 newCluster, quotaBackendBytes, requestBytesMax, txnOpsMax, autoCompaction, watchProgressInterval, auth,
                 corruptionChecks, extensiveMetrics, log, preVote, strictReconfigCheck, forceNewCluster, enableV2,
                 clientConnections, clientTls, peerTls,
-                catchUpEntries, List.of(), SNAPSHOTS_DEFAULT, 1);
+                catchUpEntries, List.of(), SNAPSHOTS_DEFAULT, 1, Optional.empty());
     }
 
     /** With as many entries behind a snapshot as etcd keeps. */
@@ -132,6 +135,16 @@ public record NodeConfig(
     /** etcd's checks that matter only when there is no data yet (etcd 3.4, etcdserver/config.go); what the first that fails says. */
     public Optional<String> bootstrapError() {
         return Bootstrap.error(this);
+    }
+
+    /** Returns this configuration with the given members, and with nothing left to discover. */
+    public NodeConfig withInitialCluster(SortedMap<String, List<URI>> cluster) {
+        return new NodeConfig(name, dataDir, walDir, snapshotCount, heartbeatInterval, electionTimeout, listenPeerUrls,
+                listenClientUrls, listenMetricsUrls, advertisePeerUrls, advertiseClientUrls, cluster,
+                initialClusterToken, newCluster, quotaBackendBytes, requestBytesMax, txnOpsMax, autoCompaction,
+                watchProgressInterval, auth, corruptionChecks, extensiveMetrics, log, preVote, strictReconfigCheck,
+                forceNewCluster, enableV2, clientConnections, clientTls, peerTls, catchUpEntries, corsOrigins,
+                snapshotsMax, walsMax, Optional.empty());
     }
 
     /** Beside the WAL, unless that has a directory of its own. */

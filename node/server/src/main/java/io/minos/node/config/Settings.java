@@ -14,6 +14,15 @@ final class Settings {
         return values.containsKey(name);
     }
 
+    boolean isAnySet(String prefix) {
+        for (String name : values.keySet()) {
+            if (name.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** What was set, or the flag's default; for lists of URLs, empty text counts as not set. */
     String text(String name) {
         Flag flag = Flags.named(name).orElseThrow();

@@ -92,7 +92,7 @@ public final class Node implements AutoCloseable {
      * @throws StartException with one line for the operator
      */
     public static Node start(NodeConfig config, Consumer<Throwable> failed) throws StartException {
-        Node node = new Node(config, failed);
+        Node node = new Node(config.discovery().isPresent() ? DiscoveryStart.member(config) : config, failed);
         try {
             node.open();
             return node;

@@ -278,6 +278,10 @@ class NodeConfigTest {
             {"--quota-backend-bytes 1G", "2", "invalid value \"1G\" for flag -quota-backend-bytes: parse error"},
             {"--cors http://a:1/b", "2",
                 "invalid value \"http://a:1/b\" for flag -cors: URL must not contain a path: http://a:1/b"},
+            {"--discovery-fallback x", "2", "invalid value \"x\" for flag -discovery-fallback: invalid value"},
+            {"--discovery http://127.0.0.1:1/t --initial-cluster a=http://127.0.0.1:1", "1",
+                "error verifying flags, multiple discovery or bootstrap flags are set. "
+                        + "Choose one of \"initial-cluster\", \"discovery\" or \"discovery-srv\""},
             {"--max-wals x", "2", "invalid value \"x\" for flag -max-wals: parse error"},
             {"--backend-batch-interval 5", "2", "invalid value \"5\" for flag -backend-batch-interval: parse error"},
             {"--pre-vote=foo", "2", "invalid boolean value \"foo\" for -pre-vote: parse error"},
@@ -338,7 +342,10 @@ class NodeConfigTest {
         "--auth-token jwt,sign-method=HS256,pub-key=k | auth: missing key data",
         "--host-whitelist a | --host-whitelist is not supported yet",
         "--unsafe-no-fsync | --unsafe-no-fsync is not supported yet",
-        "--discovery http://x | --discovery is not supported yet",
+        "--discovery x | --discovery must be an http or https URL",
+        "--discovery http://127.0.0.1:1/t --discovery-proxy ftp://x | --discovery-proxy must be an http or https URL",
+        "--discovery-srv a/b | --discovery-srv must be a DNS domain",
+        "--discovery-srv-name a | --discovery-srv-name requires --discovery-srv",
         "--proxy on | --proxy is not supported yet",
         "--enable-grpc-gateway=false | --enable-grpc-gateway is not supported yet"})
     void what_would_be_a_lie_to_ignore_is_refused(String line, String words) {
@@ -409,7 +416,7 @@ class NodeConfigTest {
         "snapshot-count: abc | invalid value \"abc\" for snapshot-count: parse error",
         "name: [[a]] | name is not a plain value",
         "- a | is not a map of settings",
-        "discovery: x | --discovery is not supported yet (set to \"x\"): remove it",
+        "discovery: x | --discovery must be an http or https URL",
         "client-transport-security: {cert: x} | unknown key client-transport-security.cert",
         "peer-transport-security: {client-cert-auth: perhaps} | invalid value \"perhaps\" for peer-client-cert-auth",
         "election-timeout: 100 | should be at least as 5 times",
