@@ -87,7 +87,8 @@ class ArchitectureTest {
     @Test
     void only_the_rim_knows_its_libraries() {
         noClasses().that().resideOutsideOfPackage("..node.wal.chronicle..").should().dependOnClassesThat().resideInAPackage("net.openhft..").check(node);
-        noClasses().that().resideOutsideOfPackages("..node.front..", "..node.transport..", "..node.tls..", "..node.discovery..")
+        noClasses().that().resideOutsideOfPackages("..node.front..", "..node.transport..", "..node.tls..",
+                        "..node.discovery..", "..node.proxy..")
                 .should().dependOnClassesThat().resideInAPackage("org.eclipse.jetty..").check(node);
         // certificates; and the keys of tokens
         noClasses().that().resideOutsideOfPackages("..node.tls..", "..node.runtime..").should().dependOnClassesThat().resideInAPackage("org.bouncycastle..").check(node);
@@ -99,7 +100,8 @@ class ArchitectureTest {
 
     @Test
     void what_is_counted_and_who_is_notified_is_known_to_few() {
-        noClasses().that().resideOutsideOfPackage("..node.metrics..").should().dependOnClassesThat().resideInAPackage("io.prometheus..").check(node);
+        noClasses().that().resideOutsideOfPackages("..node.metrics..", "..node.proxy..")
+                .should().dependOnClassesThat().resideInAPackage("io.prometheus..").check(node);
         noClasses().that().resideOutsideOfPackage("..node.runtime..").should().dependOnClassesThat().resideInAPackage("org.newsclub..").check(node);
         noClasses().that().resideInAPackage("..node.metrics..").should().dependOnClassesThat().resideInAPackage("..node.runtime..").check(node);
     }

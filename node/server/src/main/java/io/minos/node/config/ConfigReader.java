@@ -2,6 +2,7 @@ package io.minos.node.config;
 
 import io.minos.node.config.NodeConfig.AutoCompaction;
 import io.minos.node.config.internal.DiscoveryOptions;
+import io.minos.node.config.internal.ProxyOptions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,7 +112,8 @@ final class ConfigReader {
                 corsOrigins(),
                 fileLimit("max-snapshots"),
                 fileLimit("max-wals"),
-                discovery);
+                discovery,
+                settings.isAnySet("proxy") ? Optional.of(proxy()) : Optional.empty());
     }
 
     /** etcd takes 0 for its default. */
@@ -169,7 +171,10 @@ final class ConfigReader {
     /** In a file the default stays, as in etcd. */
     private void checkAdvertised() throws ConfigException {
         boolean missing = !fromFile && settings.isSet("listen-client-urls") && !settings.isSet("advertise-client-urls");
-        refuseIf(missing, "--advertise-client-urls is required when --listen-client-urls is set explicitly");
+        boolean mayBeProxy = !settings.text("proxy").equals("off")
+                || !settings.text("discovery").isEmpty() && settings.text("discovery-fallback").equals("proxy");
+        refuseIf(missing && !mayBeProxy,
+                "--advertise-client-urls is required when --listen-client-urls is set explicitly");
     }
 
     private void checkNames() throws ConfigException {
@@ -190,6 +195,13 @@ final class ConfigReader {
     private int fileLimit(String flag) {
         long files = number(flag);
         return files == 0 ? Integer.MAX_VALUE : (int) Math.min(files, Integer.MAX_VALUE);
+    }
+
+    private ProxyOptions proxy() {
+        String mode = settings.text("proxy");
+        return new ProxyOptions(!mode.equals("off"), mode.equals("readonly"), number("proxy-failure-wait"),
+                number("proxy-refresh-interval"), number("proxy-dial-timeout"), number("proxy-write-timeout"),
+                number("proxy-read-timeout"));
     }
 
     private Path dataDir() {

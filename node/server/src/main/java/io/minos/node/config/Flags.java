@@ -11,6 +11,7 @@ import java.util.Set;
 final class Flags {
     private static final String MEMBER = "Member";
     private static final String CLUSTERING = "Clustering";
+    private static final String PROXY = "Proxy";
     private static final String SECURITY = "Security";
     private static final String AUTH = "Auth";
     private static final String MONITORING = "Monitoring and logging";
@@ -30,6 +31,7 @@ final class Flags {
     private Flags() {
         member();
         clustering();
+        proxy();
         security();
         auth();
         monitoring();
@@ -102,6 +104,19 @@ final class Flags {
                         + "count).");
     }
 
+    private void proxy() {
+        used("proxy", Kind.PROXY_MODE, "off", PROXY,
+                "Forward HTTP requests to a cluster instead of being a member ('off', 'readonly' or 'on').");
+        used("proxy-failure-wait", Kind.UINT32, "5000", PROXY, "Time (in milliseconds) to avoid a failed endpoint.");
+        used("proxy-refresh-interval", Kind.UINT32, "30000", PROXY,
+                "Time (in milliseconds) between refreshes of the endpoints.");
+        used("proxy-dial-timeout", Kind.UINT32, "1000", PROXY, "Time (in milliseconds) to connect (0: no limit).");
+        used("proxy-write-timeout", Kind.UINT32, "5000", PROXY,
+                "Time (in milliseconds) to send a request (0: no limit).");
+        used("proxy-read-timeout", Kind.UINT32, "0", PROXY,
+                "Time (in milliseconds) that an endpoint may be silent, even during a watch (0: no limit).");
+    }
+
     private void security() {
         used("cert-file", Kind.TEXT, "", SECURITY, "Path to the client server TLS cert file.");
         used("key-file", Kind.TEXT, "", SECURITY, "Path to the client server TLS key file.");
@@ -165,8 +180,6 @@ final class Flags {
     }
 
     private void withoutMeaningHere() {
-        ignored(Kind.UINT32, "proxy-failure-wait", "proxy-refresh-interval", "proxy-dial-timeout",
-                "proxy-write-timeout", "proxy-read-timeout");
         ignored(Kind.INT64, "backend-batch-limit", "experimental-compaction-batch-limit");
         ignored(Kind.BOOL, "initial-election-tick-advance", "enable-pprof",
                 "experimental-enable-lease-checkpoint", "experimental-enable-lease-checkpoint-persist");
@@ -179,7 +192,6 @@ final class Flags {
 
     private void notSupportedYet() {
         only(Kind.BOOL, "false", "unsafe-no-fsync");
-        add(new Flag("proxy", Kind.TEXT, "off", new Use.OnlyAs(Set.of("off")), NOT_SHOWN, ""));
         add(new Flag("host-whitelist", Kind.TEXT, "*", new Use.OnlyAs(Set.of("*", "")), NOT_SHOWN, ""));
         add(new Flag("enable-grpc-gateway", Kind.BOOL, "true", new Use.OnlyAs(Set.of("true")), NOT_SHOWN, ""));
     }
@@ -243,7 +255,7 @@ final class Flags {
                 text.append("  --").append(flag.name()).append(" '").append(flag.standard()).append("'\n    ").append(flag.help()).append('\n');
             }
         }
-        return text.append("\nOther etcd flags are accepted and ignored with a notice. --proxy,\n"
+        return text.append("\nOther etcd flags are accepted and ignored with a notice.\n"
                 + "--host-whitelist, --unsafe-no-fsync and --enable-grpc-gateway accept only their defaults.\n")
                 .toString();
     }

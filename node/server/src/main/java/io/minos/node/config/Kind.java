@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** What a flag's value must look like, and Go's words for one that does not. */
 enum Kind {
-    TEXT, BOOL, UINT32, UINT64, INT64, DURATION, URLS, ORIGINS, NEW_OR_EXISTING, FALLBACK;
+    TEXT, BOOL, UINT32, UINT64, INT64, DURATION, URLS, ORIGINS, NEW_OR_EXISTING, FALLBACK, PROXY_MODE;
 
     private static final BigInteger UINT64_MAX = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
     private static final BigInteger UINT32_MAX = BigInteger.ONE.shiftLeft(32).subtract(BigInteger.ONE);
@@ -29,6 +29,7 @@ enum Kind {
             case URLS -> value.isEmpty() ? Optional.empty() : Urls.problem(List.of(value.split(",", -1)));
             case ORIGINS -> value.isEmpty() ? Optional.empty() : Urls.originProblem(Urls.split(value));
             case NEW_OR_EXISTING -> oneOf(value, "new", "existing");
+            case PROXY_MODE -> oneOf(value, "off", "on", "readonly");
             case FALLBACK -> oneOf(value, "proxy", "exit");
         };
     }

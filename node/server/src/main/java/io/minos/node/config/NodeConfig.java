@@ -1,6 +1,7 @@
 package io.minos.node.config;
 
 import io.minos.node.config.internal.DiscoveryOptions;
+import io.minos.node.config.internal.ProxyOptions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import java.util.TreeMap;
  * @param snapshotsMax how many snapshot files are retained, at least 1
  * @param walsMax how many log segments are retained, at least 1; those that recovery needs are always retained
  * @param discovery where the members are found; until then, {@code initialCluster} has only this one
+ * @param proxy the flags of the v2 proxy, if any of them is given
  */
 public record NodeConfig(
         String name,
@@ -62,7 +64,8 @@ public record NodeConfig(
         List<String> corsOrigins,
         int snapshotsMax,
         int walsMax,
-        Optional<DiscoveryOptions> discovery) {
+        Optional<DiscoveryOptions> discovery,
+        Optional<ProxyOptions> proxy) {
     /** etcd's DefaultSnapshotCatchUpEntries. */
     static final int CATCH_UP_ENTRIES = 5_000;
     /** Fewer than etcd's 5, because each of the node's snapshots holds all of its data. */
@@ -110,7 +113,7 @@ public record NodeConfig(
                 newCluster, quotaBackendBytes, requestBytesMax, txnOpsMax, autoCompaction, watchProgressInterval, auth,
                 corruptionChecks, extensiveMetrics, log, preVote, strictReconfigCheck, forceNewCluster, enableV2,
                 clientConnections, clientTls, peerTls,
-                catchUpEntries, List.of(), SNAPSHOTS_DEFAULT, 1, Optional.empty());
+                catchUpEntries, List.of(), SNAPSHOTS_DEFAULT, 1, Optional.empty(), Optional.empty());
     }
 
     /** With as many entries behind a snapshot as etcd keeps. */
@@ -144,7 +147,7 @@ public record NodeConfig(
                 initialClusterToken, newCluster, quotaBackendBytes, requestBytesMax, txnOpsMax, autoCompaction,
                 watchProgressInterval, auth, corruptionChecks, extensiveMetrics, log, preVote, strictReconfigCheck,
                 forceNewCluster, enableV2, clientConnections, clientTls, peerTls, catchUpEntries, corsOrigins,
-                snapshotsMax, walsMax, Optional.empty());
+                snapshotsMax, walsMax, Optional.empty(), proxy);
     }
 
     /** Beside the WAL, unless that has a directory of its own. */

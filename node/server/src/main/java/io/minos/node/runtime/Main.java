@@ -6,13 +6,15 @@ import io.minos.node.config.NodeConfig;
 import io.minos.node.tool.SnapshotStatus;
 import io.minos.node.tool.WalDigest;
 import io.minos.node.tool.WalDump;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code minos node}: starts a member, restores one from a snapshot, makes a backup of one, or looks into one's files. */
+/** {@code minos node}: starts a member or a proxy, or restores, backs up or inspects a member's data. */
 public final class Main {
     private static final int START_FAILED = 1;
     private static final int BROKEN = 2;
@@ -64,32 +66,49 @@ public final class Main {
             return;
         }
         invocation.notices().forEach(log::warn);
-        Node node;
+        NodeConfig config = invocation.config();
         try {
-            node = Node.start(invocation.config(), broken -> {
-                if (broken instanceof MemberRemovedException) {
-                    log.error("{} stops: {}", invocation.config().name(), broken.getMessage());
-                    new Thread(() -> exit(0), "removed").start(); // as etcd does; not here, the loop has to end for it
-                    return;
-                }
-                if (broken instanceof OutOfMemoryError) { // where the JVM has not ended the process itself; the place is chance
-                    log.error("{} is out of memory, it stops at once: {}; give it more with -Xmx", invocation.config().name(), broken.toString());
-                } else {
-                    log.error("{} cannot go on, it stops at once: {}", invocation.config().name(), broken.toString(), broken);
-                }
-                Runtime.getRuntime().halt(BROKEN);
-            });
+            Optional<NodeConfig> member = mayBeProxy(config) ? ProxyStart.asMember(config) : Optional.of(config);
+            if (member.isPresent()) {
+                Node node = Node.start(member.get(), broken -> stop(config.name(), broken, log));
+                serve(config.name(), node::isReady, node::close, log);
+            } else {
+                serve(config.name(), () -> true, ProxyStart.start(config)::close, log);
+            }
         } catch (StartException refused) {
             System.err.println("minos node: " + refused.getMessage());
             exit(START_FAILED);
+        }
+    }
+
+    /** An ordinary member loads none of the proxy's classes. */
+    private static boolean mayBeProxy(NodeConfig config) {
+        return config.proxy().isPresent() || config.discovery().isPresent()
+                || Files.isDirectory(config.dataDir().resolve("proxy"));
+    }
+
+    private static void stop(String name, Throwable broken, Logger log) {
+        if (broken instanceof MemberRemovedException) {
+            log.error("{} stops: {}", name, broken.getMessage());
+            new Thread(() -> exit(0), "removed").start(); // as etcd does; not here, the loop has to end for it
             return;
         }
+        if (broken instanceof OutOfMemoryError) { // where the JVM has not ended the process itself; the place is chance
+            log.error("{} is out of memory, it stops at once: {}; give it more with -Xmx", name, broken.toString());
+        } else {
+            log.error("{} cannot go on, it stops at once: {}", name, broken.toString(), broken);
+        }
+        Runtime.getRuntime().halt(BROKEN);
+    }
+
+    private static void serve(String name, BooleanSupplier isReady, Runnable shutDown, Logger log)
+            throws InterruptedException {
         Optional<ServiceManager> systemd = ServiceManager.of(System.getenv());
-        systemd.ifPresent(manager -> manager.ready(node::isReady));
+        systemd.ifPresent(manager -> manager.ready(isReady));
         Runnable close = () -> {
             systemd.ifPresent(ServiceManager::stopping);
-            log.info("{} stops", invocation.config().name());
-            node.close();
+            log.info("{} stops", name);
+            shutDown.run();
         };
         try {
             Runtime.getRuntime().addShutdownHook(new Thread(close, "shutdown"));

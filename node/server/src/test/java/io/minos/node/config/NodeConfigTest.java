@@ -3,6 +3,7 @@ package io.minos.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.node.config.internal.ProxyOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -139,6 +140,11 @@ class NodeConfigTest {
     @CsvSource({"periodic,0", "revision,0", "periodic,0h"})
     void auto_compaction_of_zero_is_none(String mode, String retention) {
         assertThat(config("--auto-compaction-mode " + mode + " --auto-compaction-retention " + retention).autoCompaction()).isEqualTo(Optional.empty());
+    }
+
+    @Test
+    void a_proxy_has_the_same_defaults_with_and_without_its_flag() {
+        assertThat(config("--proxy off").proxy()).contains(ProxyOptions.DEFAULT);
     }
 
     @Test
@@ -282,6 +288,7 @@ class NodeConfigTest {
             {"--discovery http://127.0.0.1:1/t --initial-cluster a=http://127.0.0.1:1", "1",
                 "error verifying flags, multiple discovery or bootstrap flags are set. "
                         + "Choose one of \"initial-cluster\", \"discovery\" or \"discovery-srv\""},
+            {"--proxy x", "2", "invalid value \"x\" for flag -proxy: invalid value"},
             {"--max-wals x", "2", "invalid value \"x\" for flag -max-wals: parse error"},
             {"--backend-batch-interval 5", "2", "invalid value \"5\" for flag -backend-batch-interval: parse error"},
             {"--pre-vote=foo", "2", "invalid boolean value \"foo\" for -pre-vote: parse error"},
@@ -346,7 +353,6 @@ class NodeConfigTest {
         "--discovery http://127.0.0.1:1/t --discovery-proxy ftp://x | --discovery-proxy must be an http or https URL",
         "--discovery-srv a/b | --discovery-srv must be a DNS domain",
         "--discovery-srv-name a | --discovery-srv-name requires --discovery-srv",
-        "--proxy on | --proxy is not supported yet",
         "--enable-grpc-gateway=false | --enable-grpc-gateway is not supported yet"})
     void what_would_be_a_lie_to_ignore_is_refused(String line, String words) {
         assertThat(refusal(parse(line)).text()).contains(words);

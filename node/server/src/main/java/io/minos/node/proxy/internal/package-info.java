@@ -1,0 +1,4 @@
+@NullMarked
+package io.minos.node.proxy.internal;
+
+import org.jspecify.annotations.NullMarked;
