@@ -11,11 +11,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.nemesis.network.Ports;
 import io.minos.node.wal.chronicle.ChildJvm;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -95,6 +97,24 @@ class ServiceTest {
             node.destroyForcibly();
         }
         assertThat(Files.readAllLines(directory.resolve("err"))).filteredOn(line -> line.contains("systemd")).hasSize(1).allMatch(line -> line.contains(" ERROR "));
+    }
+
+    @Test
+    @Tag("long")
+    void a_plain_start_loads_no_xml_configuration_and_nothing_of_unused_flags() throws Exception {
+        List<String> node = new ArrayList<>(ServerProcesses.NODE);
+        node.add(1, "-verbose:class");
+        String client = "http://127.0.0.1:" + Ports.free();
+        try (var run = new ServerProcesses(directory, List.of())) {
+            run.start(node, "n", "--debug --listen-peer-urls=http://127.0.0.1:" + Ports.free()
+                    + " --listen-client-urls=" + client + " --advertise-client-urls=" + client);
+            run.awaitLog("n", "ready to serve client requests");
+            new V2Wire(URI.create(client)).ask("GET", "/version", "");
+            run.awaitLog("n", "DEBUG [GET] /version");
+            Pattern unused = Pattern.compile("Joran|PatternLayout|SLF4J[(]|jetty[.]proxy|jackson[.]databind"
+                    + "|io[.]minos\\S*(Proxy|Discovery|Rotation|Retention|RetainedSegments)");
+            assertThat(run.log("n").lines().filter(unused.asPredicate())).isEmpty();
+        }
     }
 
     @Test
