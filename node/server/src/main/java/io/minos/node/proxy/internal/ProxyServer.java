@@ -5,6 +5,7 @@ import io.minos.node.config.internal.ProxyOptions;
 import io.minos.node.front.connection.Connectors;
 import io.minos.node.front.http.Answers;
 import io.minos.node.tls.Tls;
+import io.minos.node.transport.internal.ConnectionLimits;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -36,9 +37,9 @@ public final class ProxyServer implements AutoCloseable {
         server.addBean(new EndpointRefresher(new UpstreamClient(options, tls.peerUrls()), endpoints,
                 new ProxyClusterFile(config.dataDir()), peerUrls, options.refreshMillis()));
         var http = new UpstreamClient(options, tls.clientUrls());
-        server.setHandler(new Handler.Sequence(
+        var pages = new Handler.Sequence(
                 new ProxyPages(options.readOnly(), config.corsOrigins(), endpoints, metrics),
-                new FailoverProxyHandler(http, endpoints, metrics, bodyBytesMax)));
+                new FailoverProxyHandler(http, endpoints, metrics, bodyBytesMax));
         server.setErrorHandler((request, response, callback) -> {
             int status = response.getStatus();
             Answers.textError(response, status, status + " " + HttpStatus.getMessage(status), callback);
@@ -46,6 +47,8 @@ public final class ProxyServer implements AutoCloseable {
         });
         new Connectors(tls.listening(), config.clientConnections(), CLIENT_IDLE_MAX.toMillis())
                 .at(config.listenClientUrls(), server).forEach(server::addConnector);
+        // Each request takes a second file for its member.
+        ConnectionLimits.serve(server, pages, 0.4);
     }
 
     /** Serves at return, even if no member is reachable yet. */
