@@ -11,6 +11,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.internal.durability.Convergence;
+import io.minos.checker.internal.lease.LeaseCheck;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.internal.revision.RevisionMonotonic;
@@ -92,6 +93,80 @@ class OwnFindingsTest {
 
         assertThat(names("etcd", "3.7.5", History.of(events), log, new NodeLogs(Map.of("n2", log::lines))))
                 .containsOnly(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            write wal/0-0.wal,   walpb: crc mismatch,     etcd-wal-gap
+            write snap/2-7.snap, walpb: crc mismatch,     -
+            write wal/0-0.wal,   wal: snapshot not found, -
+            """)
+    void a_wrong_checksum_needs_a_failed_write_of_a_snapshots_record(String failed, String error, String name) {
+        History history = Notation.history(STARTED + "fault f1 disk-error n2 | +3000 | healed f1 true | +60000");
+        String log = """
+                {"level":"panic","ts":"2026-01-01T00:00:02.000000Z","msg":"failed to save snapshot","error":"%s"}
+                {"level":"fatal","ts":"2026-01-01T00:00:30.000000Z","msg":"discovery failed","error":"%s"}
+                """.formatted(failed + ": input/output error", error);
+
+        assertThat(names("etcd", "3.7.5", history, log, new NodeLogs(Map.of("n2", log::lines)))).containsOnly(name);
+    }
+
+    @Test
+    void the_gap_in_the_wal_is_also_named_in_the_log_format_of_3_4() {
+        History history = Notation.history(STARTED + "fault f1 disk-error n2 | +3000 | healed f1 true | +60000");
+        String log = """
+                2026-01-01 00:00:02.000000 C | etcdserver: save snapshot error: write wal/0-0.wal: input/output error
+                2026-01-01 00:00:30.000000 C | etcdmain: walpb: crc mismatch
+                """;
+
+        assertThat(names("etcd", "3.4.23", history, log, new NodeLogs(Map.of("n2", log::lines))))
+                .containsOnly("etcd-wal-gap");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            closing old backend file, monitorKVHash, etcd-verify-snapshot-panic
+            closing old backend file, applyAll,      -
+            saved snapshot,           monitorKVHash, -
+            """)
+    void a_panic_of_the_corruption_check_needs_a_closed_backend(String before, String caller, String name) {
+        String log = """
+                {"level":"info","ts":"2026-01-01T00:00:02.000000Z","msg":"%s"}
+                panic: runtime error: invalid memory address or nil pointer dereference
+
+                goroutine 7 [running]:
+                go.etcd.io/bbolt/internal/common.(*InBucket).RootPage(...)
+                \tbbolt/internal/common/bucket.go:27
+                go.etcd.io/etcd/server/v3/etcdserver.(*EtcdServer).%s(0x2)
+                \tetcdserver/server.go:2279 +0x2
+                """.formatted(before, caller);
+
+        assertThat(names("etcd", "3.7.5", Notation.history(STARTED + "0 w x 1"), log,
+                new NodeLogs(Map.of("n2", log::lines)))).containsOnly(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            etcd-revoked-lease; 3.7.5;  0 put 7 l/a @5 | 0:n2 revoke 7 @6 | 0 alive 7 2 @5
+            etcd-revoked-lease; 3.7.5;  0:n2 revoke 7 @6 | 0 alive 7 2 @6
+            -;                  3.6.17; 0 put 7 l/a @5 | 0:n2 revoke 7 @6 | 0 alive 7 2 @5
+            -;                  3.7.5;  0 put 7 l/a @5 | 0:n2 revoke 7 @6 | 0 alive 7 2 @6
+            -;                  3.7.5;  0 put 7 l/a @5 | 0:n2 revoke 7 @6 | 0:n2 alive 7 2 @5
+            -;                  3.7.5;  0 put 7 l/a @5 | 0:n2 revoke 7 @6 | 0 alive 7 2 @5 | 0 alive 7 2 @6
+            """)
+    void a_revoked_lease_is_renewed_only_by_another_member_that_lags(String name, String version, String line) {
+        assertThat(names("etcd", version, Notation.history(STARTED + "0 grant 7 2 | " + line), "", new LeaseCheck()))
+                .containsOnly(name);
+    }
+
+    @Test
+    void a_renewal_by_a_deposed_leader_is_a_new_finding() {
+        List<Event> events = Notation.events(STARTED + "0 grant 7 2 | 0:n2 revoke 7 @6 | 0 alive 7 2 @5").stream()
+                .map(event -> event.f().equals(F.LEASE_REVOKE) && event.type() == Event.Type.OK
+                        ? new Event(event.index(), event.timeNanos(), event.process(), event.node(), event.type(),
+                                event.f(), event.value(), null, new Event.Facts(6, 9, "b")) : event).toList();
+
+        assertThat(names("etcd", "3.7.5", History.of(events), "", new LeaseCheck())).containsOnly("-");
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.minos.checker.internal.lease;
 
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
+import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
@@ -11,12 +12,14 @@ import io.minos.checker.internal.facts.Leases.Cover;
 import io.minos.checker.internal.facts.Leases.Deletion;
 import io.minos.checker.internal.facts.Leases.Lease;
 import io.minos.checker.internal.lease.Looks.Look;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Impossible;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** That a lease lives while it is covered, and never comes back. */
@@ -104,12 +107,34 @@ public final class LeaseLives {
         for (Operation revoke : lease.revokes) if (revoke.ok() && (end == null || revoke.completed() < end.completed())) end = revoke;
         for (Operation alive : lease.keepAlives) if (Leases.toldGone(alive) && (end == null || alive.completed() < end.completed())) end = alive;
         if (end == null) return;
+        Operation shown = null;
         for (Operation alive : lease.keepAlives) {
             if (!Leases.renewed(alive) || alive.index() < end.completed() || alive.completed() > lease.until()) continue;
-            boolean revoked = lease.revokes.contains(end);
-            ruling.anomaly(revoked ? "renewed-after-revoke" : "renewed-after-gone", "Lease " + lease.id + " was renewed after " + (revoked ? "its revocation was acknowledged." : "a response had reported that it no longer exists."), null, end, alive);
-            return;
+            // A renewal by a lagging node may be a known bug, and must not hide a later one that lag cannot explain.
+            if (shown == null || (lags(lease, shown, end) && !lags(lease, alive, end))) shown = alive;
         }
+        if (shown == null) return;
+        boolean revoked = lease.revokes.contains(end);
+        String summary = "Lease " + lease.id + " was renewed after "
+                + (revoked ? "its revocation was acknowledged." : "a response had reported that it no longer exists.");
+        ruling.anomaly(new Anomaly(revoked ? "renewed-after-revoke" : "renewed-after-gone", summary, null,
+                List.of(end.index(), shown.index()), List.of(end.describe() + ".", shown.describe() + "."))
+                .ofVariant(lags(lease, shown, end) ? "lagging-node" : null));
+    }
+
+    /**
+     * Returns whether the renewal came from another node in the same term, whose revision was still that from before
+     * the lease's end. The end of a lease without keys takes no revision.
+     */
+    private static boolean lags(Lease lease, Operation renewal, Operation end) {
+        long revisionMax = lease.keys.isEmpty() ? end.revision() : end.revision() - 1;
+        return renewal.revision() > 0 && renewal.revision() <= revisionMax && term(renewal) == term(end)
+                && !Objects.equals(renewal.answeredBy(), end.answeredBy());
+    }
+
+    private static long term(Operation operation) {
+        Event.Facts facts = operation.facts();
+        return facts == null ? 0 : facts.raftTerm();
     }
 
     private boolean isGrantedTwice(Lease lease) {

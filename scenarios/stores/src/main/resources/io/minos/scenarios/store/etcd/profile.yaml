@@ -117,6 +117,9 @@ circumstances:
   # The cache of permissions is stale from this line on, which comes before the snapshot is reported as applied.
   snapshot-with-auth: {logged: '"restoring auth store"|recovering auth store', sent: auth-change}
   old-backend-closed-with-auth: {logged: '"closing old backend file"', sent: auth-change}
+  old-backend-closed: {logged: '"closing old backend file"'}
+  # The same message with the name of a *.snap file, or with a failed sync, leaves no gap in the WAL.
+  failed-snapshot-record: {logged: '("failed to save snapshot","error":"|save snapshot error: )write [^"]*\.(wal|tmp): '}
   alarm-with-auth: {logged: 'alarm NOSPACE raised|"alarm raised".*"NOSPACE"', sent: auth-change}
   damaged-files: {faults: [damages-files]}
   clock-fault: {faults: [skews-clock]}
@@ -160,6 +163,25 @@ knownBugs:
     crash: {message: 'failed to update; member unknown'}
     after: ext4-power-cut-after-snapshot
     atSameMember: true
+  - name: Minos finding etcd-wal-gap
+    what: a member appends to its WAL after the write of a snapshot's record has failed, and then never starts
+    versions: [3.4 to 3.7.99]
+    symptoms: [node-logs/fatal]
+    crash: {message: 'walpb: crc mismatch'}
+    after: failed-snapshot-record
+    atSameMember: true
+  - name: Minos finding etcd-verify-snapshot-panic
+    what: with ETCD_VERIFY, a member panics if its periodic corruption check runs while it installs a snapshot
+    versions: [3.6 to 3.7.99]
+    symptoms: [node-logs/panic]
+    crash: {message: nil pointer dereference, frame: 'bbolt|InBucket', logged: '\.monitorKVHash\('}
+    after: old-backend-closed
+    atSameMember: true
+  - name: Minos finding etcd-revoked-lease
+    what: a leader renews a lease whose revocation a follower has acknowledged (disputed; etcd's pull request 20589 intends it)
+    versions: [3.7 to 3.7.99]
+    symptoms: [lease/renewed-after-revoke]
+    variant: lagging-node
   # The installation goes on until the process has ended, so its next steps may be the last entries.
   - name: Minos finding etcd-auth-snapshot-panic
     what: a member panics if it checks the permissions of a read while it installs a snapshot
