@@ -78,9 +78,15 @@ class OwnFindingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 0, etcd-auth-snapshot-panic", "false, 0, -", "true, 5, -"})
-    void a_nil_pointer_needs_users_and_a_snapshot_that_is_being_installed(boolean hasUsers, int later, String name)
-            throws IOException {
+    @CsvSource(textBlock = """
+            3.7.5,  true,  0, etcd-auth-snapshot-panic
+            3.6.14, true,  0, etcd-auth-snapshot-panic
+            3.5.33, true,  0, etcd-auth-snapshot-panic
+            3.7.5,  false, 0, -
+            3.7.5,  true,  5, -
+            """)
+    void a_nil_pointer_needs_users_and_a_snapshot_that_is_being_installed(String version, boolean hasUsers, int later,
+            String name) throws IOException {
         List<Event> events = new ArrayList<>(Notation.history(STARTED + "0 w x 1").events());
         if (hasUsers) {
             events.add(new Event(events.size(), Duration.ofSeconds(1).toNanos(), "9", "n1", Event.Type.INVOKE,
@@ -91,7 +97,7 @@ class OwnFindingsTest {
         String log = entry + "\"closing old backend file\"}\n" + (entry + "\"saved snapshot\"}\n").repeat(later)
                 + "panic: runtime error: invalid memory address or nil pointer dereference";
 
-        assertThat(names("etcd", "3.7.5", History.of(events), log, new NodeLogs(Map.of("n2", log::lines))))
+        assertThat(names("etcd", version, History.of(events), log, new NodeLogs(Map.of("n2", log::lines))))
                 .containsOnly(name);
     }
 

@@ -185,11 +185,11 @@ knownBugs:
   # The installation goes on until the process has ended, so its next steps may be the last entries.
   - name: Minos finding etcd-auth-snapshot-panic
     what: a member panics if it checks the permissions of a read while it installs a snapshot
-    versions: [3.7 to 3.7.99]
+    versions: [3.5 to 3.7.99]
     symptoms: [node-logs/panic]
     crash:
       message: nil pointer dereference
-      logged: 'old backend file|(alarm|auth) store|old peers from|stopping remote peer'
+      logged: 'old backend file|(alarm|auth|v2) store|old peers from|stopping remote peer'
     after: old-backend-closed-with-auth
     atSameMember: true
   # bootstrap() in etcdserver/bootstrap.go then makes a snapshot without metadata, and writes to that metadata.
