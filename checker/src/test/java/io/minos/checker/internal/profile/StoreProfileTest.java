@@ -45,6 +45,14 @@ class StoreProfileTest {
     @TempDir
     Path directory;
 
+    @ParameterizedTest
+    @CsvSource({"REDIS, START, true", "VALKEY, START, true", "VALKEY, END, false"})
+    void redis_and_valkey_begin_a_crash_report_with_their_own_name(String store, String part, boolean begins) {
+        LogFormat logs = StoreProfile.bundled("redis").orElseThrow().logs();
+
+        assertThat(logs.is(LineKind.CRASH_REPORT, "=== " + store + " BUG REPORT " + part)).isEqualTo(begins);
+    }
+
     @Test
     void a_profile_adds_a_crash_that_only_a_fault_with_its_trait_excuses() throws IOException {
         String excusing = CRASH + "  excused: [{message: no journal, under: [erases-files], why: it needs one}]";

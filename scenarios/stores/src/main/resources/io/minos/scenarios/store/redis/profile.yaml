@@ -1,4 +1,4 @@
-# Valkey shares this profile, except for the known bugs and the terms.
+# Valkey shares this profile, except for the known bugs, the terms and the states.
 store: redis
 guarantees:
   # Replication is asynchronous, so a failover may lose acknowledged writes, and the replicas converge later.
@@ -27,7 +27,7 @@ settings:
     - repl-diskless-sync-delay: ['', '', '', 5]
 
 logs:
-  crashReport: ['REDIS BUG REPORT START']
+  crashReport: ['(REDIS|VALKEY) BUG REPORT START']
   noSpace: ['(?i)MISCONF']
   snapshotInstalled: ['REPLICA sync: Finished with success']
 
