@@ -62,7 +62,7 @@ public record BugDescription(KnownBug bug, List<Versions> versions, Set<String> 
                 bug.at("triggers").list(ProfileNode::text), bug.at("heldBack").truth(false));
     }
 
-    private static Optional<Version> parsed(String version) {
+    static Optional<Version> parsed(String version) {
         try {
             return Optional.of(Version.parse(version));
         } catch (IllegalArgumentException e) {

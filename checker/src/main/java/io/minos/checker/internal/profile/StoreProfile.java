@@ -8,6 +8,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.internal.shape.Shapes;
 import java.net.URL;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -153,6 +154,13 @@ public final class StoreProfile {
     /** Returns the signs by the names of their states. A store that shares the profile of another has none. */
     public Map<String, StateSign> states(String name) {
         return describes(name) ? states : Map.of();
+    }
+
+    /** Returns only the signs that this version of the store shows. */
+    public Map<String, StateSign> states(String name, String version) {
+        Map<String, StateSign> shown = new LinkedHashMap<>(states(name));
+        shown.values().removeIf(sign -> !sign.isIn(version));
+        return shown;
     }
 
     public LogFormat logs() {

@@ -64,7 +64,8 @@ public record StateReach(int visits, Map<String, Integer> overlaps, List<String>
     }
 
     private static Map<String, StateReach> of(History history, Map<String, Supplier<Stream<String>>> logs) {
-        Map<String, StateSign> signs = StoreProfile.of(history).states(history.run().path("target").asText());
+        Map<String, StateSign> signs = StoreProfile.of(history)
+                .states(history.run().path("target").asText(), history.run().path("targetVersion").asText());
         LongSummaryStatistics load = history.operations().stream().mapToLong(Operation::invokedNanos).summaryStatistics();
         Map<String, StateReach> reach = new TreeMap<>();
         logs.forEach((node, log) -> {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
+import io.minos.checker.internal.profile.StoreProfile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StateReachTest {
     private static final String PROFILE = """
             {"states": {"installing": {"from": "begin", "until": "end"}, "purging": {"from": "purge", "for": "100ms"}}}""";
+
+    @ParameterizedTest
+    @CsvSource({"2.11.10, false", "2.12.4, false", "2.12.5, true", "2.12.10, true", "latest, true"})
+    void a_state_is_not_missed_in_a_version_that_lacks_its_sign(String version, boolean isCounted) {
+        List<Event> events = Notation.events("facts target=nats targetVersion=" + version + " nodes=n1 | 0 r x -");
+        ((ObjectNode) events.get(0).value()).set("profile", StoreProfile.bundled("nats").orElseThrow().copy());
+
+        Map<?, ?> reach = (Map<?, ?>) StateReach.fact(History.of(events), Map.of("n1", Stream::empty));
+
+        assertThat(reach.containsKey("saving-metadata")).isEqualTo(isCounted);
+    }
 
     /** The log of n1 has a second of the run before each line. The history has a request at 1 s and another at the end. */
     @ParameterizedTest

@@ -94,7 +94,7 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
     /** Returns what brings about each state of the store's profile. */
     Map<String, StateCause> causes() {
         Map<String, StateCause> causes = new TreeMap<>();
-        program.ifPresent(store -> ProgramProfile.of(store.profile()).whole().states(store.name())
+        program.ifPresent(store -> ProgramProfile.of(store.profile()).whole().states(store.name(), store.version())
                 .forEach((name, sign) -> sign.cause().ifPresent(cause -> causes.put(name, cause))));
         return causes;
     }

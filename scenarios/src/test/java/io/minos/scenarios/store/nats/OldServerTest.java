@@ -153,6 +153,18 @@ class OldServerTest {
     void operator_actions_that_need_2_11_are_skipped_before_it() {
         assertThat(ReplicatedProgram.actionsOf(new NatsKind().clients("2.10.29"))).contains(OperatorAction.COMPACT)
                 .doesNotContain(OperatorAction.EXPIRE, OperatorAction.TRANSFER_LEADER);
-        assertThat(ReplicatedProgram.actionsOf(new NatsKind().clients("2.11.0"))).isEqualTo(NatsOperator.ACTIONS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.11.0", "2.11.1"})
+    void expiry_is_skipped_if_an_existing_stream_cannot_allow_ttls(String version) {
+        assertThat(ReplicatedProgram.actionsOf(new NatsKind().clients(version)))
+                .contains(OperatorAction.TRANSFER_LEADER).doesNotContain(OperatorAction.EXPIRE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.11.2", "2.11.10", "2.11-alpine", "2.12.0", "latest"})
+    void later_versions_get_all_operator_actions(String version) {
+        assertThat(ReplicatedProgram.actionsOf(new NatsKind().clients(version))).isEqualTo(NatsOperator.ACTIONS);
     }
 }

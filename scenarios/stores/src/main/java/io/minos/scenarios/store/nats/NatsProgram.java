@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** A NATS server with JetStream. */
 record NatsProgram(Path server, String version) implements ReplicatedProgram {
@@ -63,8 +64,8 @@ record NatsProgram(Path server, String version) implements ReplicatedProgram {
 
     @Override
     public Set<OperatorAction> operatorActions() {
-        return new NatsVersion(version).hasAllOperatorActions() ? NatsOperator.ACTIONS
-                : Set.of(OperatorAction.SNAPSHOT, OperatorAction.COMPACT);
+        return NatsOperator.ACTIONS.stream().filter(new NatsVersion(version)::supports)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     @Override

@@ -81,6 +81,6 @@ states:
   without-quorum: {from: 'has NO quorum'}
   # Without debug logging, a server logs only the end of a catch-up.
   ending-catch-up: {from: 'Catchup for stream .* complete', by: lag, mebibytes: 9}
-  saving-metadata: {from: 'Metalayer blocking snapshot starting', until: 'Metalayer blocking snapshot took', by: stop}
+  saving-metadata: {from: 'Metalayer blocking snapshot starting', until: 'Metalayer blocking snapshot took', by: stop, since: 2.12.5}
   under-back-pressure: {from: 'Slow Consumer Detected', by: stall, mebibytes: 24, needs: [cluster.write_deadline]}
   beginning-block: {file: 'streams/KV_[^/]*/msgs/\d+\.blk$', for: 200ms, by: load, mebibytes: 9, settings: [bucket.compression, bucket.small_blocks]}
