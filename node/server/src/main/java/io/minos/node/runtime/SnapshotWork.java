@@ -59,6 +59,7 @@ final class SnapshotWork {
     }
 
     private void save(Effects.SaveSnapshot save) {
+        LOG.info("{} is saving a snapshot at index {}", name, save.mark().index());
         long begun = System.nanoTime();
         try {
             snapshots.save(save.mark(), save.state()::writeTo);
@@ -88,9 +89,11 @@ final class SnapshotWork {
             events.accept(new Event.SnapshotPartStored(part.mark(), part.offset() + part.data().size()));
             if (part.last()) {
                 try (InputStream in = snapshots.open(part.mark())) {
-                    events.accept(new Event.SnapshotReceived(part.mark(), StateMachine.restore(in)));
+                    StateMachine state = StateMachine.restore(in);
+                    // The profile takes this line for the start of the installation.
+                    LOG.info("{} received a snapshot at index {}", name, part.mark().index());
+                    events.accept(new Event.SnapshotReceived(part.mark(), state));
                 }
-                LOG.info("{} received a snapshot at index {}", name, part.mark().index());
             }
         } catch (IOException failed) {
             LOG.warn("{} could not store a part of the snapshot at index {}: {}", name, part.mark().index(), failed.getMessage());

@@ -51,5 +51,5 @@ accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-k
   repeated-values, lease-moves, lock-moves, ended-leases, long-leases, prefixes, 700KiB-values, 1KiB-keys]
 
 states:
-  saving-snapshot: {from: 'saved a snapshot at index', for: 100ms, by: load, writes: [snapshot-count]}
+  saving-snapshot: {from: 'is saving a snapshot', until: '(saved|could not save) a snapshot', by: load, writes: [snapshot-count]}
   installing-snapshot: {from: 'received a snapshot at index', for: 100ms, by: lag, writes: [snapshot-count, experimental-snapshot-catchup-entries]}
