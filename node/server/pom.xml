@@ -4,7 +4,11 @@
   <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>node</artifactId>
   <description>The reference node: its core behind a log on disk and etcd's API.</description>
-  <properties><surefire.flags>-XX:+UseParallelGC ${chronicle.flags}</surefire.flags></properties>
+  <properties>
+    <surefire.flags>-XX:+UseParallelGC ${chronicle.flags}</surefire.flags>
+    <!-- only for tests: jetcd uses the unshaded grpc-netty, which needs 4.2 -->
+    <netty.version>4.2.21.Final</netty.version>
+  </properties>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>node-core</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
