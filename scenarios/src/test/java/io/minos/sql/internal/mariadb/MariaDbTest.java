@@ -74,6 +74,27 @@ class MariaDbTest {
                 .noneMatch(excuse -> excuse.message().isIn(assertion));
     }
 
+    /** Among the keys are "d" and "d ", which utf8mb4_bin takes for one if they are in the same table. */
+    @Test
+    void keys_that_differ_by_case_accents_or_a_trailing_blank_are_different_rows(@TempDir Path directory)
+            throws IOException, InterruptedException {
+        Path scenario = Files.writeString(directory.resolve("shapes.yaml"), """
+                name: shapes
+                cluster: {target: mariadb, nodes: 1, flags: {tables: 1}}
+                shapes: [empty, text, unicode, control, similar-keys, text-keys, unicode-keys]
+                workloads: [{kind: set}, {kind: register}]
+                rate: 300
+                duration: 3s
+                """);
+        var out = new StringWriter();
+
+        Verdict verdict = ScenarioRun.of(scenario.toString()).printingTo(new PrintWriter(out))
+                .run(directory.resolve("run")).verdict();
+
+        assertThat(verdict).as(out.toString()).isEqualTo(Verdict.VALID);
+        assertThat(directory.resolve("run/history.jsonl")).content().containsPattern("\"key\":\"[^\"]*d \"");
+    }
+
     /** The other upserts include a savepoint, with which Galera can lose a commit in a crash. */
     @Test
     void a_cluster_that_is_killed_whole_returns_with_all_rows_and_stores_no_password(@TempDir Path directory)

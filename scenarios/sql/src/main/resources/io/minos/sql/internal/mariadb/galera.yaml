@@ -94,5 +94,6 @@ knownBugs:
     symptoms: [node-logs/fatal]
     crash: {message: 'No address to connect'}
 
-# The default collation ignores case, accents and trailing blanks.
-accepts: [numbers, wide-numbers, empty, repeated-values, repeated-keys, decrements, 1MiB-values, 200B-keys]
+# The tables of dialects/mariadb.yaml hold any Unicode text, and compare it byte by byte.
+accepts: [numbers, wide-numbers, empty, text, unicode, control, similar-keys, text-keys, unicode-keys,
+  repeated-values, repeated-keys, decrements, 1MiB-values, 200B-keys]

@@ -6,9 +6,12 @@ levels:
   repeatable-read: read-committed
   serializable: serializable
 
+# utf8mb4_bin ignores trailing blanks. MySQL lacks utf8mb4_nopad_bin, and skips the comments that MariaDB executes.
 create:
   - >-
-    CREATE TABLE {table} (k VARCHAR(200) PRIMARY KEY, sk VARCHAR(200), v LONGTEXT, n BIGINT, w BIGINT, INDEX (sk))
+    CREATE TABLE {table} (k VARCHAR(200) /*M!100202 COLLATE utf8mb4_nopad_bin */ PRIMARY KEY,
+    sk VARCHAR(200) /*M!100202 COLLATE utf8mb4_nopad_bin */, v LONGTEXT /*M!100202 COLLATE utf8mb4_nopad_bin */,
+    n BIGINT, w BIGINT, INDEX (sk))
     ENGINE InnoDB ROW_FORMAT DYNAMIC CHARACTER SET utf8mb4 COLLATE utf8mb4_bin
 append: "CONCAT({table}.v, ' ', :text)"
 upserts: {on-duplicate-key: '{insert} ON DUPLICATE KEY UPDATE {set}'}
