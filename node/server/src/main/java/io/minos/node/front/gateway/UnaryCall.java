@@ -92,7 +92,7 @@ final class UnaryCall<Q extends Message, A extends Message> {
         } else if (answer.getSerializedSize() <= LongTasks.SMALL_BYTES_MAX) {
             write(traffic, answer);
         } else {
-            longTasks.encode(() -> write(traffic, answer));
+            longTasks.encode(() -> write(traffic, answer), answer.getSerializedSize());
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ObjLongConsumer;
 import org.eclipse.jetty.server.ConnectionMetaData;
 
 /**
@@ -21,11 +22,11 @@ final class Answering implements Executor {
     private static final long TURN_NANOS = 1_000_000;
 
     private final Executor threads;
-    private final Executor longTasks;
+    private final ObjLongConsumer<Runnable> longTasks;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean coming = new AtomicBoolean();
 
-    Answering(Executor threads, Executor longTasks) {
+    Answering(Executor threads, ObjLongConsumer<Runnable> longTasks) {
         this.threads = threads;
         this.longTasks = longTasks;
     }
@@ -54,7 +55,7 @@ final class Answering implements Executor {
         if (bytes <= LongTasks.SMALL_BYTES_MAX) {
             encoding.run();
         } else {
-            longTasks.execute(encoding);
+            longTasks.accept(encoding, bytes);
         }
     }
 
@@ -64,7 +65,7 @@ final class Answering implements Executor {
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             task.run();
             if (System.nanoTime() - startNanos > TURN_NANOS && !tasks.isEmpty()) {
-                longTasks.execute(this::comeForAll);
+                longTasks.accept(this::comeForAll, 0);
                 return;
             }
         }

@@ -3,10 +3,10 @@ package io.minos.node.front.internal;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.ConnectionMetaData;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates the ranges of one connection and encodes its large responses, one at a time. A client that asks for much
@@ -21,10 +21,21 @@ public final class LongTasks {
     /** Each read holds a view of the store. */
     private static final int READS_MAX = 10_000;
 
+    private static final int HUGE_BYTES = 1 << 20;
+    /** The huge responses of all connections take turns on half of the processors. */
+    private static final Executor HUGE_ENCODERS = Executors.newFixedThreadPool(
+            Math.max(1, Runtime.getRuntime().availableProcessors() / 2), task -> {
+                var thread = new Thread(task, "front-huge");
+                thread.setDaemon(true);
+                return thread;
+            });
+
+    private record Task(Runnable work, Executor threads) {}
+
     private final Executor threads;
     private final EndPoint socket;
-    private final Queue<Runnable> encodings = new ArrayDeque<>();
-    private final Queue<Runnable> reads = new ArrayDeque<>();
+    private final Queue<Task> encodings = new ArrayDeque<>();
+    private final Queue<Task> reads = new ArrayDeque<>();
     private boolean running;
 
     private LongTasks(Executor threads, EndPoint socket) {
@@ -40,8 +51,8 @@ public final class LongTasks {
     }
 
     /** Runs before all reads, so that their results do not pile up. */
-    public synchronized void encode(Runnable task) {
-        encodings.add(task);
+    public synchronized void encode(Runnable task, long bytes) {
+        encodings.add(new Task(task, bytes < HUGE_BYTES ? threads : HUGE_ENCODERS));
         start();
     }
 
@@ -52,30 +63,26 @@ public final class LongTasks {
      */
     public synchronized void read(Runnable task) {
         if (reads.size() >= READS_MAX) throw new RejectedExecutionException("too many reads wait");
-        reads.add(task);
+        reads.add(new Task(task, threads));
         start();
     }
 
     private void start() {
+        if (!socket.isOpen()) reads.clear();
         if (running || (encodings.isEmpty() && reads.isEmpty())) return;
+        Task next = encodings.isEmpty() ? reads.remove() : encodings.remove();
         running = true;
         try {
-            threads.execute(this::runNext);
+            next.threads().execute(() -> run(next.work()));
         } catch (RejectedExecutionException stopped) {
             socket.close(stopped);
         }
     }
 
-    private synchronized @Nullable Runnable next() {
-        if (!socket.isOpen()) reads.clear();
-        return encodings.isEmpty() ? reads.poll() : encodings.poll();
-    }
-
     /** Gives the thread back after each task, so that connections take turns if threads are scarce. */
-    private void runNext() {
+    private void run(Runnable task) {
         try {
-            Runnable task = next();
-            if (task != null) task.run();
+            task.run();
         } finally {
             synchronized (this) {
                 running = false;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class AnsweringTest {
     private final Queue<Runnable> threads = new ArrayDeque<>();
     private final List<Integer> done = new ArrayList<>();
-    private final Answering answering = new Answering(threads::add, Runnable::run);
+    private final Answering answering = new Answering(threads::add, (task, bytes) -> task.run());
 
     @Test
     void one_thread_comes_for_all_that_waits() {
