@@ -302,6 +302,7 @@ public final class WatchHub {
         turns.addAll(streamsBehind.headSet(lastServed, true));
         for (long id : turns) {
             WatchStream stream = streams.get(id);
+            if (!canTakeEvents(stream, out)) continue;
             for (Watcher watcher : List.copyOf(stream.behind.values())) {
                 while (watcher.behind && canTakeEvents(stream, out)) {
                     if (budgetLeft <= 0) {

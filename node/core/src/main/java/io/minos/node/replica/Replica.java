@@ -407,7 +407,8 @@ public final class Replica {
         }
         boolean more = true;
         for (int round = 0; more && round < 4; round++) { // the rest at the next step: a long catch-up must not stop the loop
-            more = watches.poll(WATCH_BUDGET, stamp, watchFlow);
+            // The delivery of a response brings about the next step.
+            more = watches.poll(WATCH_BUDGET, stamp, watchFlow) && effects.watches().isEmpty();
         }
         snapshotIfDue();
     }

@@ -1,6 +1,7 @@
 package io.minos.node.front;
 
 import com.google.protobuf.Message;
+import io.minos.etcd.api.WatchResponse;
 import io.minos.node.transport.internal.ConnectionAccount;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -22,6 +23,7 @@ public final class ResponseStream implements Callback, ReaderWatch.Watched {
     private static final int WRITE_BYTES = 256 << 10;
     /** The objects of a waiting message take about this much. Its keys and values are the store's own. */
     private static final long MESSAGE_BYTES = 256;
+    private static final long EVENT_BYTES = 48;
 
     /** The last two are final: all has been said, or the client is gone. */
     private enum State { OPEN, ENDING, ENDED, GONE }
@@ -83,12 +85,16 @@ public final class ResponseStream implements Callback, ReaderWatch.Watched {
             }
             int bytes = message.getSerializedSize();
             waiting.add(message);
-            account.add(MESSAGE_BYTES);
+            account.add(heapBytes(message));
             waitingBytes += bytes;
             unsentBytes += bytes;
             unsent.add(bytes);
         }
         kick();
+    }
+
+    private static long heapBytes(Message message) {
+        return MESSAGE_BYTES + (message instanceof WatchResponse watch ? EVENT_BYTES * watch.getEventsCount() : 0);
     }
 
     /** Returns the size of the messages that are not encoded yet. */
@@ -225,7 +231,7 @@ public final class ResponseStream implements Callback, ReaderWatch.Watched {
                     return last;
                 }
                 next = waiting.remove();
-                account.add(-MESSAGE_BYTES);
+                account.add(-heapBytes(next));
             }
             form.encode(next, bytes);
             synchronized (this) {
@@ -283,7 +289,7 @@ public final class ResponseStream implements Callback, ReaderWatch.Watched {
                 return;
             }
             state = State.GONE;
-            account.add(-MESSAGE_BYTES * waiting.size());
+            waiting.forEach(message -> account.add(-heapBytes(message)));
             waiting.clear();
             sent(unsentBytes);
         }

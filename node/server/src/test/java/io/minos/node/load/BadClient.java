@@ -17,8 +17,8 @@ import java.util.function.IntFunction;
 
 /** The ways in which a client can take more than its share. One that is disconnected begins again. */
 enum BadClient {
-    UNREAD_RESPONSES, UNREAD_WATCHES, UNREAD_RANGES, UNREAD_JSON_RANGES, HUGE_RANGES, RAPID_RESETS, SLOW_STREAMS,
-    UNREAD_PIPELINE, ENDLESS_PIPELINE, SLOW_REQUESTS, IDLE_CONNECTIONS, RESET_CONNECTIONS;
+    UNREAD_RESPONSES, UNREAD_WATCHES, UNREAD_HISTORY, UNREAD_RANGES, UNREAD_JSON_RANGES, HUGE_RANGES, RAPID_RESETS,
+    SLOW_STREAMS, UNREAD_PIPELINE, ENDLESS_PIPELINE, SLOW_REQUESTS, IDLE_CONNECTIONS, RESET_CONNECTIONS;
 
     /** The ways that need neither HTTP/2 nor keys, and so work at the peer port too. */
     static Set<BadClient> ofPeerPort() {
@@ -45,10 +45,11 @@ enum BadClient {
     private void misbehave(RawClient client) throws IOException {
         switch (this) {
             case UNREAD_RESPONSES -> streams(client.http2(false), 1 << 29, id -> List.of(RawClient.get(id)));
-            case UNREAD_WATCHES -> streams(client.http2(false), 1_000, id -> List.of(RawClient.call(id, "Watch/Watch"),
+            case UNREAD_WATCHES, UNREAD_HISTORY -> streams(client.http2(false), 1_000, id -> List.of(
+                    RawClient.call(id, "Watch/Watch"),
                     RawClient.message(id, 0, WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder()
                             .setKey(GoodClient.BULK.getKey()).setRangeEnd(ByteString.copyFromUtf8("z"))
-                            .setStartRevision(GoodClient.BULK_REVISIONS)).build())));
+                            .setStartRevision(this == UNREAD_HISTORY ? 1 : GoodClient.BULK_REVISIONS)).build())));
             case UNREAD_RANGES, HUGE_RANGES -> streams(client.http2(this == HUGE_RANGES), 200, id -> List.of(
                     RawClient.call(id, "KV/Range"), RawClient.message(id, RawClient.END_STREAM, GoodClient.BULK)));
             case RAPID_RESETS -> streams(client.http2(true), 1 << 29, id -> List.of(RawClient.call(id, "Watch/Watch"),
