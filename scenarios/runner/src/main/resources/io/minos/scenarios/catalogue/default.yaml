@@ -1,5 +1,5 @@
 name: default
-description: registers, sets, transactions, watches and arbitrary requests under five faults, one after the other (about a minute)
+description: registers, sets, transactions, watches and arbitrary requests under twelve faults, one after the other (about 40 s)
 
 cluster:
   target: reference
@@ -18,12 +18,19 @@ workloads:
 concurrency: 12
 rate: 300               # operations a second
 timeout: 3s
-compactEvery: 15s
-duration: 48s
+compactEvery: 10s
+duration: 27s
 
-faults:
-  - {kind: partition, target: leader, at: 3s, for: 6s}
-  - {kind: kill, target: leader, at: 12s, for: 4s}
-  - {kind: pause, target: leader, at: 19s, for: 4s}
-  - {kind: partition-one-way, target: leader, at: 26s, for: 5s}
-  - {kind: disk-full, target: leader, parameters: {quota: true}, at: 34s, for: 3s}   # NOSPACE, and a restart under it
+faults:                 # the time that injecting and healing take comes on top
+  - {kind: partition, target: leader, at: 1s, for: 2500ms}
+  - {kind: kill, target: leader, at: 4s, for: 300ms}
+  - {kind: latency, target: all, parameters: {latency: 20ms, jitter: 10ms}, at: 5s, for: 500ms}
+  - {kind: pause, target: leader, at: 5700ms, for: 2s}
+  - {kind: partition, target: follower, at: 8s, for: 500ms}
+  - {kind: partition-one-way, target: leader, at: 8700ms, for: 2500ms}
+  - {kind: pause, target: follower, at: 11500ms, for: 400ms}
+  - {kind: partition-one-way, target: follower, at: 12s, for: 400ms}
+  - {kind: pause, target: leader, at: 12600ms, for: 300ms}
+  - {kind: latency, target: leader, parameters: {latency: 50ms}, at: 13s, for: 400ms}
+  - {kind: partition, target: leader, at: 13500ms, for: 500ms}
+  - {kind: disk-full, target: leader, parameters: {quota: true}, at: 14500ms, for: 500ms}   # NOSPACE, and a restart under it

@@ -65,8 +65,9 @@ class CatalogueTest {
         assertThat(scenario.concurrency()).isGreaterThanOrEqualTo(5);
         assertThat(scenario.workloads()).extracting(Workload::kind).containsExactly("register", "readers", "set", "txn", "api", "maintenance", "sessions", "watch");
         assertThat(scenario.faults()).extracting(FaultSpec::kind)
-                .containsExactly(FaultKind.PARTITION, FaultKind.KILL, FaultKind.PAUSE, FaultKind.PARTITION_ONE_WAY, FaultKind.DISK_FULL);
-        assertThat(scenario.duration().toSeconds()).isBetween(40L, 60L);
+                .hasSizeGreaterThanOrEqualTo(12)
+                .contains(FaultKind.PARTITION, FaultKind.KILL, FaultKind.PAUSE, FaultKind.PARTITION_ONE_WAY, FaultKind.DISK_FULL);
+        assertThat(scenario.duration().toSeconds()).isBetween(20L, 30L);
     }
 
     @Test
