@@ -26,6 +26,7 @@ my $PROC = '.';
 my @WRITES = $intel ? (1, 20) : (64, 66);    # write and writev
 my ($PAGE, $CHUNK, $IOV_MAX, $WRITE_MAX, $WHOLE) = (4096, 65536, 1024, 1 << 30, 1 << 62);
 my $EVENT = 'N/a q>5 (N/a)3';
+my $EMPTY_CHUNK = "\0" x $CHUNK;
 # io-tracer.pl adds this to the number of a sync that it makes fail.
 my $FAILED = 0x4000;
 # A node that is still alive this long after its power has failed gets its disk back.
@@ -417,6 +418,14 @@ sub report_content {
     my $path = readlink "$PROC/self/fd/" . fileno $file;
     while (defined($from = sysseek $file, $from, $SEEK_DATA) && $from < $to) {
         sysread $file, my $bytes, $to - $from < $CHUNK ? $to - $from : $CHUNK or last;
+        # Most of a preallocated log stays empty, and each sync would compare all of its pages.
+        my $empty = $reported{$inode}{empty} //= {};
+        my $is_empty = $from % $CHUNK == 0 && $bytes eq $EMPTY_CHUNK;
+        if ($is_empty && $empty->{$from / $CHUNK}) {
+            $from += $CHUNK;
+            next;
+        }
+        $empty->{int($_ / $CHUNK)} = $is_empty for $from, $from + length($bytes) - 1;
         my @pages = unpack "(a$PAGE)*", $bytes;
         my @offsets = map { $from + $PAGE * $_ } 0 .. $#pages;
         report('CONTENT', $inode, $path, offset => $from, data => $bytes)

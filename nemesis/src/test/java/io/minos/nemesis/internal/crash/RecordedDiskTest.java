@@ -107,6 +107,21 @@ final class RecordedDiskTest {
     }
 
     @Test
+    void a_mapped_page_that_is_emptied_again_is_synced_as_empty() throws Exception {
+        live("""
+                os.write(file("log"), bytes(1 << 17)); pages = mmap.mmap(file("log"), 0)
+                ctypes.CDLL(None).syncfs(file("log"))
+                at = mmap.PAGESIZE
+                pages[at:at + 3] = b"old"; pages.flush(at, at)
+                pages[at:at + 3] = bytes(3); pages[-3:] = b"new"; os.fsync(file("log"))
+                """);
+
+        cut(CrashState.NOTHING);
+
+        assertThat(read("log")).isEqualTo("new");
+    }
+
+    @Test
     void the_events_of_random_calls_explain_the_real_files() throws Exception {
         disk.beginJournal();
         live("""
