@@ -14,6 +14,8 @@ public final class UnsentBytes {
     private static final int SMALL_BYTES = 64 << 10;
     private static final RpcException TOO_MUCH = new RpcException(Code.RESOURCE_EXHAUSTED, "etcdserver: too many answers are waiting for clients to read them");
 
+    private static final RpcException TOO_LARGE = new RpcException(Code.RESOURCE_EXHAUSTED,
+            "etcdserver: the response would take more than three eighths of the heap; set a limit, or raise -Xmx");
     /** A connection that holds next to nothing gets this part of the room, whatever the others hold. */
     private static final int ASSURED_PART = 32;
 
@@ -57,7 +59,10 @@ public final class UnsentBytes {
      */
     public Runnable reserve(long answerBytes, Request request) {
         if (answerBytes <= SMALL_BYTES) return () -> { };
-        long own = ConnectionAccount.of(request).bytes();
+        if (answerBytes > bytesMax * 3 / 2) throw TOO_LARGE;
+        ConnectionAccount account = ConnectionAccount.of(request);
+        if (account.isClosed()) throw TOO_MUCH;
+        long own = account.bytes();
         synchronized (this) {
             if (own > SMALL_BYTES || answerBytes > bytesMax / ASSURED_PART) mayAdd(answerBytes);
             if (Math.min(own, bytes.get()) >= bytesMax / 2 - Math.min(answerBytes, bytesMax / 4)) throw TOO_MUCH;

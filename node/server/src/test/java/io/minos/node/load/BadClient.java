@@ -1,6 +1,7 @@
 package io.minos.node.load;
 
 import com.google.protobuf.ByteString;
+import io.minos.etcd.api.RangeRequest;
 import io.minos.etcd.api.WatchCreateRequest;
 import io.minos.etcd.api.WatchRequest;
 import java.io.IOException;
@@ -18,7 +19,8 @@ import java.util.function.IntFunction;
 /** The ways in which a client can take more than its share. One that is disconnected begins again. */
 enum BadClient {
     UNREAD_RESPONSES, UNREAD_WATCHES, UNREAD_HISTORY, UNREAD_RANGES, UNREAD_JSON_RANGES, HUGE_RANGES, RAPID_RESETS,
-    SLOW_STREAMS, UNREAD_PIPELINE, ENDLESS_PIPELINE, SLOW_REQUESTS, IDLE_CONNECTIONS, RESET_CONNECTIONS;
+    SLOW_STREAMS, MANY_UNREAD_CONNECTIONS, UNREAD_PIPELINE, ENDLESS_PIPELINE, SLOW_REQUESTS, IDLE_CONNECTIONS,
+    RESET_CONNECTIONS;
 
     /** The ways that need neither HTTP/2 nor keys, and so work at the peer port too. */
     static Set<BadClient> ofPeerPort() {
@@ -52,6 +54,13 @@ enum BadClient {
                             .setStartRevision(this == UNREAD_HISTORY ? 1 : GoodClient.BULK_REVISIONS)).build())));
             case UNREAD_RANGES, HUGE_RANGES -> streams(client.http2(this == HUGE_RANGES), 200, id -> List.of(
                     RawClient.call(id, "KV/Range"), RawClient.message(id, RawClient.END_STREAM, GoodClient.BULK)));
+            case MANY_UNREAD_CONNECTIONS -> {
+                RangeRequest megabyte = GoodClient.BULK.toBuilder().setRangeEnd(ByteString.copyFromUtf8("b13")).build();
+                for (int made = 0; made < 200; made++) {
+                    streams(client.http2(false), 10, id -> List.of(RawClient.call(id, "KV/Range"),
+                            RawClient.message(id, RawClient.END_STREAM, megabyte)));
+                }
+            }
             case RAPID_RESETS -> streams(client.http2(true), 1 << 29, id -> List.of(RawClient.call(id, "Watch/Watch"),
                     RawClient.frame(RawClient.RESET, 0, id, new byte[] {0, 0, 0, 8})));
             case SLOW_STREAMS -> streams(client.http2(false), 9_000, id -> List.of(RawClient.call(id, "KV/Put"),

@@ -9,6 +9,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Measures a good client's latency beside each {@link BadClient}. The arguments are the command of a server that takes
@@ -39,10 +40,12 @@ public final class FairnessBench {
                 for (BadClient bad : attacked == port ? EnumSet.allOf(BadClient.class) : BadClient.ofPeerPort()) {
                     String name = bad + (attacked == port ? "" : " at the peer port");
                     if (!name.matches(System.getProperty("bad", ".*"))) continue;
+                    Future<?> misbehaving;
                     try (var raw = new RawClient(attacked)) {
-                        Future<?> unused = bad.start(raw);
+                        misbehaving = bad.start(raw);
                         report(name, good, process);
                     }
+                    misbehaving.get(20, TimeUnit.SECONDS);
                     good.latencies(Duration.ofSeconds(1));
                 }
             }

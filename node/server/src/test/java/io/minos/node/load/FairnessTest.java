@@ -1,11 +1,15 @@
 package io.minos.node.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.etcd.api.RequestOp;
+import io.minos.etcd.api.TxnRequest;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -71,6 +75,17 @@ class FairnessTest {
         }
         misbehaving.get(20, TimeUnit.SECONDS);
         node.awaitNothingHeld();
+    }
+
+    @Test
+    void a_response_that_the_heap_cannot_hold_is_refused() {
+        try (var client = new GoodClient(node.address().getPort())) {
+            TxnRequest everythingOften = TxnRequest.newBuilder().addAllSuccess(
+                    Collections.nCopies(50, RequestOp.newBuilder().setRequestRange(GoodClient.BULK).build())).build();
+
+            assertThatThrownBy(() -> client.kv().txn(everythingOften)).hasMessageContaining("set a limit");
+            assertThat(client.kv().range(GoodClient.BULK).getKvsCount()).isEqualTo(20_000);
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.minos.node.config.ClientConnections;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.jetty.http2.ErrorCode;
 import org.eclipse.jetty.http2.HTTP2Connection;
 import org.eclipse.jetty.http2.HTTP2Session;
@@ -11,6 +12,7 @@ import org.eclipse.jetty.http2.api.Session;
 import org.eclipse.jetty.http2.frames.Frame;
 import org.eclipse.jetty.http2.frames.FrameType;
 import org.eclipse.jetty.http2.frames.PingFrame;
+import org.eclipse.jetty.http2.frames.ResetFrame;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.Scheduler;
@@ -43,6 +45,7 @@ public final class ConnectionWatch implements Connection.Listener {
             Watched watched = new Watched(http2.getSession());
             http2.getSession().addEventListener(watched);
             watched.lookAfter(options.keepAliveInterval().toNanos());
+            watched.checkUnread();
         }
     }
 
@@ -58,8 +61,9 @@ public final class ConnectionWatch implements Connection.Listener {
         /** When it was asked, if it said nothing since. */
         private long askedNanos;
         private boolean asked;
-        private int refusedInARow;
-        private boolean givenUp;
+        private volatile Scheduler.Task nextLook = () -> false;
+        /** Streams that wait for flow control are in no queue of frames, but they use up the limit on streams. */
+        private final AtomicInteger refusedInARow = new AtomicInteger();
 
         Watched(HTTP2Session session) {
             this.session = session;
@@ -72,23 +76,27 @@ public final class ConnectionWatch implements Connection.Listener {
                 // told first: Jetty would drop what is not written yet, the word itself included
                 session.close(ErrorCode.ENHANCE_YOUR_CALM_ERROR.code, "too_many_pings", Callback.from(this::cut));
             }
-            if (frame.getType() == FrameType.HEADERS) {
-                // Streams that wait for flow control are in no queue of frames, but they stay open.
-                long open = session.getStreamsOpened() - session.getStreamsClosed();
-                refusedInARow = open < options.streamsMax() ? 0 : refusedInARow + 1;
-            }
-            if (!givenUp && (session.getFrameQueueSize() > unreadFramesMax() || refusedInARow > REFUSED_STREAMS_MAX)) {
-                givenUp = true;
-                // Failing thousands of streams would hold up the selector.
-                scheduler.schedule(() -> session.onWriteFailure(new TimeoutException("the client does not read")),
-                        0, TimeUnit.SECONDS);
-            }
         }
 
         @Override
         public void onOutgoingFrame(Session to, Frame frame) {
             if (frame.getType() == FrameType.HEADERS || frame.getType() == FrameType.DATA) {
                 pings.said();
+                refusedInARow.set(0);
+            } else if (frame instanceof ResetFrame reset && reset.getError() == ErrorCode.REFUSED_STREAM_ERROR.code) {
+                refusedInARow.incrementAndGet();
+            }
+        }
+
+        /** This goes by the clock, because Jetty reports no incoming headers to a listener. */
+        void checkUnread() {
+            if (session.getFrameQueueSize() > unreadFramesMax() || refusedInARow.get() > REFUSED_STREAMS_MAX) {
+                session.onWriteFailure(new TimeoutException("the client does not read"));
+            }
+            if (session.getEndPoint().isOpen()) {
+                scheduler.schedule(this::checkUnread, 1, TimeUnit.SECONDS);
+            } else {
+                nextLook.cancel(); // It would hold the session for hours.
             }
         }
 
@@ -97,7 +105,7 @@ public final class ConnectionWatch implements Connection.Listener {
         }
 
         void lookAfter(long nanos) {
-            scheduler.schedule(this::look, nanos, TimeUnit.NANOSECONDS);
+            nextLook = scheduler.schedule(this::look, nanos, TimeUnit.NANOSECONDS);
         }
 
         /** One at a time: each schedules the next. */

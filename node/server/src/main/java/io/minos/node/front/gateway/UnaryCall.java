@@ -1,7 +1,12 @@
 package io.minos.node.front.gateway;
 
 import com.google.protobuf.Message;
+import io.minos.etcd.api.DeleteRangeResponse;
+import io.minos.etcd.api.RangeResponse;
+import io.minos.etcd.api.ResponseOp;
+import io.minos.etcd.api.TxnResponse;
 import io.minos.node.front.Backend;
+import io.minos.node.front.Bytes;
 import io.minos.node.front.Exchange;
 import io.minos.node.front.Limits;
 import io.minos.node.front.RpcException;
@@ -13,6 +18,7 @@ import io.minos.node.front.http.ClientProbe;
 import io.minos.node.front.internal.LongTasks;
 import io.minos.node.front.json.JsonCodec;
 import io.minos.node.outcome.EtcdError.Code;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.util.Callback;
@@ -22,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class UnaryCall<Q extends Message, A extends Message> {
     private static final RpcException TOO_LARGE = new RpcException(Code.INVALID_ARGUMENT, "etcdserver: request is too large");
 
-    /** The buffer for the JSON of a message is about so many times as large as the message. */
-    private static final long JSON_GROWTH = 3;
+    /** The names and numbers of one key in JSON take about this much. */
+    private static final long KEY_BYTES = 128;
 
     private final Gateway gateway;
     private final Unary<Q, A> method;
@@ -97,17 +103,30 @@ final class UnaryCall<Q extends Message, A extends Message> {
     }
 
     private void write(Observed traffic, A answer) {
+        // A buffer that had to grow would take three times the room for a moment.
+        long bytes = answer.getSerializedSize() * 4L / 3 + KEY_BYTES * (2 + keys(answer));
         Runnable release;
         try {
-            release = gateway.unsent().reserve(JSON_GROWTH * answer.getSerializedSize(), exchange.request());
+            release = gateway.unsent().reserve(bytes, exchange.request());
         } catch (RpcException tooMuch) {
             refuse(traffic, tooMuch);
             return;
         }
         traffic.sent(answer.getSerializedSize());
         traffic.over();
-        Answers.json(exchange.response(), JsonCodec.write(answer).asBuffer(),
-                Callback.from(exchange.callback(), release));
+        var json = new Bytes((int) Math.min(bytes, Integer.MAX_VALUE / 2));
+        JsonCodec.write(answer, json);
+        Answers.json(exchange.response(), json.asBuffer(), Callback.from(exchange.callback(), release));
+    }
+
+    private static long keys(Message answer) {
+        if (answer instanceof RangeResponse range) return range.getKvsCount();
+        if (answer instanceof DeleteRangeResponse deletion) return deletion.getPrevKvsCount();
+        long keys = 0;
+        for (ResponseOp part : answer instanceof TxnResponse txn ? txn.getResponsesList() : List.<ResponseOp>of()) {
+            keys += 2 + keys(part.getResponseRange()) + keys(part.getResponseDeleteRange()) + keys(part.getResponseTxn());
+        }
+        return keys;
     }
 
     private void refuse(Observed traffic, RpcException why) {

@@ -61,7 +61,7 @@ public final class JsonCodec {
         out.write('\n');
     }
 
-    private static void write(Message message, Bytes out) {
+    public static void write(Message message, Bytes out) {
         try (JsonGenerator json = JSON.createGenerator(out)) {
             byte[] wire = new byte[message.getSerializedSize()];
             message.writeTo(CodedOutputStream.newInstance(wire));

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.Content;
@@ -35,8 +36,8 @@ public final class ConnectionLimits extends Handler.Wrapper implements Connectio
     private static final int REQUEST_BYTES = 4 << 10;
     /** The buffers of a connection in the middle of its headers take about this much. */
     private static final int CONNECTION_BYTES = 32 << 10;
-    /** A connection with an open request, such as a quiet watch, may be idle for so many times as long as another. */
-    private static final int PATIENCE_WITH_REQUESTS = 1_000;
+    /** A buffer that grows with a request can be so many times as large as its content. */
+    private static final int BUFFER_GROWTH = 2;
     private static final long WARNING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final long connectionsMax;
@@ -105,7 +106,7 @@ public final class ConnectionLimits extends Handler.Wrapper implements Connectio
 
     private synchronized void closeLargest() {
         if (bytes.get() <= bytesMax) return;
-        accounts.entrySet().stream().max(Comparator.comparingLong(one -> one.getValue().bytes())).ifPresent(one ->
+        accounts.entrySet().stream().max(Comparator.comparingLong(one -> one.getValue().burden())).ifPresent(one ->
                 close(one.getKey(), "unfinished requests and unread responses hold more than " + (bytesMax >> 20)
                         + " MiB, and it holds the most"));
     }
@@ -114,9 +115,11 @@ public final class ConnectionLimits extends Handler.Wrapper implements Connectio
         // Jetty reports a closed socket later, on another thread.
         accounts.keySet().stream().filter(socket -> !socket.isOpen()).forEach(this::forget);
         if (accounts.size() <= connectionsMax) return;
-        accounts.entrySet().stream().max(Comparator.comparingLong(one -> ((IdleTimeout) one.getKey()).getIdleFor()
-                * (one.getValue().bytes() > 0 ? 1 : PATIENCE_WITH_REQUESTS))).ifPresent(one ->
-                close(one.getKey(), "there are more than " + connectionsMax + ", and it is the most idle"));
+        // A quiet watch is spared, unless such connections leave newcomers no room.
+        boolean spares = 4 * accounts.values().stream().filter(one -> one.served.get() > 0).count() < 3 * connectionsMax;
+        accounts.entrySet().stream().filter(one -> !spares || one.getValue().served.get() == 0).map(Map.Entry::getKey)
+                .max(Comparator.comparingLong(socket -> ((IdleTimeout) socket).getIdleFor())).ifPresent(socket ->
+                        close(socket, "there are more than " + connectionsMax + ", and it is the most idle"));
     }
 
     private void close(EndPoint socket, String why) {
@@ -134,7 +137,8 @@ public final class ConnectionLimits extends Handler.Wrapper implements Connectio
         ConnectionMetaData connection = request.getConnectionMetaData();
         ConnectionAccount account = accounts.get(socket(connection.getConnection()));
         if (account == null) {
-            callback.failed(new EofException("the connection is being closed"));
+            socket(connection.getConnection()).close();
+            callback.failed(new EofException("the connection was closed at a limit"));
             return true;
         }
         if (connection.getAttribute(ConnectionAccount.ATTRIBUTE) == null) {
@@ -142,7 +146,7 @@ public final class ConnectionLimits extends Handler.Wrapper implements Connectio
         }
         var counted = new CountedRequest(request, account);
         account.add(REQUEST_BYTES);
-        Request.addCompletionListener(request, failure -> account.add(-REQUEST_BYTES - counted.read.getAndSet(0)));
+        Request.addCompletionListener(request, failure -> counted.complete());
         return super.handle(counted, new CountedResponse(counted, response), callback);
     }
 
@@ -150,6 +154,7 @@ public final class ConnectionLimits extends Handler.Wrapper implements Connectio
     private static final class CountedRequest extends Request.Wrapper {
         final ConnectionAccount account;
         final AtomicLong read = new AtomicLong();
+        private final AtomicBoolean isServed = new AtomicBoolean();
 
         CountedRequest(Request request, ConnectionAccount account) {
             super(request);
@@ -160,10 +165,21 @@ public final class ConnectionLimits extends Handler.Wrapper implements Connectio
         public Content.@Nullable Chunk read() {
             Content.Chunk chunk = super.read();
             if (chunk != null && chunk.hasRemaining()) {
-                read.addAndGet(chunk.remaining());
-                account.add(chunk.remaining());
+                long held = (long) BUFFER_GROWTH * chunk.remaining();
+                read.addAndGet(held);
+                account.add(held);
             }
+            if (chunk != null && chunk.isLast()) markServed();
             return chunk;
+        }
+
+        void markServed() {
+            if (!isServed.getAndSet(true)) account.served.incrementAndGet();
+        }
+
+        void complete() {
+            if (isServed.getAndSet(true)) account.served.decrementAndGet();
+            account.add(-REQUEST_BYTES - read.getAndSet(0));
         }
     }
 
@@ -177,6 +193,7 @@ public final class ConnectionLimits extends Handler.Wrapper implements Connectio
 
         @Override
         public void write(boolean last, @Nullable ByteBuffer content, Callback callback) {
+            request.markServed();
             // A single response may be as large as the store.
             long held = content == null ? 0 : Math.min(content.capacity(), bytesMax / 2);
             request.account.add(held - request.read.getAndSet(0));
