@@ -23,6 +23,7 @@ final class SrvRecords {
     private SrvRecords() {}
 
     /** Returns the targets as sorted {@code host:port}, or an empty list if the name has no records. */
+    @SuppressWarnings("BanJNDI") // The DNS provider returns attributes as text, and deserializes nothing.
     static List<String> targets(String name) throws NamingException {
         // Three attempts wait for 1, 2 and 4 s.
         DirContext dns = new InitialDirContext(new Hashtable<>(Map.of(Context.INITIAL_CONTEXT_FACTORY,

@@ -28,8 +28,9 @@ public final class ConnectionWatch implements Connection.Listener {
     private static final long UNREAD_FRAMES_PER_STREAM = 4;
     private static final long UNREAD_FRAMES_OF_CONNECTION = 1_000;
 
-    /** A client may send some requests before it has read the limit on streams. */
-    private static final int REFUSED_STREAMS_MAX = 1_000;
+    /** Jetty goes through all waiting streams at each write. */
+    private static final int STUCK_STREAMS_MAX = 1_000;
+    private static final int STUCK_SECONDS_MAX = 3;
 
     private final ClientConnections options;
     private final Scheduler scheduler;
@@ -62,8 +63,9 @@ public final class ConnectionWatch implements Connection.Listener {
         private long askedNanos;
         private boolean asked;
         private volatile Scheduler.Task nextLook = () -> false;
-        /** Streams that wait for flow control are in no queue of frames, but they use up the limit on streams. */
-        private final AtomicInteger refusedInARow = new AtomicInteger();
+        /** The streams since the last progress that were refused or wait for flow control. No queue counts them. */
+        private final AtomicInteger stuck = new AtomicInteger();
+        private int stuckSeconds;
 
         Watched(HTTP2Session session) {
             this.session = session;
@@ -82,15 +84,17 @@ public final class ConnectionWatch implements Connection.Listener {
         public void onOutgoingFrame(Session to, Frame frame) {
             if (frame.getType() == FrameType.HEADERS || frame.getType() == FrameType.DATA) {
                 pings.said();
-                refusedInARow.set(0);
+                if (frame.getType() == FrameType.DATA || session.getSendWindow() > 0) stuck.set(0);
+                else stuck.incrementAndGet();
             } else if (frame instanceof ResetFrame reset && reset.getError() == ErrorCode.REFUSED_STREAM_ERROR.code) {
-                refusedInARow.incrementAndGet();
+                stuck.incrementAndGet();
             }
         }
 
         /** This goes by the clock, because Jetty reports no incoming headers to a listener. */
         void checkUnread() {
-            if (session.getFrameQueueSize() > unreadFramesMax() || refusedInARow.get() > REFUSED_STREAMS_MAX) {
+            stuckSeconds = stuck.get() > STUCK_STREAMS_MAX ? stuckSeconds + 1 : 0;
+            if (session.getFrameQueueSize() > unreadFramesMax() || stuckSeconds > STUCK_SECONDS_MAX) {
                 session.onWriteFailure(new TimeoutException("the client does not read"));
             }
             if (session.getEndPoint().isOpen()) {
