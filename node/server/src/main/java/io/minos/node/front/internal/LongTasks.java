@@ -21,7 +21,7 @@ public final class LongTasks {
     /** Each read holds a view of the store. */
     private static final int READS_MAX = 10_000;
 
-    private static final int HUGE_BYTES = 1 << 20;
+    private static final int HUGE_BYTES = 128 << 10;
     /** The huge responses of all connections take turns on half of the processors. */
     private static final Executor HUGE_ENCODERS = Executors.newFixedThreadPool(
             Math.max(1, Runtime.getRuntime().availableProcessors() / 2), task -> {
