@@ -10,7 +10,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the certificate of its role to whoever asks, as Go does; the JDK's own would hold it back from a server that
+ * Presents the certificate of its role on every request, as Go does; the JDK's own would hold it back from a server that
  * lists other CAs.
  */
 final class OwnKey extends X509ExtendedKeyManager {

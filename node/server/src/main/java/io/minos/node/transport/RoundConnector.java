@@ -31,7 +31,7 @@ public class RoundConnector extends ServerConnector {
         return new ServerConnectorManager(executor, scheduler, selectors) {
             private int acceptedInARow;
 
-            /** Jetty accepts until nobody waits, which may be never. */
+            /** Jetty accepts until the backlog is empty, which a flood of connections prevents. */
             @Override
             protected @Nullable SelectableChannel doAccept(SelectableChannel server) throws IOException {
                 SelectableChannel accepted = acceptedInARow < ACCEPTS_PER_ROUND ? super.doAccept(server) : null;

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Bounds the number of a server's connections, and the memory that their requests and responses hold. At a limit it
- * closes the connection that holds the most or has been idle the longest, and refuses nobody else.
+ * closes the connection that holds the most or has been idle the longest, and keeps serving the others.
  */
 public final class ConnectionLimits extends Handler.Wrapper implements Connection.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimits.class);
