@@ -4,6 +4,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.relaxation.Relaxation;
+import io.minos.checker.internal.workload.ledger.LedgerJudge;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
@@ -260,8 +261,11 @@ public final class RunFindings {
     /** Returns whether an anomaly that no search has named is just what another check sees of this cause. */
     private static boolean isSideOf(ListedAnomaly head, ListedAnomaly other) {
         if (head.cause().equals(AnomalyGroup.LOSS)) return other.looksLikeLoss();
-        // Every earlier state of a bank has the right total.
-        if (head.cause().equals("stale-read") && other.kind().endsWith("/wrong-total")) return false;
+        // Every earlier state of a bank has the right total, and what its final balances lack is lost.
+        if (head.cause().equals("stale-read") && (other.kind().endsWith("/wrong-total")
+                || LedgerJudge.FINAL_BALANCE.equals(other.anomaly().variant()))) {
+            return false;
+        }
         boolean isUsersModel = other.rule().isListed() && !other.cause().equals(other.rule().name());
         return other.isAmong(head.rule().explains()) && !Relaxation.isName(other.cause()) && !other.rule().damages()
                 && !other.cause().equals("missing-key") && !isUsersModel && !other.isNeverAdded();

@@ -300,6 +300,28 @@ class FindingEvidenceTest {
     }
 
     @Test
+    void an_accepted_stale_read_hides_no_wrong_total_and_no_lost_transfer() throws IOException {
+        Baseline stale = baseline("stale-read", "stale-read in read");
+
+        assertThat(findings(staleBank(5, 3))).isNotEmpty().allMatch(stale::accepts);
+        assertThat(findings(staleBank(3, 3))).anyMatch(finding -> !stale.accepts(finding));
+        assertThat(findings(staleBank(5, 5))).anyMatch(finding -> !stale.accepts(finding));
+    }
+
+    /** After a transfer of 2 between two accounts of 5, a read shows 5 in the second, and a final read the total. */
+    private static ScriptedRun staleBank(int firstInRead, int firstAtEnd) {
+        String accounts = "'accounts':['b/a','b/b']";
+        return new ScriptedRun(",'workloadPrefixes':{'b/':'bank'}")
+                .write("x", 1).write("x", 2).read("n2", "x", 1).read("n1", "x", 2)
+                .call("n1", "open-accounts", accounts + ",'balance':5", "")
+                .call("n1", "transfer", "'from':'b/a','to':'b/b','amount':2", ",'succeeded':true")
+                .call("n2", "balances", accounts, ",'balances':[{'account':'b/a','balance':" + firstInRead
+                        + "},{'account':'b/b','balance':5}]")
+                .at(60).call("n1", "final-read", "'prefix':'b/'", ",'count':2,'kvs':[{'key':'b/a','value':'"
+                        + firstAtEnd + "'},{'key':'b/b','value':'" + (10 - firstAtEnd) + "'}]");
+    }
+
+    @Test
     void crashes_with_one_message_differ_by_their_frames() throws IOException {
         new ScriptedRun().write("x", 1).judged(directory);
         Function<String, Supplier<Stream<String>>> log = function -> () -> Stream.of("panic: nil map", "",

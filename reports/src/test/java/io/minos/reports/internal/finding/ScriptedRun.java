@@ -22,7 +22,12 @@ final class ScriptedRun {
     private int faults;
 
     ScriptedRun() {
-        event("runner", "", "info", "run", "'historyVersion':1,'target':'toy','nodes':['n1','n2']");
+        this("");
+    }
+
+    /** @param facts further fields of the first line, each after a comma */
+    ScriptedRun(String facts) {
+        event("runner", "", "info", "run", "'historyVersion':1,'target':'toy','nodes':['n1','n2']" + facts);
     }
 
     ScriptedRun event(String process, String node, String type, String f, String value) {

@@ -34,6 +34,8 @@ import java.util.stream.Collectors;
  * without losses. A search that gives up is repeated with the time that the others left, and is then UNKNOWN.
  */
 public final class LedgerJudge {
+    /** The variant of a wrong balance in a final read. */
+    public static final String FINAL_BALANCE = "final-balance";
     /** The second search of an object may do so many times the work of the first, which about fills its memory. */
     private static final int LAST_EFFORT = 20;
 

@@ -151,6 +151,7 @@ final class SumBounds {
             return anomaly("never-added", says(read) + ", where only " + lowest + " to " + highest
                     + " were possible, even with lost " + noun() + ".", posting);
         }
+        if (variant == null && posting.isFinal() && ledger.ofAccounts()) variant = LedgerJudge.FINAL_BALANCE;
         String despite = lossy ? ", whichever of them the faults undid." : ".";
         if (posting.isFinal() && !level.realTime()) {
             String possible = least == most ? Long.toString(least) : "between " + least + " and " + most;
