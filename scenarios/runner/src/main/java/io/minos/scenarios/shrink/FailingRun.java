@@ -253,19 +253,13 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
         boolean isFirst = seen.isPresent() && judgement.checks().stream()
                 .filter(other -> other.verdict() == Verdict.INVALID).flatMap(other -> other.anomalies().stream())
                 .allMatch(other -> seenNanos(other).orElse(Long.MAX_VALUE) >= seen.getAsLong());
-        // A watch is invoked long before what goes wrong with it.
-        OptionalLong began = first.calls().stream().filter(call -> !is(call.index(), F.WATCH))
-                .mapToLong(Call::invokedNanos).min();
-        return new Observation(planned().flatMap(this::injection).toList(), scenarioTime(began), scenarioTime(seen),
+        return new Observation(planned().flatMap(this::injection).toList(),
+                seen.stream().mapToObj(this::loadTime).findFirst(),
                 workloads(first), isFirst, episodeAt(seen.orElse(Long.MAX_VALUE)));
     }
 
     private boolean is(long operation, String f) {
         return events.line(operation).filter(event -> event.f().equals(f)).isPresent();
-    }
-
-    private Optional<Duration> scenarioTime(OptionalLong nanos) {
-        return nanos.stream().mapToObj(this::loadTime).findFirst();
     }
 
     /** A storm's clock never stops. */

@@ -13,20 +13,13 @@ import java.util.Set;
  * the start of the load, and leave out how long Minos took to inject and heal faults.
  *
  * @param injections the faults that took effect, in order
- * @param began when the first operation of the violation was invoked; empty if that is not known
  * @param seen when the violation showed, which may be after the load; empty if that is not known
  * @param workloads the kinds of the workloads that the violation involves; empty if that is not known
  * @param isFirst whether no other violation showed before it, so that fail-fast would not have hidden it
  * @param episode the number of the last episode that began before the violation showed
  */
-record Observation(List<Injection> injections, Optional<Duration> began, Optional<Duration> seen,
-        Set<String> workloads, boolean isFirst, OptionalInt episode) {
-    Observation(List<Injection> injections, Optional<Duration> began, Optional<Duration> seen, Set<String> workloads,
-            boolean isFirst) {
-        this(injections, began, seen, workloads, isFirst, OptionalInt.empty());
-    }
-
-
+record Observation(List<Injection> injections, Optional<Duration> seen, Set<String> workloads, boolean isFirst,
+        OptionalInt episode) {
     /**
      * @param targets named as in a scenario file
      * @param leader the node that was last seen to lead before the injection

@@ -46,7 +46,7 @@ class AmplificationsTest {
     }
 
     private static List<Variant> variants(Scenario scenario, Optional<SweepAim> crash, Strike... strikes) {
-        var observed = new Observation(List.of(), Optional.empty(), Optional.of(Duration.ofSeconds(9)), Set.of(), true,
+        var observed = new Observation(List.of(), Optional.of(Duration.ofSeconds(9)), Set.of(), true,
                 OptionalInt.of(2));
         return Amplifications.of(scenario, List.of(strikes), observed, crash);
     }

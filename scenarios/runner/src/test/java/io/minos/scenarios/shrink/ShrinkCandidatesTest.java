@@ -21,8 +21,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ShrinkCandidatesTest {
-    private static final Observation NOTHING = new Observation(List.of(), Optional.empty(), Optional.empty(), Set.of(),
-            false);
+    private static final Observation NOTHING =
+            new Observation(List.of(), Optional.empty(), Set.of(), false, OptionalInt.empty());
 
     private static Scenario scenario(String rest) {
         return ScenarioFile.parse("test.yaml", "name: test\nworkloads: [{kind: register}]\n" + rest);
@@ -53,7 +53,7 @@ class ShrinkCandidatesTest {
                   - {name: b, steps: [{kind: partition}, {await: just-elected}, {kind: kill}]}
                   - {name: c, steps: [{kind: kill}]}
                 """);
-        var observed = new Observation(List.of(), Optional.empty(), Optional.empty(), Set.of(), true, OptionalInt.of(2));
+        var observed = new Observation(List.of(), Optional.empty(), Set.of(), true, OptionalInt.of(2));
         assertThat(ShrinkCandidates.of(run, observed, List.of())).map(candidate -> candidate.scenario().episodes())
                 .contains(run.episodes().subList(0, 2)).allMatch(run.episodes()::containsAll);
     }

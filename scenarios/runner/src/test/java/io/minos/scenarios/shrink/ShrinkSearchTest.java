@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
@@ -77,7 +78,7 @@ class ShrinkSearchTest {
             injections.sort(Comparator.comparing(Injection::at));
             Optional<Duration> seen = injections.stream().filter(each -> each.kind() == FaultKind.PAUSE)
                     .map(Injection::end).findFirst();
-            return new Observation(injections, seen.map(time -> time.minusSeconds(1)), seen, Set.of("lease"), true);
+            return new Observation(injections, seen, Set.of("lease"), true, OptionalInt.empty());
         }
 
         @Override
