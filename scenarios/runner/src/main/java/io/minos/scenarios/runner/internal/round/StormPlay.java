@@ -40,6 +40,7 @@ final class StormPlay {
 
     private final StormTable table;
     private final StormTable outages;
+    private final StormTable withoutRestarts;
     private final EpisodeStage stage;
     private final FaultScheduler scheduler;
     private final StormTargets targets;
@@ -47,6 +48,7 @@ final class StormPlay {
     private final Set<FaultKind> begun = EnumSet.noneOf(FaultKind.class);
     private Optional<WaitingCrash> waiting = Optional.empty();
     private long drawn;
+    private long drawnWithoutRestarts;
     private long writesSpent;
     private Optional<Burst> burst = Optional.empty();
     private long dueNanos;
@@ -59,6 +61,8 @@ final class StormPlay {
         this.scheduler = stage.scheduler();
         this.random = random;
         targets = new StormTargets(stage, mayLoseMajority);
+        withoutRestarts = new StormTable(
+                table.entries().stream().filter(fault -> !fault.facts().has(FaultTrait.ENDS_PROCESS)).toList());
         outages = new StormTable(table.entries().stream().filter(fault -> mayLoseMajority && followsSigns(fault)).toList());
     }
 
@@ -75,7 +79,7 @@ final class StormPlay {
         while (awaitTurn(endNanos)) {
             var dice = new SplittableRandom(random.nextLong());
             dueNanos = scheduler.nanos() + table.gap(dice).toNanos();
-            FaultSpec fault = table.draw(drawn, dice);
+            FaultSpec fault = nextTable().draw(drawn, dice);
             boolean mayReact = drawn >= table.entries().size() && !outages.entries().isEmpty() && followsSigns(fault);
             if (!(mayReact && (waitsForState(fault, dice) || hitsLeaders(dice, endNanos)))) begin(fault, dice, endNanos);
         }
@@ -85,6 +89,16 @@ final class StormPlay {
         targets.faults().stream().filter(fault -> StormTargets.role(fault.kind()) == DrawRule.Role.CONDITION)
                 .forEach(ScheduledFault::release);
         scheduler.awaitHeals(targets.faults());
+    }
+
+    /** A store that starts slowly would spend its storm in starting, so each second of that earns another fault. */
+    private StormTable nextTable() {
+        if (drawn < table.entries().size() || withoutRestarts.entries().isEmpty()
+                || drawnWithoutRestarts >= targets.restartSeconds()) {
+            return table;
+        }
+        drawnWithoutRestarts++;
+        return withoutRestarts;
     }
 
     private void begin(FaultSpec planned, RandomGenerator dice, long endNanos) {

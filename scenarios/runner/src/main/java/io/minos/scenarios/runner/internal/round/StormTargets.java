@@ -35,6 +35,7 @@ final class StormTargets {
     private final List<ScheduledFault> faults = new ArrayList<>();
     private List<String> leaders = List.of();
     private List<String> lastHit = List.of();
+    private long restartSeconds;
 
     StormTargets(EpisodeStage stage, boolean mayLoseMajority) {
         this.stage = stage;
@@ -54,8 +55,16 @@ final class StormTargets {
     }
 
     void refresh() {
-        faults.removeIf(ScheduledFault::isHealed);
+        for (ScheduledFault healed : faults.stream().filter(ScheduledFault::isHealed).toList()) {
+            restartSeconds += healed.restart().toSeconds();
+            faults.remove(healed);
+        }
         elections.flatMap(Sensor::look).flatMap(Moment.Seen::node).ifPresent(node -> elected(List.of(node)));
+    }
+
+    /** Returns the sum of the full seconds that each restart has taken. */
+    long restartSeconds() {
+        return restartSeconds;
     }
 
     private void elected(List<String> now) {

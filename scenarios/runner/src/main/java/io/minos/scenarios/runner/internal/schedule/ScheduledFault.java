@@ -24,6 +24,7 @@ public final class ScheduledFault {
     private volatile boolean released;
     private volatile long writesAtInjection = -1;
     private volatile long writesAtHeal = -1;
+    private volatile Duration restart = Duration.ZERO;
 
     ScheduledFault(FaultSpec spec, FaultScheduler scheduler, LongSupplier writes, Runnable atReturn) {
         this.spec = spec;
@@ -46,8 +47,17 @@ public final class ScheduledFault {
         writesAtHeal = writes.getAsLong();
         boolean restarts = spec.facts().has(FaultTrait.ENDS_PROCESS);
         if (!restarts) atReturn.run();
+        long healNanos = scheduler.nanos();
         fault.heal();
-        if (restarts) atReturn.run();
+        if (restarts) {
+            restart = Duration.ofNanos(scheduler.nanos() - healNanos);
+            atReturn.run();
+        }
+    }
+
+    /** Returns how long the heal took to start the nodes again, or zero if it has started none. */
+    public Duration restart() {
+        return restart;
     }
 
     public FaultKind kind() {

@@ -54,6 +54,8 @@ class StormPlayTest implements Faults, EpisodeClients {
     private boolean serves = true;
     private long mostAway;
     private int rounds = 1;
+    private Runnable restart = () -> {};
+    private Duration restartTime = Duration.ZERO;
     private final List<Double> loads = new CopyOnWriteArrayList<>();
     private volatile String leader = "n2";
     private final List<String> readWhileAway = new CopyOnWriteArrayList<>();
@@ -84,6 +86,7 @@ class StormPlayTest implements Faults, EpisodeClients {
                     default -> Optional.empty();
                 });
         var scheduler = new FaultScheduler(this, clock, text -> {});
+        if (!restartTime.isZero()) restart = () -> scheduler.rest(restartTime);
         var stage = new EpisodeStage(cluster, ClusterState.UNKNOWN, scheduler,
                 new StateSensors(cluster, ClusterState.UNKNOWN, scheduler), this, clock::nanos);
         var table = new StormTable(ScenarioFile.parse("s", "name: s\nworkloads: [{kind: set}]\nstorm: " + storm).faults());
@@ -110,6 +113,15 @@ class StormPlayTest implements Faults, EpisodeClients {
                 .filteredOn(fault -> fault.kind() == FaultKind.PAUSE).hasSizeBetween(injected.size() / 6, injected.size() / 3);
         assertThat(mostAway).isGreaterThan(2);
         assertThat(writes.get()).isGreaterThan(1_500);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"900, 1, 2", "3000, 20, 100"})
+    void slow_restarts_leave_time_for_other_faults(int restartMillis, int least, int most) throws InterruptedException {
+        restartTime = Duration.ofMillis(restartMillis);
+        play("{rate: 20, for: 100ms, kinds: [{kind: kill, weight: 1000}, pause]}", false);
+
+        assertThat(injected).filteredOn(fault -> fault.kind() == FaultKind.PAUSE).hasSizeBetween(least, most);
     }
 
     @Test
@@ -258,6 +270,7 @@ class StormPlayTest implements Faults, EpisodeClients {
 
             @Override
             public void heal() {
+                if (spec.kind() == FaultKind.KILL) restart.run();
                 inForce.remove(spec);
             }
         };
