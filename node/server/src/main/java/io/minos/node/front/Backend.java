@@ -19,7 +19,7 @@ public interface Backend {
 
     CompletableFuture<RangeResponse> range(RangeRequest request);
 
-    /** Returns a backend that evaluates ranges and read-only transactions on this executor. */
+    /** Returns a backend that evaluates ranges, read-only transactions and passwords on this executor. */
     default Backend readingOn(Executor longReads) {
         return this;
     }

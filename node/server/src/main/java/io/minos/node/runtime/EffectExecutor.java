@@ -37,9 +37,7 @@ final class EffectExecutor implements Consumer<Effects> {
         effects.trace().forEach(line -> LOG.info("{} {}", name, line));
         transport.sendAll(effects.sends());
         effects.persists().forEach(wal::persist);
-        if (!effects.replies().isEmpty() || !effects.watches().isEmpty() || !effects.v2Watches().isEmpty()) {
-            replies.accept(effects);
-        }
+        replies.accept(effects);
         effects.releases().forEach(wal::release);
         snapshots.begin(effects);
     }

@@ -186,17 +186,26 @@ public final class Node implements AutoCloseable {
         }
         walThread = new WalThread(wal, transport, this::post, prune, this::fail, metrics);
         Heartbeats heartbeats = new Heartbeats(config.heartbeatInterval().multipliedBy(2).toNanos(), metrics::heartbeatLate);
-        return new EffectExecutor(config.name(), transport, peerStats, heartbeats, walThread, snapshotWork, new Deliveries(workers.replies, this::deliver));
+        return new EffectExecutor(config.name(), transport, peerStats, heartbeats, walThread, snapshotWork, deliveries());
     }
 
-    private void deliver(Effects step) {
-        try {
+    /** Watch events have a thread of their own, so that a write does not wait for a thousand watchers of its key. */
+    private Consumer<Effects> deliveries() {
+        return new Deliveries(workers.replies, step -> step.replies().size() + step.v2Watches().size(), guarded(step -> {
             calls.complete(step.replies());
-            streams.send(step.watches());
             v2Watches.tell(step.v2Watches());
-        } catch (Throwable broken) {
-            fail(broken);
-        }
+        })).andThen(new Deliveries(workers.events, step -> step.watches().size(),
+                guarded(step -> streams.send(step.watches()))));
+    }
+
+    private Consumer<Effects> guarded(Consumer<Effects> deliver) {
+        return step -> {
+            try {
+                deliver.accept(step);
+            } catch (Throwable broken) {
+                fail(broken);
+            }
+        };
     }
 
     private ReplicaCalls ways() {

@@ -78,8 +78,8 @@ final class NodeBackend implements Backend {
 
     @Override
     public Backend readingOn(Executor longReads) {
-        return new NodeBackend(config, replica.readingOn(longReads), streams, published, leader, metrics, passwords,
-                tokens, leaseIds);
+        return new NodeBackend(config, replica.readingOn(longReads), streams, published, leader, metrics,
+                passwords.on(longReads), tokens, leaseIds);
     }
 
     private Backend as(Claim claim) {

@@ -4,10 +4,13 @@ import at.favre.lib.crypto.bcrypt.BCrypt;
 import at.favre.lib.crypto.bcrypt.BCrypt.Version;
 import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
 import com.google.protobuf.ByteString;
+import io.minos.node.outcome.EtcdError;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 
 /** Passwords are kept as bcrypt hashes. To make or to check one takes long, on purpose: it has threads of its own. */
 final class Passwords {
@@ -28,15 +31,27 @@ final class Passwords {
         this.executor = executor;
     }
 
+    Passwords on(Executor other) {
+        return new Passwords(cost, other);
+    }
+
     /** bcrypt knows 72 bytes; of a longer password a digest is taken, so that no two are alike (etcd's are, from there on). */
     CompletableFuture<ByteString> hash(String password) {
-        return CompletableFuture.supplyAsync(() -> ByteString.copyFrom(
-                BCrypt.with(VERSION, RANDOM, LongPasswordStrategies.hashSha512(VERSION)).hash(cost, password.getBytes(StandardCharsets.UTF_8))), executor);
+        return later(() -> ByteString.copyFrom(
+                BCrypt.with(VERSION, RANDOM, LongPasswordStrategies.hashSha512(VERSION)).hash(cost, password.getBytes(StandardCharsets.UTF_8))));
     }
 
     CompletableFuture<Boolean> isRight(String password, ByteString hash) {
-        return CompletableFuture.supplyAsync(() -> !hash.isEmpty() && BCrypt.verifyer(VERSION, LongPasswordStrategies.hashSha512(VERSION))
-                .verify(password.getBytes(StandardCharsets.UTF_8), hash.toByteArray()).verified, executor);
+        return later(() -> !hash.isEmpty() && BCrypt.verifyer(VERSION, LongPasswordStrategies.hashSha512(VERSION))
+                .verify(password.getBytes(StandardCharsets.UTF_8), hash.toByteArray()).verified);
+    }
+
+    private <T> CompletableFuture<T> later(Supplier<T> work) {
+        try {
+            return CompletableFuture.supplyAsync(work, executor);
+        } catch (RejectedExecutionException tooManyWait) {
+            return ReplicaCalls.refused(EtcdError.TOO_MANY_REQUESTS);
+        }
     }
 
     /** What makes a simple token unguessable. */

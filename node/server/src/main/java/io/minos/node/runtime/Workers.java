@@ -21,6 +21,7 @@ final class Workers implements AutoCloseable {
 
     // bounded by what others are bound by: the calls there are, the windows of streams, one snapshot after the other
     final ExecutorService replies = executor("replies", 1, Integer.MAX_VALUE);
+    final ExecutorService events = executor("events", 1, Integer.MAX_VALUE);
     final ExecutorService snapshots = executor("snapshots", 1, Integer.MAX_VALUE);
     final ExecutorService longReads = executor("reads", 2, LONG_READS_WAITING_MAX);
     final ExecutorService passwords = executor("passwords", 1, Integer.MAX_VALUE);
@@ -69,6 +70,6 @@ final class Workers implements AutoCloseable {
     @Override
     public void close() {
         repeated.forEach(ExecutorService::shutdownNow);
-        List.of(replies, snapshots, longReads, passwords).forEach(ExecutorService::shutdown);
+        List.of(replies, events, snapshots, longReads, passwords).forEach(ExecutorService::shutdown);
     }
 }

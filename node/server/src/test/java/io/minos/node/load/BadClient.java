@@ -94,7 +94,7 @@ enum BadClient {
         for (int made = 0; made < count; made++) client.connect(words);
     }
 
-    private static void streams(OutputStream out, int count, IntFunction<List<byte[]>> frames) throws IOException {
+    static void streams(OutputStream out, int count, IntFunction<List<byte[]>> frames) throws IOException {
         for (int sent = 0; sent < count; sent++) {
             for (byte[] frame : frames.apply(2 * sent + 1)) out.write(frame);
         }

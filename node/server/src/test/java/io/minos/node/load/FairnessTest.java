@@ -3,6 +3,10 @@ package io.minos.node.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.etcd.api.AuthEnableRequest;
+import io.minos.etcd.api.AuthUserAddRequest;
+import io.minos.etcd.api.AuthUserGrantRoleRequest;
+import io.minos.etcd.api.AuthenticateRequest;
 import io.minos.etcd.api.RequestOp;
 import io.minos.etcd.api.TxnRequest;
 import java.net.Socket;
@@ -10,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -75,6 +80,24 @@ class FairnessTest {
         }
         misbehaving.get(20, TimeUnit.SECONDS);
         node.awaitNothingHeld();
+    }
+
+    @Test
+    void a_login_does_not_wait_for_the_logins_of_another_connection(@TempDir Path own) throws Exception {
+        try (ChildNode secured = ChildNode.start(own, HEAP_MIB); var raw = new RawClient(secured.address().getPort());
+                var good = new GoodClient(secured.address().getPort())) {
+            good.auth().userAdd(AuthUserAddRequest.newBuilder().setName("root").setPassword("secret").build());
+            good.auth().userGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build());
+            good.auth().authEnable(AuthEnableRequest.getDefaultInstance());
+            AuthenticateRequest.Builder login = AuthenticateRequest.newBuilder().setName("root");
+
+            // These take minutes to check, and the good client waits for 20 s.
+            BadClient.streams(raw.http2(true), 5_000, id -> List.of(RawClient.call(id, "Auth/Authenticate"),
+                    RawClient.message(id, RawClient.END_STREAM, login.setPassword("wrong").build())));
+            secured.await("the logins wait", () -> secured.metric("minos_client_streams") > 2_000);
+
+            assertThat(good.auth().authenticate(login.setPassword("secret").build()).getToken()).isNotEmpty();
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.minos.node.load;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
+import io.minos.etcd.api.AuthGrpc;
 import io.minos.etcd.api.KVGrpc;
 import io.minos.etcd.api.PutRequest;
 import io.minos.etcd.api.RangeRequest;
@@ -28,6 +29,10 @@ final class GoodClient implements AutoCloseable {
 
     KVGrpc.KVBlockingStub kv() {
         return KVGrpc.newBlockingStub(channel).withWaitForReady().withDeadlineAfter(20, TimeUnit.SECONDS);
+    }
+
+    AuthGrpc.AuthBlockingStub auth() {
+        return AuthGrpc.newBlockingStub(channel).withWaitForReady().withDeadlineAfter(20, TimeUnit.SECONDS);
     }
 
     void storeBulk() {

@@ -23,7 +23,7 @@ class DeliveriesTest {
     @Test
     void a_small_step_is_delivered_at_the_end_of_the_round() {
         round.begin();
-        new Deliveries(leftToThread::add, this::deliver).accept(step(1, 1));
+        new Deliveries(leftToThread::add, step -> step.replies().size(), this::deliver).accept(step(1, 1));
         assertThat(delivered).isEmpty();
         round.end();
 
@@ -33,7 +33,7 @@ class DeliveriesTest {
 
     @Test
     void a_large_step_is_left_to_the_thread_and_no_small_one_overtakes_it() {
-        Deliveries deliveries = new Deliveries(leftToThread::add, this::deliver);
+        Deliveries deliveries = new Deliveries(leftToThread::add, step -> step.replies().size(), this::deliver);
         round.begin();
         deliveries.accept(step(1, 1_000));
         deliveries.accept(step(2, 1));
@@ -50,7 +50,7 @@ class DeliveriesTest {
         ExecutorService thread = Executors.newSingleThreadExecutor();
         ExecutorService steppers = Executors.newFixedThreadPool(3);
         try {
-            Deliveries deliveries = new Deliveries(thread, this::deliver);
+            Deliveries deliveries = new Deliveries(thread, step -> step.replies().size(), this::deliver);
             AtomicLong steps = new AtomicLong();
             CompletableFuture.allOf(LongStream.range(0, 3).mapToObj(i -> CompletableFuture.runAsync(() -> takeSteps(deliveries, steps), steppers))
                     .toArray(CompletableFuture[]::new)).get(30, TimeUnit.SECONDS);

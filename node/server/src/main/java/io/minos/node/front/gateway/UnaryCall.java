@@ -59,8 +59,8 @@ final class UnaryCall<Q extends Message, A extends Message> {
         if (method.manner() == Manner.COMMAND && bytes > limits.commandBytesMax()) {
             refuse(traffic, TOO_LARGE);
         } else {
-            Backend backend = gateway.backend(exchange.request());
-            if (method.traffic().service().equals(LongTasks.SERVICE)) backend = backend.readingOn(longTasks::read);
+            Backend backend = longTasks.confine(gateway.backend(exchange.request()), method.traffic().service(),
+                    exchange.request());
             answerWith(traffic, method.call().apply(backend, message));
         }
     }

@@ -56,10 +56,8 @@ public final class GrpcHandler extends Handler.Abstract.NonBlocking {
                 traffic.handled(LeaderWatch.NO_LEADER.code());
                 throw LeaderWatch.NO_LEADER;
             }
-            Backend caller = backend.as(RequestCaller.ofGrpc(request));
-            if (method.traffic().service().equals(LongTasks.SERVICE)) {
-                caller = caller.readingOn(LongTasks.of(request.getConnectionMetaData())::read);
-            }
+            Backend caller = LongTasks.of(request.getConnectionMetaData())
+                    .confine(backend.as(RequestCaller.ofGrpc(request)), method.traffic().service(), request);
             GrpcCall.start(serving, answering, new Exchange(request, response, callback), new Observed(traffic), headers, method.of(caller, answering));
         } catch (RpcException refusal) {
             GrpcForm.refuse(response, refusal, callback);
