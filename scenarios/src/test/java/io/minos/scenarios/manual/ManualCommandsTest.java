@@ -43,7 +43,7 @@ class ManualCommandsTest {
     private static final Map<String, String> NOT_RUN = table(
             "git clone ", "this is a clone; SetupTest installs a small package",
             "./minos build", "builds everything; LauncherBuildTest builds a small checkout",
-            "./minos test", "runs this test",
+            "(\\.|minos)/minos test", "runs this test",
             "./minos (package|install)", "builds everything; PackagedLauncherTest runs a small package",
             "(tar|sudo apt-get|docker|minos) ", "unpacks, installs or runs the package; PackagedLauncherTest",
             "./minos levels .*--(target|attach) ", "runs a database at each level; StoreLevelsTest",

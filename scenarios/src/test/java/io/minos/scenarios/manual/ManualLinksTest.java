@@ -26,6 +26,8 @@ class ManualLinksTest {
     private static final Pattern MENTION = Pattern.compile(
             "(?<![\\w/.-])(docs/|(checker|client|nemesis|node|reports|scenarios)/)[\\w/-]+\\.md(#[\\w-]+)?");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+    private static final Pattern FOR_USERS = Pattern.compile("README\\.md|(docs|examples)/.*");
+    private static final Set<String> MODULES = Set.of("checker", "client", "nemesis", "node", "reports", "scenarios");
     private static final Set<Path> SHIPPED = new HashSet<>();
 
     private final Map<Path, List<String>> anchors = new HashMap<>();
@@ -49,6 +51,23 @@ class ManualLinksTest {
                 .toList();
 
         assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void no_page_for_users_links_into_a_module() {
+        List<String> links = Manual.pages().stream()
+                .filter(page -> FOR_USERS.matcher(page.toString()).matches() && !page.endsWith("ARCHITECTURE.md"))
+                .flatMap(page -> LINK.matcher(Manual.prose(page)).results().map(found -> found.group(1))
+                        .filter(link -> leadsIntoModule(page, link)).map(link -> page + ": " + link))
+                .toList();
+
+        assertThat(links).as("move what a user needs to docs/").isEmpty();
+    }
+
+    /** A picture is shown in place, so it leads nowhere. */
+    private static boolean leadsIntoModule(Path page, String link) {
+        Path folder = page.resolveSibling(link).normalize().getName(0);
+        return MODULES.contains(folder.toString()) && !link.endsWith(".png");
     }
 
     @Test

@@ -16,8 +16,9 @@ class QuotedReasonsTest {
 
     @Test
     void every_reason_in_the_table_occurs_in_the_sources() throws IOException {
-        List<String> reasons = Files.readAllLines(Manual.ROOT.resolve("docs/verdicts.md")).stream()
-                .dropWhile(line -> !line.equals("## UNKNOWN")).skip(1).takeWhile(line -> !line.startsWith("## "))
+        List<String> reasons = Files.readAllLines(Manual.ROOT.resolve("docs/reference/results.md")).stream()
+                .dropWhile(line -> !line.equals("## Reasons for UNKNOWN")).skip(1)
+                .takeWhile(line -> !line.startsWith("## "))
                 .filter(line -> line.startsWith("| `"))
                 .flatMap(row -> QUOTED.matcher(row.split("\\|")[1]).results())
                 .flatMap(quoted -> Stream.of(quoted.group(1).split("…"))).map(String::strip).toList();

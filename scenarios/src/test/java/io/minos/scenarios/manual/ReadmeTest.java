@@ -27,20 +27,18 @@ class ReadmeTest {
     /** A class in backticks, perhaps after its package or directory, and before a member or {@code .java}. */
     private static final Pattern CLASS =
             Pattern.compile("`(?:[^`\\s]*[a-z][./])??([A-Z]+[a-z0-9]\\w*)(?:\\.java|\\.(\\w+)(?:\\(\\))?)?`");
-    /** These belong to libraries, and to the APIs of etcd and Kubernetes. */
-    private static final Set<String> OTHER_NAMES = Set.of("Optional", "ServiceLoader", "ObjectMapper",
-            "Range", "AuthDisable", "MemberPromote", "NotOlderThan", "Exact");
+    /** These belong to libraries. */
+    private static final Set<String> OTHER_NAMES = Set.of("Optional", "ServiceLoader", "ObjectMapper");
     private static final int TWO_SCREENS = 95;
-    private static final int WORDS_MAX = 28_600;
+    private static final int WORDS_MAX = 55_000;
     private static final String SMALL = "name: small\nworkloads: [{kind: register}]\n";
 
     @Test
-    void the_manual_stays_within_its_limit_of_words() {
-        int words = Manual.pages().stream().filter(page -> page.equals(README) || DOCS.equals(page.getParent()))
-                .filter(page -> !page.equals(ARCHITECTURE))
+    void all_markdown_stays_within_its_limit_of_words() {
+        int words = Manual.files().stream().filter(file -> file.toString().endsWith(".md"))
                 .mapToInt(page -> new StringTokenizer(Manual.text(page)).countTokens()).sum();
 
-        assertThat(words).as("the manual's words; leave something out, and do not compress").isBetween(1, WORDS_MAX);
+        assertThat(words).as("all words; leave something out, and do not compress").isBetween(1, WORDS_MAX);
     }
 
     @Test
@@ -60,13 +58,13 @@ class ReadmeTest {
 
     @Test
     void the_manual_has_every_scenario_check_and_planted_bug() {
-        String checks = Manual.text(DOCS.resolve("verdicts.md")).split("## The checks", 2)[1];
+        String checks = Manual.text(DOCS.resolve("reference/checks.md")).split("\n## ", 2)[0];
 
-        assertThat(Catalogue.names()).isNotEmpty().allSatisfy(name -> assertThat(Manual.text(DOCS.resolve("scenarios.md"))).contains("`" + name + "`"));
+        assertThat(Catalogue.names()).isNotEmpty().allSatisfy(name -> assertThat(Manual.text(DOCS.resolve("reference/scenario.md"))).contains("`" + name + "`"));
         assertThat(CheckRegistry.names()).isNotEmpty().allSatisfy(name -> assertThat(checks).contains("`" + name + "`"));
-        assertThat(MutantSearch.catalogue()).isNotEmpty().allSatisfy(bug -> assertThat(Manual.text(Path.of("node/mutants/README.md"))).contains("\n| `" + bug.id() + "` |"));
+        assertThat(MutantSearch.catalogue()).isNotEmpty().allSatisfy(bug -> assertThat(Manual.text(Path.of("node/mutants/README.md"))).contains("\n- `" + bug.id() + "`"));
         assertThat(MutantSearch.setAside()).isNotEmpty().doesNotContainAnyElementsOf(MutantSearch.catalogue())
-                .allMatch(bug -> Manual.text(Path.of("node/mutants/README.md")).contains("\n| `" + bug.id() + "` |"));
+                .allMatch(bug -> Manual.text(Path.of("node/mutants/README.md")).contains("\n- `" + bug.id() + "`"));
     }
 
     @Test
@@ -92,17 +90,15 @@ class ReadmeTest {
 
     @Test
     void the_examples_of_scenarios_and_faults_are_some() {
-        assertThat(ScenarioFile.parse("scenarios.md", yaml("scenarios.md")).faults()).isNotEmpty();
+        assertThat(ScenarioFile.parse("scenario.md", yaml("reference/scenario.md")).faults()).isNotEmpty();
         assertThat(ScenarioFile.parse("experiments.md", yaml("experiments.md")).experiment().abort()).isNotEqualTo(Abort.NEVER);
         assertThat(ScenarioFile.parse("faults.md", SMALL + yaml("faults.md")).faults()).isNotEmpty();
-        assertThat(ScenarioFile.parse("verdicts.md", SMALL + yaml("verdicts.md")).limits()).isNotEmpty();
+        assertThat(ScenarioFile.parse("checks.md", SMALL + yaml("reference/checks.md")).limits()).isNotEmpty();
     }
 
     @Test
     void the_example_of_a_policy_is_one() {
-        String policy = Manual.text(DOCS.resolve("gate.md")).split("## The policy", 2)[1].split("```(yaml)?", 3)[1];
-
-        assertThat(PolicyFile.parse("gate.md", policy).waivers()).isNotEmpty();
+        assertThat(PolicyFile.parse("policy.md", yaml("reference/policy.md")).waivers()).isNotEmpty();
     }
 
     private static String yaml(String page) {

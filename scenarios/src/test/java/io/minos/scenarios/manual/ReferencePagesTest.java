@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /** Generates the marked parts of the references of faults and workloads. {@code -Drewrite=true} writes them. */
 class ReferencePagesTest {
-    private static final Path FAULTS = Manual.ROOT.resolve("docs/faults.md");
-    private static final Path WORKLOADS = Manual.ROOT.resolve("docs/workloads.md");
+    private static final Path FAULTS = Manual.ROOT.resolve("docs/reference/faults.md");
+    private static final Path WORKLOADS = Manual.ROOT.resolve("docs/reference/workloads.md");
 
     @Test
     void the_faults_are_those_of_the_code() throws IOException {
@@ -35,10 +35,12 @@ class ReferencePagesTest {
     }
 
     @Test
-    void every_schedule_on_the_page_can_be_read() throws IOException {
-        assertThat(Pattern.compile("(?s)```yaml\n(.*?)```").matcher(Files.readString(FAULTS)).results())
+    void every_schedule_in_the_guide_can_be_read() throws IOException {
+        String guide = Files.readString(Manual.ROOT.resolve("docs/faults.md"));
+        assertThat(Pattern.compile("(?s)```yaml\n(.*?)```").matcher(guide).results())
                 .isNotEmpty().allSatisfy(block -> assertThat(ScenarioFile.parse("faults.md",
-                        "name: example\nworkloads: [{kind: register}]\n" + block.group(1)).faults()).isNotEmpty());
+                        "name: example\nworkloads: [{kind: register}]\n" + block.group(1)))
+                        .matches(scenario -> !scenario.faults().isEmpty() || !scenario.episodes().isEmpty()));
     }
 
     /** The sentence about each workload is written in the page, and is kept. */
@@ -75,7 +77,8 @@ class ReferencePagesTest {
     }
 
     private static String faultRow(FaultKind kind) {
-        return row(kind.text(), kind.deed(), kind.parameters().stream()
+        // In the manual, a target is always the store under test.
+        return row(kind.text(), kind.deed().replace("target", "chosen node"), kind.parameters().stream()
                 .map(each -> each.name() + (each.otherwise().isEmpty() ? "" : ": " + each.otherwise())));
     }
 

@@ -1,4 +1,4 @@
-# Three members. The image is yours to make, with examples/Dockerfile; see node/docs/operating.md of Minos.
+# Three members. The image is yours to make, with examples/Dockerfile; see docs/stores/reference.md of Minos.
 apiVersion: v1
 kind: Service
 metadata:
