@@ -38,7 +38,7 @@
 
   <profiles>
     <profile>
-      <!-- brings the tests of the engine Knossos to life, and fetches it for users (docs/histories.md) -->
+      <!-- brings the tests of the engine Knossos to life, and fetches it for users (docs/reference/models.md) -->
       <id>knossos</id>
       <repositories><repository><id>clojars</id><url>https://repo.clojars.org</url></repository></repositories>
       <dependencies><dependency><groupId>knossos</groupId><artifactId>knossos</artifactId><version>0.3.15</version><scope>runtime</scope></dependency></dependencies>

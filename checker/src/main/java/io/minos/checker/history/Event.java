@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of a history. See docs/history-format.md for the format and its versions.
+ * One line of a history. See docs/reference/history.md for the format and its versions.
  *
  * @param index position in the history, from 0
  * @param timeNanos monotonic, since the start of the run

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * The names in {@link Event#f()}. What clients and operators ask and are told is in the records of {@link Action}, each under
- * its {@link Action.Name}; docs/history-format.md has the same as a table. Keys and values are strings. A {@code kv} is
+ * its {@link Action.Name}; docs/reference/history.md has the same as a table. Keys and values are strings. A {@code kv} is
  * {@code {"key","value","create","mod","version","lease"?}}, a missing key is {@code null}.
  *
  * <p>A linearizable read is the default; {@code "serializable":true} in an invocation asks for the member's own state. Values are
@@ -98,7 +98,7 @@ public final class F {
     public static final String FAULT_MISSED = "fault-missed";
     /** {@code {"id","node","restored","revision","count","keys":[[key,state]…]}}: some keys of a node that was backed up, or of its restored copy. */
     public static final String BACKUP_CONTENTS = "backup-contents";
-    /** The last note of a segment of a long run; docs/history-format.md has its fields. */
+    /** The last note of a segment of a long run; docs/reference/history.md has its fields. */
     public static final String SEGMENT_END = "segment-end";
     public static final String RUN = "run";
     public static final String PHASE = "phase";
@@ -119,12 +119,12 @@ public final class F {
     public static final String MESSAGES = "messages";
     /** {@code {"rows"}}: which parts of etcd's API the clients sent; see client/README.md. */
     public static final String COVERAGE = "coverage";
-    /** What a program reported through Antithesis's SDK, and that some of it is missing; see docs/adapters.md. */
+    /** What a program reported through Antithesis's SDK, and that some of it is missing; see docs/reference/assertions.md. */
     public static final String ASSERTION = "assertion";
     public static final String ASSERTIONS_UNREAD = "assertions-unread";
     /** The workload whose operations are whole programs, and not requests to a node. */
     public static final String TEST_COMMANDS = "test-commands";
-    /** The files that the nodes ran; see scenarios/runner/docs/builds.md. */
+    /** The files that the nodes ran; see docs/reference/history.md. */
     public static final String BUILD = "build";
     public static final String RAFT_LOG = "raft-log";
     public static final String BROKEN_PROMISE = "broken-promise";

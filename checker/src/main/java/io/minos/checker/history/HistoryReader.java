@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads history files, line by line; see docs/history-format.md. */
+/** Reads history files, line by line; see docs/reference/history.md. */
 public final class HistoryReader {
     /** The fact of a run whose history ends in the middle of a line: the number of that line, which was dropped. */
     public static final String CUT_OFF_LINE = "cutOffLine";

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a history as it happens. Thread-safe. What was recorded is in the operating system's hands at most
- * {@value #FLUSH_MILLIS} ms later, so a crash of this process loses no more than that; see docs/history-format.md.
+ * {@value #FLUSH_MILLIS} ms later, so a crash of this process loses no more than that; see docs/reference/history.md.
  */
 public final class HistoryWriter implements Recorder, Closeable {
     static final int FLUSH_MILLIS = 50;

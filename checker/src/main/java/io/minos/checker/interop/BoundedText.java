@@ -3,7 +3,7 @@ package io.minos.checker.interop;
 import java.io.IOException;
 import java.io.Reader;
 
-/** The characters of a history file, as {@link PastedText}, with CR and CR LF read as LF, and within the limits of docs/history-format.md. */
+/** The characters of a history file, as {@link PastedText}, with CR and CR LF read as LF, and within the limits of docs/reference/limits.md. */
 final class BoundedText extends Reader {
     static final int DEPTH_MAX = 500;
     static final int VALUES_PER_EVENT_MAX = 2_000_000;

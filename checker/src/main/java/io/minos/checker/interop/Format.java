@@ -15,7 +15,7 @@ public enum Format {
     JSON,
     /** What Jepsen logs: {@code jepsen.log}, {@code history.txt}. */
     JEPSEN_LOG,
-    /** JSON Lines, as our own runs write them (docs/histories.md). */
+    /** JSON Lines, as our own runs write them (docs/reference/history.md). */
     MINOS;
 
     /** In the first event of our own. */

@@ -38,7 +38,7 @@ class EveryActionTest {
     @ParameterizedTest
     @MethodSource("actions")
     void each_action_is_in_the_documentation(Class<?> type) throws IOException {
-        assertThat(Files.readString(Path.of("../docs/history-format.md"))).contains(Form.of(type).names().stream().map(f -> "`" + f + "`").toList());
+        assertThat(Files.readString(Path.of("../docs/reference/history.md"))).contains(Form.of(type).names().stream().map(f -> "`" + f + "`").toList());
     }
 
     @Test

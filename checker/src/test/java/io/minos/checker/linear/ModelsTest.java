@@ -137,7 +137,7 @@ class ModelsTest {
 
     @Test
     void every_model_says_what_it_is_and_what_it_knows_and_the_manual_names_it() throws IOException {
-        String manual = Files.readString(Path.of("..", "docs", "histories.md"));
+        String manual = Files.readString(Path.of("..", "docs", "reference", "models.md"));
         for (NamedModel<?, ?> model : Models.all()) {
             assertThat(model.description()).as(model.name()).isNotBlank().doesNotContain("\n");
             assertThat(model.words()).as(model.name()).isNotEmpty();

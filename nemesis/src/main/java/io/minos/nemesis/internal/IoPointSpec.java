@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The parameters of the fault {@code io-point}, which docs/faults.md describes. */
+/** The parameters of the fault {@code io-point}, which docs/reference/faults.md describes. */
 public record IoPointSpec(List<String> calls, String file, int count, boolean after, IoAction action, Duration delay,
         IoActivity activity, int keep, Duration down) {
 

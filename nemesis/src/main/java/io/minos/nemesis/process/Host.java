@@ -63,7 +63,7 @@ public record Host(List<String> prefix, boolean parsesAgain, Duration heartbeatT
                 throw e;
             }
             throw new IOException(e.getMessage() + "; an image without a shell needs a debug container"
-                    + " or the node's host as its prefix: see docs/experiments.md", e);
+                    + " or the node's host as its prefix: see docs/reference/attach.md", e);
         }
     }
 

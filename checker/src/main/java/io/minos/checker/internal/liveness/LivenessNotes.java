@@ -7,7 +7,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.Recorder;
 import java.util.List;
 
-/** The names of the runner's events about liveness and resources. docs/history-format.md has their fields. */
+/** The names of the runner's events about liveness and resources. docs/reference/history.md has their fields. */
 public final class LivenessNotes {
 
     /** From now on, these nodes have to serve without the others. */

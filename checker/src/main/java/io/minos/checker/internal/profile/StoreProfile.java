@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * What is particular to one store, as data; docs/profiles.md has the format. A run writes a copy into the first line
+ * What is particular to one store, as data (docs/reference/profile.md). A run writes a copy into the first line
  * of its history, so that the history can be judged without the store. Immutable.
  */
 public final class StoreProfile {

@@ -3,7 +3,7 @@ package io.minos.checker.internal.shape;
 import java.util.List;
 import java.util.Locale;
 
-/** A part of an argument's domain that a store gets only if it declares so. docs/workloads.md describes each. */
+/** A part of an argument's domain that a store gets only if it declares so; see docs/reference/workloads.md. */
 public enum Shape {
     NUMBERS("0", "-1", "2147483647", "-2147483648"),
     WIDE_NUMBERS("2147483648", "-2147483649", "4294967296", "9007199254740993", "-9007199254740993",

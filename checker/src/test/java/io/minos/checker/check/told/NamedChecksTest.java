@@ -116,7 +116,7 @@ class NamedChecksTest {
 
     @Test
     void the_manual_has_them_all() throws IOException {
-        String manual = Files.readString(Path.of("..", "docs", "histories.md"));
+        String manual = Files.readString(Path.of("..", "docs", "reference", "models.md"));
         for (NamedCheck check : NamedChecks.all()) {
             assertThat(manual).contains("`" + check.name() + "`");
             assertThat(check.words()).isNotEmpty();

@@ -255,7 +255,7 @@ final class Flags {
                 text.append("  --").append(flag.name()).append(" '").append(flag.standard()).append("'\n    ").append(flag.help()).append('\n');
             }
         }
-        return text.append("\nOther etcd flags are ignored with a notice; reference-node.md gives the reasons.\n"
+        return text.append("\nOther etcd flags are ignored with a notice; docs/stores/reference.md gives the reasons.\n"
                 + "--host-whitelist, --unsafe-no-fsync and --enable-grpc-gateway accept only their defaults.\n")
                 .toString();
     }

@@ -33,7 +33,7 @@ class SampleFilesTest {
 
     @Test
     void the_unit_of_systemd_starts_a_member() throws IOException {
-        List<String> unit = Files.readAllLines(Path.of("../docs/minos-node.service"));
+        List<String> unit = Files.readAllLines(Path.of("../../examples/reference-node/minos-node.service"));
         Map<String, String> environment = unit.stream().filter(line -> line.startsWith("Environment=")).map(line -> line.substring("Environment=".length()).split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
         assertThat(member(environment).log().outputs()).containsExactly(LogOptions.JOURNAL);
@@ -42,7 +42,7 @@ class SampleFilesTest {
 
     @Test
     void each_pod_of_the_stateful_set_is_a_member_of_its_cluster() throws IOException {
-        List<JsonNode> objects = new ObjectMapper(new YAMLFactory()).readerFor(JsonNode.class).<JsonNode>readValues(Path.of("../docs/kubernetes.yaml").toFile()).readAll();
+        List<JsonNode> objects = new ObjectMapper(new YAMLFactory()).readerFor(JsonNode.class).<JsonNode>readValues(Path.of("../../examples/reference-node/kubernetes.yaml").toFile()).readAll();
         assertThat(objects).extracting(object -> object.path("kind").asText()).containsExactly("Service", "PodDisruptionBudget", "StatefulSet");
         JsonNode service = objects.get(0);
         JsonNode set = objects.get(2);

@@ -40,7 +40,7 @@ final class InNamespaces extends LocalNodes {
         try {
             if (!NamespacePrivileges.areHeld()) {
                 throw new IOException("this JVM may not make them: run it as root, or start it with 'unshare --user"
-                        + " --map-current-user --keep-caps --net' as nemesis/docs/hosts.md shows");
+                        + " --map-current-user --keep-caps --net' as docs/reference/scenario.md shows");
             }
             made = Namespaces.open(names.size());
             namespaces = made;

@@ -19,7 +19,7 @@ record Remedies(String version, String start, String restart, String addLeader, 
                     + " \"from\" is a number, and the store may return a string.",
             "The adapter must ask only the node at {host} and {port}",
             "{peers}, {cluster} or a list",
-            "docs/adapters.md has the messages.");
+            "docs/reference/protocol.md has the messages.");
     private static final Remedies JAVA = new Remedies(
             "override version",
             "The method command must run the store in the foreground, listening at node.client().",

@@ -34,7 +34,7 @@ class ProfileOfProgramTest {
 
     @Test
     void an_adapter_brings_the_manuals_profile() throws IOException {
-        String page = Files.readString(Path.of("..", "..", "docs", "profiles.md"));
+        String page = Files.readString(Path.of("..", "..", "docs", "reference", "profile.md"));
         StoreProgram program = program(page.split("```(yaml)?", -1)[1]);
         assertThat(program.documentedPromises().covers("power-cut")).isFalse();
         assertThat(ProgramProfile.of(program.profile()).whole().knownBugs(program.name())).hasSize(1);

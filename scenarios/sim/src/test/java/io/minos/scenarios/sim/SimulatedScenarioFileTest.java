@@ -101,9 +101,9 @@ class SimulatedScenarioFileTest {
 
     @Test
     void the_readme_says_what_is_left_out() throws IOException {
-        String readme = Files.readString(Path.of("README.md"));
+        String readme = Files.readString(Path.of("../../docs/reference/simulator.md"));
         String section = readme.substring(readme.indexOf("\nsimulation:") + 1, readme.indexOf("```", readme.indexOf("\nsimulation:")));
-        SimulatedScenario said = SimulatedScenarioFile.parse("README.md", SMALL + section);
+        SimulatedScenario said = SimulatedScenarioFile.parse("simulator.md", SMALL + section);
         SimulatedScenario leftOut = SimulatedScenarioFile.parse("f.yaml", SMALL);
 
         assertThat(said.world()).isEqualTo(leftOut.world());

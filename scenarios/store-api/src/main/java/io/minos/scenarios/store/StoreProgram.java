@@ -31,7 +31,7 @@ public interface StoreProgram {
 
     /**
      * Returns the YAML file with the store's guarantees, log format, known bugs, settings and time scale, which
-     * docs/profiles.md describes. By default that is the resource {@code profile.yaml} in the package of this class.
+     * docs/reference/profile.md describes. The default is the resource {@code profile.yaml} in this class's package.
      */
     default Optional<URL> profile() {
         return ProgramProfile.beside(getClass());

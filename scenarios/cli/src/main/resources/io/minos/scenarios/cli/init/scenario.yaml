@@ -1,4 +1,4 @@
-# Every field is explained in Minos's docs/adapters.md.
+# Every field is explained in Minos's docs/adapters.md and docs/reference/cluster.md.
 name: "NAME"
 cluster:
   nodes: 3

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a run records of a build, in the form that scenarios/runner/docs/builds.md describes.
+ * What a run records of a build, in the form that docs/reference/history.md describes.
  *
  * @param declaredSha256 the digest of the declared files alone, which the history's first line has
  * @param declaresProgram whether a declared file is more than a shell, an interpreter or configuration

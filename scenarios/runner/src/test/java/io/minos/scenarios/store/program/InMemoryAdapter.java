@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** An adapter with its store in memory, which speaks every message of docs/adapters.md, and has at most one bug. */
+/** An adapter with its store in memory, which speaks all of docs/reference/protocol.md, and has at most one bug. */
 final class InMemoryAdapter {
     enum Bug {
         NONE, DELETES_NOTHING, LOSES_APPENDS, READS_OLD_LISTS, CREATES_MONEY, LOSES_TRANSFERS, OVERDRAWS, ADDS_TWICE,

@@ -114,7 +114,7 @@ public record Dialect(Map<String, String> levels, Map<String, String> replicaLev
             return "there is no field " + unknown.getPropertyName() + "; there are " + Stream.of(
                     Dialect.class.getRecordComponents()).map(RecordComponent::getName).toList();
         } else if (e instanceof JsonMappingException wrong && !wrong.getPath().isEmpty()) {
-            return wrong.getPath().get(0).getFieldName() + " has the wrong form; see docs/sql.md";
+            return wrong.getPath().get(0).getFieldName() + " has the wrong form; see docs/reference/sql.md";
         } else if (e.getCause() instanceof IllegalArgumentException wrong) {
             return String.valueOf(wrong.getMessage()).lines().findFirst().orElse("");
         } else if (e instanceof JsonProcessingException syntax && syntax.getLocation() != null) {

@@ -137,7 +137,7 @@ public class ExistingDatabase extends SqlStore {
             }
         }
         return hasPrimary ? super.refusal(flags) : Optional.of("each URL leads to a replica, and Minos writes only to"
-                + " a primary; add the primary's URL, or see \"Replicas\" in docs/sql.md");
+                + " a primary; add the primary's URL, or see \"Replicas\" in docs/reference/sql.md");
     }
 
     /** A node that does not get the tables would look like one that loses every write. */

@@ -37,7 +37,7 @@ public record ApiGenerator(Options options, Observations seen, long serial, @Nul
     private static final long TTL_SECONDS = 900_000_000;
     private static final long TTL_SECONDS_MAX = 9_000_000_000L;
 
-    /** The parameters of the workload; docs/workloads.md explains them. */
+    /** The parameters of the workload; docs/reference/workloads.md explains them. */
     public record Options(int keys, boolean largeValues, boolean revisionsInWrites, boolean putAndDelete) {}
 
     public static ApiGenerator of(Options options) {

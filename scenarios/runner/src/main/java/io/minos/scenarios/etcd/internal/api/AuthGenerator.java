@@ -31,7 +31,7 @@ public final class AuthGenerator implements Generator {
     /** Longer than any run: these leases end only by revocation. */
     private static final long TTL_SECONDS = 900_000_000;
 
-    /** The parameters of the workload; docs/workloads.md explains them. */
+    /** The parameters of the workload; docs/reference/workloads.md explains them. */
     public record Options(int users, int roles, int keys, int changePercent, boolean rangesInWrites) {}
 
     /** @param refused whether a member has called its token invalid */
