@@ -1,4 +1,4 @@
-# Every field is explained in Minos's nemesis/docs/containers.md.
+# Every field is explained in Minos's docs/reference/compose.md.
 name: "NAME"
 cluster:
   compose:
