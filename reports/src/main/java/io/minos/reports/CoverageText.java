@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -30,6 +31,12 @@ public record CoverageText(ApiCoverage coverage) {
                 + (unanswered == 0 ? "" : "Sent and never answered: " + unanswered + ". ")
                 + "Answered: " + both(row -> row.answered() > 0) + (coverage.faultKinds().isEmpty() ? ""
                         : "; under faults: " + both(row -> !row.answeredUnder().isEmpty())) + ".";
+    }
+
+    /** Returns "39 of 49 RPCs" if so many were never sent. */
+    public Optional<String> unsentRpcs() {
+        long unsent = count(true, row -> row.sent() == 0);
+        return unsent == 0 ? Optional.empty() : Optional.of(unsent + " of " + count(true, row -> true) + " RPCs");
     }
 
     private String both(Predicate<Row> wanted) {

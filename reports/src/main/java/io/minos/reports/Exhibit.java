@@ -92,7 +92,7 @@ public record Exhibit(CheckResult check, Fingerprint fingerprint, long count, An
     }
 
     /** Returns the exhibit with which reports begin, which is of a new finding if there is one. */
-    static Optional<Exhibit> first(Judgement judgement) {
+    public static Optional<Exhibit> first(Judgement judgement) {
         List<Exhibit> exhibits = ofAllFindings(judgement);
         return Stream.concat(leading(exhibits, Triage.of(judgement).all()).stream(), exhibits.stream()).findFirst();
     }

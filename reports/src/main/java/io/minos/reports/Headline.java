@@ -7,6 +7,7 @@ import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.internal.ViolationHeadline;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -16,14 +17,27 @@ import java.util.stream.Collectors;
  */
 public record Headline(Verdict verdict, String sentence) {
     public static Headline of(Judgement judgement) {
-        String sentence = switch (judgement.verdict()) {
-            case VALID -> valid(judgement) + Caveats.shortfalls(judgement) + Caveats.skippedFaults(judgement) + Caveats.weakerPromises(judgement) + Caveats.toleratedLosses(judgement)
-                    + Caveats.excusedViolations(judgement) + skipped(judgement) + Caveats.excusedCrashes(judgement)
-                    + searchesGaveUp(judgement);
-            case INVALID -> happened(judgement) + violated(judgement) + Caveats.weakerPromises(judgement) + alsoFailed(judgement);
+        return new Headline(judgement.verdict(), lead(judgement) + rest(judgement));
+    }
+
+    /** Returns the beginning of the sentence, which says what happened. */
+    public static String lead(Judgement judgement) {
+        return switch (judgement.verdict()) {
+            case VALID -> valid(judgement);
+            case INVALID -> happened(judgement).orElseGet(() -> violated(judgement));
             case UNKNOWN -> unknown(judgement);
         };
-        return new Headline(judgement.verdict(), sentence);
+    }
+
+    /** Returns what follows the {@link #lead}, with a space before it: the limits of a pass, or what was violated. */
+    public static String rest(Judgement judgement) {
+        return switch (judgement.verdict()) {
+            case VALID -> Caveats.shortfalls(judgement) + Caveats.skippedFaults(judgement) + Caveats.weakerPromises(judgement) + Caveats.toleratedLosses(judgement)
+                    + Caveats.excusedViolations(judgement) + skipped(judgement) + Caveats.excusedCrashes(judgement)
+                    + searchesGaveUp(judgement);
+            case INVALID -> (happened(judgement).isPresent() ? " " + violated(judgement) : "") + Caveats.weakerPromises(judgement) + alsoFailed(judgement);
+            case UNKNOWN -> "";
+        };
     }
 
     /** {@code VALID: every promise checked held …} */
@@ -45,8 +59,8 @@ public record Headline(Verdict verdict, String sentence) {
                 : "Every checked guarantee held under " + faults + " faults, each with evidence that it took effect.";
     }
 
-    private static String happened(Judgement judgement) {
-        return Exhibit.first(judgement).map(first -> ViolationHeadline.of(first.check(), first.anomaly()).sentence() + " ").orElse("");
+    private static Optional<String> happened(Judgement judgement) {
+        return Exhibit.first(judgement).map(first -> ViolationHeadline.of(first.check(), first.anomaly()).sentence());
     }
 
     /** Returns sentences, with a space before them, about the failures of Minos in a run that is INVALID all the same. */

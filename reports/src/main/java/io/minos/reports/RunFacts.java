@@ -116,7 +116,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
     }
 
     /** The command that does the run again; empty: it was no run of Minos, and whoever recorded it did not say. */
-    Optional<String> again() {
+    public Optional<String> again() {
         return run.get(COMMAND) instanceof String command ? Optional.of(command) : Optional.empty();
     }
 

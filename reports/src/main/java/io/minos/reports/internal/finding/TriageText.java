@@ -121,7 +121,8 @@ public final class TriageText {
         page.close();
     }
 
-    private static String description(Triage.Item item) {
+    /** Returns what the finding is, in sentences. */
+    public static String description(Triage.Item item) {
         KnownBug bug = item.finding().knownBug();
         String fix = bug == null || bug.mendedIn().isEmpty() ? "" : "; fixed in " + String.join(", ", bug.mendedIn());
         String note = item.note().isEmpty() ? "" : " " + item.note() + (item.note().endsWith(".") ? "" : ".");

@@ -1,5 +1,6 @@
 package io.minos.scenarios.cli;
 
+import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.cli.internal.bench.BenchCommand;
 import io.minos.scenarios.cli.internal.check.CheckCommand;
 import io.minos.scenarios.cli.internal.check.LevelsCommand;
@@ -27,7 +28,7 @@ import io.minos.scenarios.console.internal.Console;
 import io.minos.scenarios.console.internal.ExitCodes;
 import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.console.internal.LauncherProcess;
-import io.minos.scenarios.console.internal.ProgressLine;
+import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.Passwords;
@@ -85,10 +86,10 @@ public final class Main implements Runnable {
         new Preload(args).start();
         prepare();
         LauncherProcess.follow();
-        ProgressLine.useConsole();
         PrintWriter out = Console.on(System.out);
         PrintWriter err = Console.on(System.err);
-        int code = execute(args, out, err);
+        Screen screen = Screen.ofProcess(out).orElse(null);
+        int code = screen == null ? execute(args, out, err) : execute(args, screen.above(out), screen.above(err));
         out.flush();
         if (isCutOff()) {
             err.println("minos: not all could be written to the file that the output goes to: its disk may be full");
@@ -162,6 +163,10 @@ public final class Main implements Runnable {
         }
         CommandLine command = parsed.commandSpec().commandLine();
         command.setOut(PlainText.on(command.getOut()));
+        List<CommandLine> named = parsed.asCommandLineList();
+        if (VerboseOption.allowsBrevity(named.get(named.size() - 1).getCommandSpec())) {
+            Screen.beBrief(command.getOut());
+        }
         return new CommandLine.RunLast().execute(parsed);
     }
 

@@ -59,7 +59,8 @@ class MainTest {
     @Test
     void what_would_happen_is_told_without_a_run() {
         assertThat(execute("run", "kills", "kill-storm", "--time-limit", "20s", "--seeds", "7..7", "--dry-run")).isZero();
-        assertThat(out.toString()).contains("kills: 3 reference nodes", "0s  the nodes serve, and the load begins", "kill of leader for ", "20s  the load ends", "about 35 s in all", "kill-storm: ", ", every ");
+        assertThat(out.toString()).contains("kills: 3 reference nodes", "0s  the nodes serve, and the load begins", "kill of leader for ", "20s  the load ends", "kill-storm: ", ", every ")
+                .doesNotContain(" s in all");
         assertThat(err.toString()).isEmpty();
     }
 

@@ -7,6 +7,7 @@ import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.scenarios.draw.DrawnScenario;
+import io.minos.scenarios.logs.internal.Brief;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.suite.CampaignDirectory;
@@ -94,10 +95,14 @@ public final class Hunt implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Baseline baseline;
     private final ProcessorMeter processors = new ProcessorMeter();
-    private HuntLimits limits;
+    private volatile HuntLimits limits;
     private volatile HuntClock clock;
     private volatile boolean stopped;
     private volatile String status;
+    private volatile String counts = "";
+    private volatile String activity = "preparing";
+    /** Takes the place of the console for runs and the closing lines; null if the output has every line. */
+    private @Nullable Consumer<Consumer<Brief>> screen;
     private volatile List<String> findings = List.of();
     private final HuntSteps steps;
     private final SeedOrder order;
@@ -206,6 +211,7 @@ public final class Hunt implements AutoCloseable {
             throws ExecutionException, InterruptedException {
         var preparation = new OpenRun(PREPARATION_SEED, timing.nanos().getAsLong());
         var step = new DeadlineThread<>("hunt-run", work);
+        activity = "measuring the store";
         try {
             if (cutsOff(preparation, step, run, scenario)) {
                 throw new ExecutionException(new TimeoutException("the hunt's time ran out"));
@@ -234,6 +240,47 @@ public final class Hunt implements AutoCloseable {
         return HuntText.time(clock.spent()) + status;
     }
 
+    /** Says what the hunt is doing. Any thread may ask. */
+    public String activity() {
+        return activity;
+    }
+
+    /** Returns the line of progress for a terminal. Any thread may ask. */
+    public String briefStatus() {
+        return activity + counts + limits.time().map(limit -> limit.minus(clock.spent()))
+                .map(left -> left.isNegative() ? ", ending" : ", " + HuntText.time(left) + " left").orElse("");
+    }
+
+    /** Shows only findings and the verdict, and on this screen. Call it before {@link #perform}, on the same thread. */
+    public void beBrief(Consumer<Consumer<Brief>> terminal) {
+        screen = terminal;
+    }
+
+    private void tell(List<String> lines, Consumer<Brief> briefly) {
+        if (screen == null) {
+            lines.forEach(console);
+        } else {
+            screen.accept(briefly);
+        }
+    }
+
+    private void tell(HuntedRun run, Duration took) {
+        HuntState after = directory.state();
+        tell(HuntText.ofRun(run, took, after, directory.path()),
+                brief -> BriefHunt.ofRun(brief, run, directory.judgement(run.seed()), after, directory.path()));
+    }
+
+    private void describeActivity() {
+        List<String> doing = new ArrayList<>();
+        if (shrinking != null) {
+            doing.add("shrinking");
+        }
+        open.stream().map(run -> run.scenario.flatMap(DrawnScenario::profile).map(theme -> theme + " run").orElse("run"))
+                .map(run -> open.size() == 1 ? run : open.size() + " runs at once").findFirst().ifPresent(doing::add);
+        activity = String.join(" and ", doing);
+        counts = HuntText.counts(directory.state());
+    }
+
     /**
      * Moves a judged run that prepared the hunt among its runs, as that of {@link #PREPARATION_SEED}, so that its
      * violations are findings like any other. Its scenario file stays behind too, for its replay command.
@@ -253,7 +300,7 @@ public final class Hunt implements AutoCloseable {
             DrawnScenario prepared = stored(PREPARATION_SEED, Optional.empty());
             HuntedRun adopted = directory.end(PREPARATION_SEED, Optional.of(prepared), took, limits.keepHistories());
             markNanos = timing.nanos().getAsLong();
-            HuntText.ofRun(adopted, took, directory.state(), directory.path()).forEach(console);
+            tell(adopted, took);
             foundNew |= !HuntText.newFindings(adopted, directory.state()).isEmpty();
         } finally {
             lock.unlock();
@@ -306,7 +353,11 @@ public final class Hunt implements AutoCloseable {
             directory.replaceEffort(directory.state().effort().plus(HuntEffort.outsideRuns(sinceMark())));
             String why = hunt(jobs);
             directory.markRunning(false);
-            return stopped ? Optional.empty() : Optional.of(HuntResult.of(directory.lead(), why));
+            if (stopped) {
+                return Optional.empty();
+            }
+            tell(List.of(), brief -> BriefHunt.closing(brief, directory.lead(), why));
+            return Optional.of(HuntResult.of(directory.lead(), why));
         } catch (IOException | InterruptedException | RuntimeException e) {
             try {
                 stop(); // No cluster may outlive the hunt.
@@ -336,6 +387,7 @@ public final class Hunt implements AutoCloseable {
             } else if (open.isEmpty() && shrinking == null) {
                 return over.orElse("The hunt has done its runs.");
             } else {
+                describeActivity();
                 awaitNews();
             }
         }
@@ -470,7 +522,7 @@ public final class Hunt implements AutoCloseable {
             }
             HuntedRun recorded = directory.end(run.seed, run.scenario, sinceMark(), limits.keepHistories());
             HuntState after = directory.state();
-            HuntText.ofRun(recorded, since(run.startNanos), after, directory.path()).forEach(console);
+            tell(recorded, since(run.startNanos));
             status = HuntText.status(after, limits);
             failuresInARow = recorded.ending() == Ending.FAILED ? failuresInARow + 1 : 0;
             boolean isNew = !HuntText.newFindings(recorded, after).isEmpty();
@@ -495,7 +547,7 @@ public final class Hunt implements AutoCloseable {
     }
 
     private void shrink(HuntFinding finding, Duration budget) throws IOException {
-        console.accept(HuntText.shrinking(finding, budget));
+        tell(List.of(HuntText.shrinking(finding, budget)), brief -> { });
         shrinking = new OpenShrinking(finding, directory);
         shrinking.start(runner, steps, budget, news::release);
     }
@@ -505,7 +557,11 @@ public final class Hunt implements AutoCloseable {
         if (ended == null || !ended.isDone()) return;
         shrinking = null;
         addEffort(HuntEffort.ofPhase("shrinking", since(markNanos)));
-        ended.record(sinceMark()).forEach(console);
+        List<String> lines = ended.record(sinceMark());
+        tell(lines, brief -> {
+            brief.gap().row("shrunk", lines.get(0));
+            lines.stream().skip(1).map(line -> line.strip().split(" ", 2)).forEach(file -> brief.literal(file[0], file[1]));
+        });
         status = HuntText.status(directory.state(), limits);
     }
 

@@ -36,7 +36,15 @@ final class HuntText {
                                 + " and " + time(hunt.spent()));
     }
 
-    /** Follows the time spent. Both fit into 80 columns, since a terminal cannot rewrite a line that wraps. */
+    /** Returns the runs and findings so far, for a terminal. */
+    static String counts(HuntState hunt) {
+        int known = hunt.triage().known().size();
+        return (hunt.runsEnded() == 0 ? "" : ", " + Units.count(hunt.runsEnded(), "run"))
+                + (hunt.fresh().isEmpty() ? "" : ", " + Units.count(hunt.fresh().size(), "finding"))
+                + (known == 0 ? "" : ", " + known + " known");
+    }
+
+    /** Follows the time spent. */
     static String status(HuntState hunt, HuntLimits limits) {
         FeatureCoverage coverage = hunt.coverage();
         return limits.time().map(limit -> " of " + time(limit)).orElse("") + ": "

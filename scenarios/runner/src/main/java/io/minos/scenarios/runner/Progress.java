@@ -116,6 +116,26 @@ public final class Progress {
         remark = "(" + text + ")";
     }
 
+    /** Says in words what the run is doing. What matters least comes last, since a terminal may cut the line. */
+    public String activity() {
+        String doing = switch (phase) {
+            case "setup" -> "starting the nodes";
+            case "load", "overtime", "resumed", "held-back" -> faults.isEmpty() ? "sending requests" : "load, " + faults;
+            case "majority" -> "waiting for a healed majority to serve";
+            case "idle" -> "looking for leaks";
+            case "heal" -> "healing the faults";
+            case "recovery" -> "waiting for the nodes to serve";
+            case "final" -> "reading everything back";
+            case "done" -> "finishing";
+            case "judging" -> "checking the history";
+            case "handover" -> "beginning the next segment";
+            default -> phase;
+        };
+        String counts = ok.get() + fail.get() + info.get() == 0 ? ""
+                : String.format(Locale.ROOT, ": %,d ok, %,d fail, %,d info", ok.get(), fail.get(), info.get());
+        return (remark.isEmpty() ? doing + counts + " " + reason : doing + " " + remark + counts).strip();
+    }
+
     /** One line without its end. The rate is that since the last call at least half a second ago. */
     public synchronized String line() {
         long now = System.nanoTime();

@@ -32,6 +32,7 @@ final class TeardownPhase {
     }
 
     static void stopAndReadLogs(RunContext run) throws IOException {
+        run.progress.because("stopping the nodes");
         run.phases.hangs().ifPresent(HangMonitor::beforeStop);
         run.stopCluster();
         for (ObjectNode log : run.cluster.raftLogs()) {

@@ -2,6 +2,7 @@ package io.minos.scenarios.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.history.Event;
 import org.junit.jupiter.api.Test;
 
 final class ProgressTest {
@@ -14,6 +15,17 @@ final class ProgressTest {
         assertThat(progress.line()).endsWith("kill of n1 (aborted)");
         progress.faults("");
         assertThat(progress.line()).endsWith("(aborted)");
+    }
+
+    @Test
+    void a_terminal_is_told_in_words_what_the_run_is_doing() {
+        var progress = new Progress();
+        progress.because("waiting for n1");
+        assertThat(progress.activity()).isEqualTo("starting the nodes (waiting for n1)");
+        progress.phase("load");
+        progress.faults("kill of n1");
+        progress.completed(Event.Type.OK, false);
+        assertThat(progress.activity()).isEqualTo("load, kill of n1: 1 ok, 0 fail, 0 info");
     }
 
     @Test

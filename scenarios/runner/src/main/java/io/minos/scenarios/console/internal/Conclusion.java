@@ -35,13 +35,23 @@ public final class Conclusion {
     private Conclusion() {}
 
     public static void print(PrintWriter out, Judgement judgement, Path directory) {
-        print(out, judgement);
+        Screen.brief(out).ifPresentOrElse(new BriefConclusion(judgement, Optional.of(directory))::show,
+                () -> printAll(out, judgement, directory));
+    }
+
+    public static void print(PrintWriter out, Judgement judgement) {
+        Screen.brief(out).ifPresentOrElse(new BriefConclusion(judgement, Optional.empty())::show,
+                () -> printAll(out, judgement));
+    }
+
+    private static void printAll(PrintWriter out, Judgement judgement, Path directory) {
+        printAll(out, judgement);
         RunFacts.recover(directory, judgement.run())
                 .ifPresent(command -> out.println(CrashFiles.INVITATION + command));
         out.println("report " + directory.resolve(Reports.HTML));
     }
 
-    public static void print(PrintWriter out, Judgement judgement) {
+    private static void printAll(PrintWriter out, Judgement judgement) {
         String headline = Headline.of(judgement).line();
         Repetitions said = new Repetitions(headline);
         Triage triage = Triage.of(judgement);
@@ -90,7 +100,7 @@ public final class Conclusion {
     }
 
     /** Older runs say how much was reached, and not what was the bound. */
-    private static Optional<String> rate(Map<String, Object> run) {
+    static Optional<String> rate(Map<String, Object> run) {
         return run.get("rate") instanceof Number asked && run.get(Judge.RATE_REACHED) instanceof Number reached && reached.doubleValue() < asked.doubleValue() * MUCH
                 ? Optional.of(String.format(Locale.ROOT, "  %-8s %-22s %,.0f operations a second were requested, and %,.0f reached", "note", "rate", asked.doubleValue(), reached.doubleValue()))
                 : Optional.empty();

@@ -5,74 +5,121 @@ import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.runner.Progress;
 import io.minos.scenarios.runner.ProgressPrinter;
-import java.io.Closeable;
 import java.io.PrintWriter;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Progress, for the person who watches: on a terminal one line that changes, which takes what {@link PlainText} shows and does not do. */
-public final class ProgressLine {
-    private static final String CLEAR = "\r\u001b[K";
-    private static final long PLAIN_SECONDS = 10;
-    private static final AtomicBoolean TAKEN = new AtomicBoolean();
+/**
+ * Says what is happening until it is closed: in the last line of the {@link Screen}, or elsewhere in a line now and
+ * then. A run inside a hunt or a series shares the screen's line with it, wherever the run's own output goes.
+ */
+public final class ProgressLine implements AutoCloseable {
+    /** Begins the lines of progress of a second JVM, whose parent shows them. */
+    private static final String RELAYED = "progress: ";
+    private static final String RELAYS = "minos.relaysProgress";
+    private static final Duration RELAY_PERIOD = Duration.ofMillis(500);
+    private static final Duration LONG_PERIOD = Duration.ofSeconds(10);
 
-    private static volatile java.io.@Nullable Console console;
+    private static volatile @Nullable Screen ofProcess;
 
-    private ProgressLine() {}
+    private final @Nullable Screen screen = ofProcess;
+    private final PrintWriter out;
+    private final Supplier<String> activity;
+    private Runnable stopPrinting = () -> { };
+    private volatile String step = "";
 
-    /** Lets progress use the terminal of this process, if it has one. Only the owner of the process may call it. */
-    public static void useConsole() {
-        console = System.console();
-    }
-
-    /** @param out used where there is no terminal */
-    public static ProgressPrinter printer(Supplier<String> line, PrintWriter out) {
-        var terminal = TAKEN.get() ? null : console;
-        return new ProgressPrinter(line, terminal == null ? out : terminal.writer(), terminal != null);
-    }
-
-    /**
-     * Shows this line on a terminal. Until it is closed, no run shows its own progress there.
-     *
-     * @param out gets the line every {@value #PLAIN_SECONDS} seconds where there is no terminal
-     */
-    public static Closeable exclusive(Supplier<String> line, PrintWriter out) {
-        var terminal = console;
-        if (terminal == null) {
-            Thread plain = Daemons.start("progress", () -> Waits.unlessInterrupted(() -> {
-                while (true) {
-                    TimeUnit.SECONDS.sleep(PLAIN_SECONDS);
-                    out.println(line.get());
-                    out.flush();
-                }
-            }));
-            return plain::interrupt;
+    private ProgressLine(PrintWriter out, Supplier<String> text) {
+        this.out = out;
+        activity = () -> step.isEmpty() ? text.get() : step;
+        if (screen != null) {
+            screen.begin(activity);
         }
-        TAKEN.set(true);
-        var printer = new ProgressPrinter(line, terminal.writer(), true);
-        return () -> {
-            printer.close();
-            TAKEN.set(false);
-        };
     }
 
-    /** Returns the progress of a run whose notices are printed at once. */
+    static void use(@Nullable Screen screen) {
+        ofProcess = screen;
+    }
+
+    /** Shows this text on a screen until the first {@link #step}, and prints nothing elsewhere. */
+    public static ProgressLine of(String text, PrintWriter out) {
+        return new ProgressLine(out, () -> text);
+    }
+
+    /** Follows a run. */
+    public static ProgressLine of(Progress run, PrintWriter out) {
+        return of(run::activity, run::line, out);
+    }
+
+    /** @param full is printed every few seconds and at the end, unless {@code out} is on a screen */
+    public static ProgressLine of(Supplier<String> onScreen, Supplier<String> full, PrintWriter out) {
+        var line = new ProgressLine(out, onScreen);
+        if (Boolean.getBoolean(RELAYS)) {
+            line.printEvery(RELAY_PERIOD, () -> RELAYED + onScreen.get());
+        } else if (!Screen.shows(out)) {
+            line.stopPrinting = new ProgressPrinter(full, out, false)::close;
+        }
+        return line;
+    }
+
+    /** Follows what takes minutes or hours, and has its own closing lines. */
+    public static ProgressLine ofLong(Supplier<String> onScreen, Supplier<String> full, PrintWriter out) {
+        var line = new ProgressLine(out, onScreen);
+        if (!Screen.shows(out)) {
+            line.printEvery(LONG_PERIOD, full);
+        }
+        return line;
+    }
+
+    private void printEvery(Duration period, Supplier<String> text) {
+        stopPrinting = Daemons.start("progress", () -> Waits.unlessInterrupted(() -> {
+            while (true) {
+                Thread.sleep(period.toMillis());
+                out.println(text.get());
+                out.flush();
+            }
+        }))::interrupt;
+    }
+
+    /** Says what is happening from now on. Full output gets {@code line} in its place. */
+    public void step(String onScreen, String line) {
+        step(onScreen);
+        Screen.detail(out, Boolean.getBoolean(RELAYS) ? RELAYED + onScreen : line);
+    }
+
+    /** Says on a screen what is happening from now on. */
+    public void step(String onScreen) {
+        step = onScreen;
+    }
+
+    /** Returns the options of a second JVM whose output goes to {@link #relay}. */
+    public List<String> relayOptions() {
+        return Screen.brief(out).isPresent() ? List.of("-D" + RELAYS + "=true") : List.of();
+    }
+
+    /** Shows a line of that JVM. */
+    public void relay(String line) {
+        if (line.startsWith(RELAYED)) {
+            step(line.substring(RELAYED.length()));
+        } else {
+            out.println(line);
+        }
+    }
+
+    /** Returns the progress of a run whose notices are printed at once, however brief the output is. */
     public static Progress withNotices(PrintWriter out) {
         return new Progress(notice -> {
-            clear();
             out.println(PlainText.line(notice));
             out.flush();
         });
     }
 
-    /** Makes room for another line. */
-    public static void clear() {
-        var terminal = console;
-        if (terminal != null) {
-            terminal.writer().print(CLEAR);
-            terminal.flush();
+    @Override
+    public void close() {
+        stopPrinting.run();
+        if (screen != null) {
+            screen.finish(activity);
         }
     }
 }

@@ -53,10 +53,9 @@ public final class TimeLine {
         if (scenario.cluster().hosts().filter(hosts -> !hosts.areNamespaces()).isPresent()) {
             out.println("  the hosts were not contacted; the run asks them for what its faults need before it starts");
         }
-        out.println("  about " + scenario.expectedRunTime().toSeconds() + " s in all, more if nodes are slow to come back");
         if (segments > 1) {
-            out.printf(Locale.ROOT, "  this is one of %d segments on the same cluster, which take about %,d minutes together%n",
-                    segments, scenario.expectedRunTime().multipliedBy(segments).plusSeconds(59).toMinutes());
+            out.printf(Locale.ROOT, "  this is one of %d segments on the same cluster, with %,d minutes of load together%n",
+                    segments, scenario.duration().multipliedBy(segments).plusSeconds(59).toMinutes());
         }
     }
 

@@ -85,7 +85,7 @@ public record AttachedRun(RunEnvironment environment, Plan plan, String store, l
         try (var cluster = opener.open(options.directory());
                 var interruption = new Interruption(cleanup, () -> "what was recorded is in " + options.directory(),
                         () -> List.of(cluster.leaveAndReport()));
-                var printer = ProgressLine.printer(progress::line, terminal)) {
+                var printer = ProgressLine.of(progress, terminal)) {
             try {
                 return new Run(plan, options, cluster, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
             } finally {

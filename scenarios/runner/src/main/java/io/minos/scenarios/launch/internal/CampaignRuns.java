@@ -3,6 +3,7 @@ package io.minos.scenarios.launch.internal;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.scenarios.console.internal.Interruption;
+import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -79,9 +80,12 @@ public final class CampaignRuns {
         results.untested().sentences().forEach(line -> terminal.println(PlainText.line(line)));
         campaign.assurances().forEach(line -> terminal.println(PlainText.line(line)));
         TriageText.console(results.triage()).forEach(line -> terminal.println(PlainText.line(line)));
-        terminal.println(campaign.ending().name() + ": " + campaign.sentence()
-                + campaign.acceptance().map(". "::concat).orElse(""));
-        terminal.println("summary " + directory.resolve("summary.md"));
+        String sentence = campaign.sentence() + campaign.acceptance().map(". "::concat).orElse("");
+        Path summary = directory.resolve("summary.md");
+        Screen.detail(terminal, campaign.ending().name() + ": " + sentence);
+        Screen.detail(terminal, "summary " + summary);
+        Screen.brief(terminal).ifPresent(screen -> screen.show(
+                brief -> brief.verdict(campaign.ending().name(), sentence).literal("report", summary.toString())));
         return campaign.outcome().exitCode();
     }
 }

@@ -18,6 +18,7 @@ import io.minos.scenarios.console.internal.ExitCodes;
 import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.console.internal.Interruption;
 import io.minos.scenarios.console.internal.ProgressLine;
+import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.draw.Feature;
@@ -74,7 +75,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -230,7 +230,7 @@ public final class DrawnRuns implements HuntRunner {
     }
 
     /** Performs the first run, unless the hunt has its results. The I/O points are learned once for each build. */
-    private void prepare(Hunt hunt, HuntSubject store, HuntLimits limits, Path directory, Consumer<String> console)
+    private void prepare(Hunt hunt, HuntSubject store, HuntLimits limits, Path directory, PrintWriter terminal)
             throws IOException, InterruptedException {
         if (subject.cluster().isMaelstrom()) return;
         Path file = directory.resolve(IoPointLearning.FILE);
@@ -241,18 +241,18 @@ public final class DrawnRuns implements HuntRunner {
         boolean lacksPoints = !Files.exists(file) && draw.possible().contains(Feature.of(FaultKind.IO_POINT));
         Optional<IoPoints> kept = lacksPoints ? cache.flatMap(IoPointCache::read) : Optional.empty();
         if (kept.isPresent()) {
-            console.accept("Using the I/O points that an earlier hunt learned from this build.");
+            Screen.detail(terminal, "Using the I/O points that an earlier hunt learned from this build.");
             kept.get().write(file);
         }
         boolean learns = lacksPoints && kept.isEmpty();
         boolean measures = limits.runs() == Suite.RUNS_MAX && FirstRun.read(directory).isEmpty() && !hunt.hasAdopted();
         if ((learns || measures) && hunt.hasTimeToPrepare()) {
-            boolean clean = new FirstRun(environment, subject, directory, console)
+            boolean clean = new FirstRun(environment, subject, directory, terminal)
                     .perform(hunt, draw, learns, !isBuiltIn() && canObserveClusters());
             // A violation may have cut the run short, and the next hunt must be able to find it too.
             if (clean && learns && Files.exists(file) && cache.isPresent()) cache.get().write(IoPoints.read(file));
         } else if (learns) {
-            console.accept("There is too little time to learn the store's I/O points, so io-point aims at any call.");
+            terminal.println("There is too little time to learn the store's I/O points, so io-point aims at any call.");
         }
         useIoPoints(directory);
     }
@@ -326,8 +326,8 @@ public final class DrawnRuns implements HuntRunner {
         if (failFast || usesOtherHosts()) return false;
         if (isBuiltIn() || !canObserveClusters()) return isBuiltIn();
         Optional<String> whyAlone = FirstRun.read(directory).map(FirstRun.Result::whyAlone);
-        whyAlone.filter(why -> !why.isEmpty()).ifPresent(why -> print(PlainText.line("One cluster runs at a time, because "
-                + why + ". If its clusters cannot disturb each other, give " + environment.parameter("--jobs") + "."), terminal));
+        whyAlone.filter(why -> !why.isEmpty()).ifPresent(why -> terminal.println(PlainText.line("One cluster runs at a time, because "
+                + why + ". If its clusters cannot disturb each other, give " + environment.parameter("--jobs") + ".")));
         return whyAlone.filter(String::isEmpty).isPresent();
     }
 
@@ -417,7 +417,7 @@ public final class DrawnRuns implements HuntRunner {
             Path aside = previous.orElseThrow(
                     () -> new ScenarioException(directory + " " + objection + "; give another directory"));
             CampaignDirectory.move(directory, aside);
-            print("The hunt in " + directory + " " + objection + ", so it was moved to " + aside + ".", terminal);
+            terminal.println("The hunt in " + directory + " " + objection + ", so it was moved to " + aside + ".");
         });
     }
 
@@ -430,12 +430,13 @@ public final class DrawnRuns implements HuntRunner {
             PrintWriter terminal) throws IOException, InterruptedException {
         Optional<HuntResult> result;
         HuntSubject store = described();
-        previous.flatMap(aside -> Hunt.makeRoom(directory, store, aside)).ifPresent(line -> print(line, terminal));
+        previous.flatMap(aside -> Hunt.makeRoom(directory, store, aside)).ifPresent(terminal::println);
         requireSameBuild(directory, store, terminal);
         try (var hunt = Hunt.open(directory, store, shard, seed, this::freshSeed, this, limits,
-                        environment.baseline(), line -> print(line, terminal));
+                        environment.baseline(), terminal::println);
                 var interruption = new Interruption(terminal, () -> stopped(hunt) + resumption);
-                var status = ProgressLine.exclusive(hunt::status, terminal)) {
+                var status = ProgressLine.ofLong(hunt::briefStatus, () -> hunt.status() + "; " + hunt.activity(), terminal)) {
+            Screen.brief(terminal).ifPresent(screen -> hunt.beBrief(screen::show));
             if (previous.isPresent()) {
                 hunt.extend();
             }
@@ -443,11 +444,11 @@ public final class DrawnRuns implements HuntRunner {
             hunt.countStartUp(Duration.ofNanos(System.nanoTime() - createdNanos));
             isTimeUp = hunt::isTimeUp;
             isKnown = hunt::hasFinding;
-            prepare(hunt, store, limits, directory, line -> print(line, terminal));
+            prepare(hunt, store, limits, directory, terminal);
             result = jobs.isEmpty() && canShareMachine(directory, terminal) ? hunt.performOnFreeProcessors()
                     : hunt.perform(jobs.orElse(1));
         }
-        result.ifPresent(ended -> concluded(ended, terminal));
+        result.ifPresent(ended -> ended.lines().forEach(line -> Screen.detail(terminal, line)));
         return result.orElse(new HuntResult(ExitCodes.HARNESS_FAILED, List.of()));
     }
 
@@ -491,12 +492,7 @@ public final class DrawnRuns implements HuntRunner {
     }
 
     public static int concluded(HuntResult result, PrintWriter terminal) {
-        result.lines().forEach(line -> print(line, terminal));
+        result.lines().forEach(terminal::println);
         return result.exitCode();
-    }
-
-    private static void print(String line, PrintWriter terminal) {
-        ProgressLine.clear();
-        terminal.println(line);
     }
 }

@@ -8,6 +8,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.internal.ClusterFootprint;
 import io.minos.scenarios.console.internal.FailureLog;
+import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.draw.ScenarioDraw;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.hunt.Hunt;
@@ -17,13 +18,13 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.internal.StorePace;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Consumer;
 
 /**
  * The first run of a hunt. It tests the store at high contention, measures its pace, learns its I/O points, and
@@ -31,7 +32,7 @@ import java.util.function.Consumer;
  *
  * @param directory the hunt's
  */
-record FirstRun(RunEnvironment environment, Scenario subject, Path directory, Consumer<String> console) {
+record FirstRun(RunEnvironment environment, Scenario subject, Path directory, PrintWriter terminal) {
     static final String FILE = "first-run.json";
 
     /** @param whyAlone why two clusters of the store might disturb each other; empty if they cannot */
@@ -60,7 +61,7 @@ record FirstRun(RunEnvironment environment, Scenario subject, Path directory, Co
      */
     boolean perform(Hunt hunt, ScenarioDraw draw, boolean learns, boolean observes)
             throws IOException, InterruptedException {
-        console.accept("The first run tests high contention and measures the store"
+        Screen.detail(terminal, "The first run tests high contention and measures the store"
                 + (learns ? ", and learns its I/O points." : "."));
         Path run = directory.resolve(IoPointLearning.RUN);
         long startNanos = System.nanoTime();
@@ -75,11 +76,11 @@ record FirstRun(RunEnvironment environment, Scenario subject, Path directory, Co
                     () -> play(scenario, run, observes && Plan.missingForSweep(offer).isEmpty()));
             StorePace pace = PaceMeasurement.of(HistoryReader.read(Reports.history(run)), scenario.concurrency());
             new Result(pace, whyAlone).write(directory);
-            console.accept(PaceMeasurement.sentence(pace));
+            Screen.detail(terminal, PaceMeasurement.sentence(pace));
             if (learns) IoPointLearning.points(run).write(directory.resolve(IoPointLearning.FILE));
             complete = true;
         } catch (ExecutionException | RuntimeException e) {
-            console.accept((learns ? "No I/O points were learned, so io-point aims at any call: "
+            terminal.println((learns ? "No I/O points were learned, so io-point aims at any call: "
                     : "The store was not measured: ") + FailureLog.line(e));
         }
         return clear(hunt, run, complete, Duration.ofNanos(System.nanoTime() - startNanos));

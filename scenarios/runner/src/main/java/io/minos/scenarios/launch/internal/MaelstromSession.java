@@ -8,6 +8,7 @@ import io.minos.scenarios.console.internal.Conclusion;
 import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.console.internal.Interruption;
 import io.minos.scenarios.console.internal.ProgressLine;
+import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
@@ -62,8 +63,8 @@ public record MaelstromSession(RunEnvironment environment, MaelstromScenario sce
         Scenario planned = scenario.plan().scenario();
         MaelstromProgram program = scenario.program();
         environment.logInto(directory);
-        terminal.printf(Locale.ROOT, "seed %d, workload %s, %s of %s, load %d s%n", seed, program.test().name(),
-                Quantity.of(program.names().size(), "node"), program.title(), planned.duration().toSeconds());
+        Screen.heading(terminal, String.format(Locale.ROOT, "seed %d, workload %s, %s of %s, load %d s", seed, program.test().name(),
+                Quantity.of(program.names().size(), "node"), program.title(), planned.duration().toSeconds()));
         scenario.plan().differences().forEach(terminal::println);
         terminal.flush();
         Judgement judgement;
@@ -80,7 +81,7 @@ public record MaelstromSession(RunEnvironment environment, MaelstromScenario sce
         judgement = BaselineReports.apply(environment.baseline(), judgement, directory, terminal);
         Conclusion.print(terminal, judgement, directory);
         printFigures(judgement, directory, terminal);
-        terminal.println("seed " + seed);
+        Screen.detail(terminal, "seed " + seed);
         return judgement;
     }
 
@@ -97,7 +98,7 @@ public record MaelstromSession(RunEnvironment environment, MaelstromScenario sce
         List<String> followed = logging.stderr() ? scenario.program().names() : List.of();
         try (var follower = new NodeLogFollower(options.directory().resolve(RunLogs.NODES), followed, terminal::println);
                 var run = scenario.open(options, progress);
-                var printer = logging.equals(Logging.NONE) ? ProgressLine.printer(progress::line, terminal) : null) {
+                var printer = logging.equals(Logging.NONE) ? ProgressLine.of(progress, terminal) : null) {
             run.traffic().watch(printer(logging.sent(), "send ", terminal),
                     printer(logging.received(), "recv ", terminal));
             return environment.supervise(run::perform, run);

@@ -115,12 +115,10 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
         progress.whenNodesStop(control.nodesStopped());
         progress.endLoadWhen(control.isTimeUp());
         control.footprint().ifPresent(footprint -> footprint.observe(cluster.capabilities()));
-        try (var printer = ProgressLine.printer(progress::line, terminal)) {
+        try (var printer = ProgressLine.of(progress, terminal)) {
             if (segments > 1) {
-                return new LongRun(plan, options, segments, cluster, progress, line -> {
-                    ProgressLine.clear();
-                    terminal.println(PlainText.line(line));
-                }).perform();
+                return new LongRun(plan, options, segments, cluster, progress,
+                        line -> terminal.println(PlainText.line(line))).perform();
             }
             return new Run(plan, options, cluster, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
         }
@@ -128,14 +126,16 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
 
     private Judgement sweep(ManagedCluster cluster, Path directory, PrintWriter terminal, RunControl control)
             throws Exception {
-        var sweep = new RecoverySweep(plan, options(recording(directory)),
-                new RecoverySweep.Limits(plan.scenario().sweep(), RecoverySweep.STATES_MAX, true, false),
-                environment.baseline(), new SweepConsole(terminal));
-        sweep.endWhen(control.isTimeUp());
-        sweep.goOnBeside(control.isKnown());
-        sweep.perform(cluster);
-        cluster.close();
-        return sweep.moveTo(directory);
+        try (var console = new SweepConsole(terminal)) {
+            var sweep = new RecoverySweep(plan, options(recording(directory)),
+                    new RecoverySweep.Limits(plan.scenario().sweep(), RecoverySweep.STATES_MAX, true, false),
+                    environment.baseline(), console);
+            sweep.endWhen(control.isTimeUp());
+            sweep.goOnBeside(control.isKnown());
+            sweep.perform(cluster);
+            cluster.close();
+            return sweep.moveTo(directory);
+        }
     }
 
     private Options options(Path directory) {

@@ -65,10 +65,11 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
                     + Quantity.of(plan.scenario().cluster().nodes(), program.name() + " node") + ", in " + directory);
             plan.differences().forEach(terminal::println);
         }
-        try (var interruption = new Interruption(terminal, () -> "the states so far are in " + directory)) {
+        try (var interruption = new Interruption(terminal, () -> "the states so far are in " + directory);
+                var console = new SweepConsole(terminal)) {
             ScenarioCopy.write(Files.createDirectories(recording), plan.scenario(), seed);
             return placeCluster(RootlessRun.inherited(spec),
-                    new RecoverySweep(plan, options, limits, environment.baseline(), new SweepConsole(terminal)),
+                    new RecoverySweep(plan, options, limits, environment.baseline(), console),
                     options, terminal);
         } catch (ScenarioException e) {
             throw e;

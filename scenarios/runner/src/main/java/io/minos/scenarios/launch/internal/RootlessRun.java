@@ -9,6 +9,7 @@ import io.minos.reports.RunFacts;
 import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.console.internal.ExitCodes;
 import io.minos.scenarios.console.internal.LauncherProcess;
+import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.process.internal.ShutdownHook;
 import io.minos.scenarios.runner.Options;
@@ -78,15 +79,22 @@ public final class RootlessRun {
     public static int repeat(String line, String bypass, Path directory, PrintWriter terminal)
             throws IOException, InterruptedException {
         Files.deleteIfExists(directory.resolve(Destination.LOG)); // the child claims the directory anew
-        Process child = new ProcessBuilder(NamespacePrivileges.granting(command(line, bypass, directory)))
-                .redirectInput(ProcessBuilder.Redirect.INHERIT).start();
+        try (var progress = ProgressLine.of("", terminal)) {
+            List<String> command = NamespacePrivileges.granting(command(line, bypass, directory, progress));
+            return follow(new ProcessBuilder(command).redirectInput(ProcessBuilder.Redirect.INHERIT).start(),
+                    directory, progress);
+        }
+    }
+
+    private static int follow(Process child, Path directory, ProgressLine progress)
+            throws IOException, InterruptedException {
         var atShutdown = new ShutdownHook("rootless-shutdown", () -> stop(child));
         try {
             var errors = new FutureTask<>(() -> child.errorReader(StandardCharsets.UTF_8).lines().toList());
             new Thread(errors, "rootless-errors").start();
             // Reading a pipe cannot be interrupted.
             Daemons.start("rootless-output",
-                    () -> child.inputReader(StandardCharsets.UTF_8).lines().forEach(terminal::println)).join();
+                    () -> child.inputReader(StandardCharsets.UTF_8).lines().forEach(progress::relay)).join();
             return exitCode(child.waitFor(), errors.get(), directory);
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
@@ -97,12 +105,13 @@ public final class RootlessRun {
     }
 
     /** The run's command line is quoted for a shell, so a shell appends its words to those that start Java. */
-    private static List<String> command(String line, String bypass, Path directory) {
+    private static List<String> command(String line, String bypass, Path directory, ProgressLine progress) {
         String arguments = line.substring(Launcher.command("").length())
                 + " --out=" + RunFacts.quoted(directory.toString());
         List<String> words = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" " + arguments, "minos",
                 Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        words.addAll(progress.relayOptions());
         Launcher.mutant().ifPresent(bug -> words.add("-D" + Launcher.MUTANT_PROPERTY + "=" + bug));
         words.addAll(List.of("-D" + LauncherProcess.PROPERTY + "=" + ProcessHandle.current().pid(),
                 "-D" + PROPERTY + "=" + bypass,

@@ -5,6 +5,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.baseline.internal.BaselineReports;
 import io.minos.scenarios.console.internal.Conclusion;
 import io.minos.scenarios.console.internal.FailureLog;
+import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -19,10 +20,10 @@ record RunNarration(RunEnvironment environment, Options options, PrintWriter ter
     void begin(String store, List<String> remarks) {
         environment.logInto(options.directory());
         Scenario scenario = options.scenario();
-        terminal.printf(Locale.ROOT, "seed %d, scenario %s, %s, %sload %s s%n", options.seed(), scenario.name(),
+        Screen.heading(terminal, String.format(Locale.ROOT, "seed %d, scenario %s, %s, %sload %s s", options.seed(), scenario.name(),
                 Quantity.of(scenario.cluster().nodes(), store + " node"),
                 scenario.episodes().isEmpty() ? "" : Quantity.of(scenario.episodes().size(), "episode") + ", then ",
-                YamlText.number(scenario.duration().toMillis() / 1e3));
+                YamlText.number(scenario.duration().toMillis() / 1e3)));
         remarks.forEach(terminal::println);
     }
 
@@ -30,7 +31,7 @@ record RunNarration(RunEnvironment environment, Options options, PrintWriter ter
     Judgement end(Judgement found) {
         Judgement judgement = BaselineReports.apply(environment.baseline(), found, options.directory(), terminal);
         Conclusion.print(terminal, judgement, options.directory());
-        terminal.println("seed " + options.seed());
+        Screen.detail(terminal, "seed " + options.seed());
         return judgement;
     }
 

@@ -16,6 +16,8 @@ import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.scenarios.console.internal.ExitCodes;
 import io.minos.scenarios.console.internal.FailureLog;
+import io.minos.scenarios.console.internal.ProgressLine;
+import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
@@ -164,17 +166,28 @@ public final class RunSeries {
 
     /** Performs those that fit into the budget. */
     public RunSeries perform() {
-        for (int i = 0; i < runs.size(); i++) {
-            Part run = runs.get(i);
-            if (!ended.isEmpty() && endsSeries.test(ended.get(ended.size() - 1))) {
-                skipped++;
-            } else if (fits(run)) {
-                terminal.printf(Locale.ROOT, "%nrun %d of %d: %s; the last ends at about %s%n", i + 1, runs.size(), run.name(), CLOCK.format(LocalDateTime.now().plus(left(i))));
-                ended.add(perform(run, place.apply(run.name())));
-                foreseen = foreseen.plus(run.length());
+        try (var progress = ProgressLine.of("", terminal)) {
+            for (int i = 0; i < runs.size(); i++) {
+                Part run = runs.get(i);
+                if (!ended.isEmpty() && endsSeries.test(ended.get(ended.size() - 1))) {
+                    skipped++;
+                } else if (fits(run)) {
+                    announce(i, progress);
+                    ended.add(perform(run, place.apply(run.name())));
+                    foreseen = foreseen.plus(run.length());
+                }
             }
         }
         return this;
+    }
+
+    /** The end is estimated only once a run has been timed. */
+    private void announce(int next, ProgressLine progress) {
+        String which = "run " + (next + 1) + " of " + runs.size() + ": " + runs.get(next).name();
+        String line = foreseen.isZero() ? which
+                : which + "; the last ends at about " + CLOCK.format(LocalDateTime.now().plus(left(next)));
+        Screen.detail(terminal, "");
+        progress.step(which, line);
     }
 
     private Duration spent() {
@@ -188,7 +201,7 @@ public final class RunSeries {
     /** What the runs from {@code next} on take, if they keep to their plan as well as those before; no more than the budget leaves. */
     private Duration left(int next) {
         Duration planned = runs.subList(next, runs.size()).stream().map(Part::length).reduce(Duration.ZERO, Duration::plus);
-        double factor = foreseen.isZero() ? 1 : (double) spent().toMillis() / foreseen.toMillis();
+        double factor = (double) spent().toMillis() / foreseen.toMillis();
         Duration left = Duration.ofMillis(Math.round(planned.toMillis() * factor));
         return budget.map(all -> all.minus(spent())).filter(rest -> rest.compareTo(left) < 0).orElse(left);
     }
@@ -207,6 +220,7 @@ public final class RunSeries {
         } catch (ScenarioException e) {
             throw e;
         } catch (RuntimeException e) {
+            Screen.brief(terminal).ifPresent(screen -> screen.show(brief -> brief.outcome("FAILED", run.name())));
             terminal.println("minos: " + FailureLog.complaint(e));
             if (run instanceof ReportedExperiment experiment && experiment.run() instanceof AttachedRun attached
                     && !attached.plan().scenario().faults().isEmpty()) {
@@ -245,9 +259,10 @@ public final class RunSeries {
     public RunSeries conclude() {
         Map<Verdict, Integer> counts = new EnumMap<>(Verdict.class);
         ended.stream().filter(run -> run.verdict() != null).forEach(run -> counts.merge(run.verdict(), 1, Integer::sum));
-        terminal.println();
+        Screen.detail(terminal, "");
         for (Ended run : ended) {
-            terminal.printf(Locale.ROOT, "%-8s %s%s%n", run.verdict() == null ? "FAILED" : run.verdict(), run.directory(), run.checks().isEmpty() ? "" : "  " + run.checks());
+            Screen.detail(terminal, String.format(Locale.ROOT, "%-8s %s%s", run.verdict() == null ? "FAILED" : run.verdict(),
+                    run.directory(), run.checks().isEmpty() ? "" : "  " + run.checks()));
         }
         terminal.println();
         TriageText.console(Triage.of(findings, baseline)).forEach(line -> terminal.println(PlainText.line(line)));
@@ -257,6 +272,8 @@ public final class RunSeries {
         int late = runs.size() - ended.size() - skipped;
         terminal.println((failed == 0 ? "" : ", " + failed + " failed") + (late == 0 ? "" : "; " + late + " did not fit into the budget")
                 + (skipped == 0 ? "" : "; " + skipped + " skipped " + endedBy));
+        ended.stream().findFirst().map(run -> run.directory().getParent()).ifPresent(parent -> Screen.brief(terminal)
+                .ifPresent(screen -> screen.show(brief -> brief.literal("reports", parent.toString()))));
         return this;
     }
 }

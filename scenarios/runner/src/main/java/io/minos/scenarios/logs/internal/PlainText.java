@@ -31,6 +31,11 @@ public final class PlainText extends PrintWriter {
         return out instanceof PlainText ? out : new PlainText(out);
     }
 
+    /** Returns the writer that gets what is printed on this one. */
+    public static PrintWriter behind(PrintWriter out) {
+        return out instanceof PlainText plain ? plain.console : out;
+    }
+
     /** Prints the lines of a text that Minos has laid out, such as a table, JSON or YAML. */
     public static void document(PrintWriter out, String text) {
         Markup.visible(text).lines().forEach(out::println);

@@ -21,6 +21,7 @@ import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.logs.internal.Brief;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.Options;
@@ -36,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -67,7 +69,17 @@ public final class RecoverySweep {
 
         void conclude(Judgement judgement, Path run);
 
+        /** Shows the result of the sweep, in full or briefly. */
+        default void conclude(List<String> lines, Consumer<Brief> briefly) {
+            lines.forEach(this::print);
+        }
+
         void print(String line);
+
+        /** Shows a line of progress. A terminal shows the activity in its place. */
+        default void step(String activity, String line) {
+            print(line);
+        }
     }
 
     private final Plan plan;
@@ -144,7 +156,7 @@ public final class RecoverySweep {
     /** Prints the findings of a sweep that has been performed. */
     public void conclude() throws IOException {
         if (ended.isPresent()) {
-            ended.get().lines(directory).forEach(display::print);
+            display.conclude(ended.get().lines(directory), brief -> ended.get().describe(brief, directory));
             return;
         }
         display.conclude(JudgementFile.read(options.directory().resolve(Reports.RESULT)), options.directory());
@@ -229,7 +241,8 @@ public final class RecoverySweep {
         if (!plan.scenario().promises().durable()) {
             result.allowLosses();
         }
-        display.print("The recorded run has " + Quantity.of(points.count(), "crash point") + ".");
+        display.step("restarting on crash state 1",
+                "The recorded run has " + Quantity.of(points.count(), "crash point") + ".");
         long endNanos = System.nanoTime() + limits.time().toNanos();
         while (result.size() < limits.states() && System.nanoTime() - endNanos < 0 && !isTimeUp.getAsBoolean()
                 && !result.isInexact() && !(limits.failFast() && result.hasNewFinding(isKnown))
@@ -270,7 +283,8 @@ public final class RecoverySweep {
         } else {
             trial.keep(crash, judgement, inexact.isEmpty(), directory.resolve(name));
         }
-        display.print(state.line());
+        display.step("restarting on crash state " + (result.size() + 1)
+                + (result.verdict() == Verdict.INVALID ? ", after a violation" : ""), state.line());
         result.write(directory, false);
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
@@ -17,6 +18,7 @@ import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.finding.TriageJson;
 import io.minos.reports.internal.finding.TriageText;
+import io.minos.scenarios.logs.internal.Brief;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The states that a sweep has tried and its findings, for the console and for {@code sweep.json}. */
 final class SweepResult {
@@ -245,17 +248,55 @@ final class SweepResult {
         undecided.values().forEach(alike -> lines.addAll(lines("UNKNOWN", alike, first(alike).reason(), directory)));
         notes.forEach(note -> lines.add("note: " + note));
         lines.addAll(TriageText.console(triage));
-        Verdict whole = verdict().and(ofRecording);
-        lines.add(whole + ": " + sentence() + (outcome() == whole ? ""
-                : " The baseline accepts every finding, and the exit code is " + outcome().exitCode() + "."));
+        lines.add(verdict().and(ofRecording) + ": " + headline());
         return lines;
+    }
+
+    private String headline() {
+        return sentence() + (outcome() == verdict().and(ofRecording) ? ""
+                : " The baseline accepts every finding, and the exit code is " + outcome().exitCode() + ".");
+    }
+
+    /** Says the same as {@link #lines(Path)} on a terminal, with the verdict first. */
+    void describe(Brief brief, Path directory) {
+        Triage triage = triage();
+        brief.gap().verdict(verdict().and(ofRecording).name(), headline());
+        triage.known().forEach(item -> brief.row("known", triage.name(item)));
+        brief.limits(Stream.concat(notes.stream(), triage.notes().stream()).map(Brief.Limit::whole).toList(), 1);
+        brief.literal("result", directory.resolve(FILE).toString());
+        for (Triage.Item item : triage.fresh()) {
+            brief.gap().alert("finding", place(item.id(), numbers(item)) + " " + item.finding().summary());
+            Path state = directory.resolve(first(numbers(item)).directory());
+            if (Files.exists(state.resolve(Reports.RESULT))) {
+                RunFindings.examples(JudgementFile.read(state.resolve(Reports.RESULT)), item.finding()).stream()
+                        .findFirst().ifPresent(example -> brief.counterexample(example.anomaly()));
+            }
+            evidence(brief, state);
+        }
+        undecided.values().forEach(alike -> evidence(
+                brief.gap().outcome("UNKNOWN", place("No verdict", alike) + " " + first(alike).reason()),
+                directory.resolve(first(alike).directory())));
+    }
+
+    private void evidence(Brief brief, Path state) {
+        if (Files.exists(state.resolve(Reports.HTML))) {
+            brief.literal("report", state.resolve(Reports.HTML).toString());
+            RunFacts.recover(state, Map.of("command", command)).ifPresent(recover -> brief.literal("next", recover));
+        } else {
+            brief.literal("files", state.toString());
+        }
+    }
+
+    private String place(String what, List<Integer> numbers) {
+        State first = first(numbers);
+        return what + " in " + Quantity.of(numbers.size(), "state") + ", first with a " + first.fault() + " "
+                + first.moment() + ":";
     }
 
     private List<String> lines(String what, List<Integer> numbers, String reason, Path directory) {
         State first = first(numbers);
         Path report = directory.resolve(first.directory()).resolve(Reports.HTML);
-        List<String> lines = new ArrayList<>(List.of(what + " in " + Quantity.of(numbers.size(), "state")
-                + ", first with a " + first.fault() + " " + first.moment() + ":", "  " + reason,
+        List<String> lines = new ArrayList<>(List.of(place(what, numbers), "  " + reason,
                 Files.exists(report) ? "  report " + report : "  files " + report.getParent()));
         RunFacts.recover(report.resolveSibling(""), Map.of("command", command)).filter(any -> Files.exists(report))
                 .ifPresent(recover -> lines.add("  " + CrashFiles.INVITATION + recover));

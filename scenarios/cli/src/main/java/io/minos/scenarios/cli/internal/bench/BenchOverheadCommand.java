@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "overhead",
         description = {
             "Measures how long Minos itself makes you wait, and how much heap it needs.",
-            "It runs whole commands, and takes about three minutes. 'minos bench driver' measures the load."
+            "It runs whole commands. 'minos bench driver' measures the load."
         },
         footer = {"  minos bench overhead", "  minos bench overhead etcd:/opt/etcd/etcd --against ../older/minos"})
 final class BenchOverheadCommand extends Subcommand {

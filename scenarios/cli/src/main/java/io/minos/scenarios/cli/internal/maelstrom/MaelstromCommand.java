@@ -3,6 +3,7 @@ package io.minos.scenarios.cli.internal.maelstrom;
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.cli.internal.RateConverter;
 import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.cli.internal.check.SubjectOptions;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.launch.internal.MaelstromFront;
@@ -29,6 +30,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -119,6 +121,9 @@ public final class MaelstromCommand extends Subcommand {
     @Option(names = "--out", paramLabel = "DIR",
             description = "New or empty run directory (default: runs/<time>-<workload>-<seed>).")
     private @Nullable Path out;
+
+    @Mixin
+    private VerboseOption verbose;
 
     @Override
     public Integer call() throws Exception {

@@ -2,6 +2,7 @@ package io.minos.scenarios.cli.internal.maelstrom;
 
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.cli.internal.check.SubjectOptions;
 import io.minos.scenarios.launch.internal.Destination;
 import io.minos.scenarios.launch.internal.MaelstromFront;
@@ -153,6 +154,9 @@ public final class MaelstromTestCommand extends Subcommand {
     void allowRepeatedOptions(CommandLine.Model.CommandSpec command) {
         command.parser().overwrittenOptionsAllowed(true);
     }
+
+    @Mixin
+    private VerboseOption verbose;
 
     @Override
     public Integer call() throws Exception {

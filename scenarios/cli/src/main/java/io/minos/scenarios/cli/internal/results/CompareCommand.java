@@ -9,6 +9,7 @@ import io.minos.reports.compare.ComparisonText;
 import io.minos.reports.gate.CampaignPlan;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.console.internal.ExitCodes;
 import io.minos.scenarios.launch.internal.Destination;
 import io.minos.scenarios.launch.internal.RunSeries;
@@ -26,6 +27,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -71,6 +73,9 @@ public final class CompareCommand extends Subcommand {
             description = "Write " + ComparisonPage.NAME + " and " + ComparisonFile.NAME + " to this new or empty "
                     + "directory (default: no files; with --targets, runs/<time>-compare).")
     private @Nullable Path out;
+
+    @Mixin
+    private VerboseOption verbose;
 
     @Override
     public Integer call() throws IOException {

@@ -4,6 +4,7 @@ import io.minos.scenarios.cli.internal.BaselineOption;
 import io.minos.scenarios.cli.internal.CommandLineEnvironment;
 import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
+import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.launch.internal.CampaignRuns;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.suite.Shard;
@@ -55,6 +56,9 @@ public final class CampaignCommand extends StoreCommand {
 
     @Mixin
     private BaselineOption baseline = new BaselineOption();
+
+    @Mixin
+    private VerboseOption verbose;
 
     @Override
     protected int perform() throws Exception {

@@ -5,6 +5,7 @@ import io.minos.scenarios.cli.internal.BaselineOption;
 import io.minos.scenarios.cli.internal.CommandLineEnvironment;
 import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
+import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.hunt.Hunt;
 import io.minos.scenarios.hunt.HuntLimits;
@@ -118,6 +119,9 @@ public final class HuntCommand extends StoreCommand {
 
     @Option(names = "--attach", hidden = true)
     private @Nullable String attach;
+
+    @Mixin
+    private VerboseOption verbose;
 
     @Override
     protected int perform() throws Exception {

@@ -14,9 +14,11 @@ import io.minos.scenarios.baseline.internal.BaselineReports;
 import io.minos.scenarios.cli.internal.BaselineOption;
 import io.minos.scenarios.cli.internal.CheckTimeOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
+import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.cli.internal.check.GuaranteeOptions;
 import io.minos.scenarios.cli.internal.check.RunHistory;
 import io.minos.scenarios.console.internal.Conclusion;
+import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.launch.internal.Destination;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.logs.internal.PlainText;
@@ -49,6 +51,8 @@ import picocli.CommandLine.Parameters;
             "  minos recheck \"$(ls -td runs/*/ | head -1)\"    # the latest run"
         })
 public final class RecheckCommand extends StoreCommand {
+    private static final String CHECKING = "checking the history";
+
     @Parameters(index = "0", paramLabel = "RUN", description = "Run directory.")
     private Path directory;
 
@@ -68,6 +72,9 @@ public final class RecheckCommand extends StoreCommand {
             description = "Take the models and checkers of your own workloads from this scenario. Required if they "
                     + "are programs.")
     private @Nullable Path scenario;
+
+    @Mixin
+    private VerboseOption verbose;
 
     @Override
     protected int perform() throws Exception {
@@ -104,7 +111,7 @@ public final class RecheckCommand extends StoreCommand {
 
     private Judgement checkInPlace(boolean isLong, List<WorkloadDefinition> workloads) throws IOException {
         ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
-        try {
+        try (var progress = ProgressLine.of(CHECKING, terminal())) {
             Judge judge = new Judge(threads, checkTime.time()).growing();
             if (isLong) {
                 return SegmentJudge.recheck(directory, judge, line -> terminal().println(PlainText.line(line)));
@@ -124,7 +131,10 @@ public final class RecheckCommand extends StoreCommand {
         RunHistory run = new RunHistory(directory, guarantees);
         Judge judge = new Judge(ForkJoinPool.commonPool(), checkTime.time()).growing().withWorkloads(workloads);
         Path reports = out == null ? null : Destination.empty(out);
-        Judgement judgement = baseline.recordIn(SweepCheck.restore(directory, run.judge(judge)));
+        Judgement judgement;
+        try (var progress = ProgressLine.of(CHECKING, terminal())) {
+            judgement = baseline.recordIn(SweepCheck.restore(directory, run.judge(judge)));
+        }
         if (reports == null) {
             Conclusion.print(terminal(), judgement);
             terminal().println("The run's own result and reports are unchanged. To keep this result, add --out DIR.");

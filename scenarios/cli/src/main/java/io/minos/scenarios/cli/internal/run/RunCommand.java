@@ -7,6 +7,7 @@ import io.minos.scenarios.cli.internal.CommandLineEnvironment;
 import io.minos.scenarios.cli.internal.RateConverter;
 import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
+import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.cli.internal.maelstrom.MaelstromCommand;
 import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.console.internal.TimeLine;
@@ -76,7 +77,7 @@ public final class RunCommand extends StoreCommand {
     private @Nullable String budget;
 
     @Option(names = "--dry-run",
-            description = "Print the schedule and the estimated duration, without running anything.")
+            description = "Print the schedule, without running anything.")
     private boolean dryRun;
 
     @Option(names = "--target", paramLabel = "TARGET",
@@ -171,6 +172,9 @@ public final class RunCommand extends StoreCommand {
     @Mixin
     private CheckTimeOption checkTime;
 
+    @Mixin
+    private VerboseOption verbose;
+
     @Override
     protected int perform() {
         if (target != null && target.startsWith(Scenario.Cluster.MAELSTROM)
@@ -215,7 +219,7 @@ public final class RunCommand extends StoreCommand {
     /** Runs a Maelstrom workload, which stands in place of a scenario, as {@code minos maelstrom} does. */
     private int maelstrom(String program) {
         // An option that is not listed is refused, so that none is ever dropped without a word.
-        Set<String> taken = Set.of("--target", "--nodes", "--time-limit", "--rate", "--concurrency", "--seed", "--out");
+        Set<String> taken = Set.of("--target", "--nodes", "--time-limit", "--rate", "--concurrency", "--seed", "--out", "--verbose");
         // A reference to a method of picocli would keep its class out of the class-data archive.
         spec.commandLine().getParseResult().matchedOptions().stream().map(option -> option.longestName())
                 .filter(option -> !taken.contains(option)).findFirst().ifPresent(option -> {

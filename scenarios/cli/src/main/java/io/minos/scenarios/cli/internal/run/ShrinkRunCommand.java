@@ -11,7 +11,10 @@ import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cli.internal.StoreCommand;
+import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.console.internal.Interruption;
+import io.minos.scenarios.console.internal.ProgressLine;
+import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.launch.internal.PlantedBugOfRun;
 import io.minos.scenarios.launch.internal.RunSeries;
@@ -42,6 +45,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -92,6 +96,9 @@ public final class ShrinkRunCommand extends StoreCommand {
      */
     private record Subject(String name, String options, List<String> notes, Function<Scenario, Shrinking> shrinking) {}
 
+    @Mixin
+    private VerboseOption verbose;
+
     @Override
     protected int perform() throws Exception {
         Judgement judgement = Shrinking.judgement(run);
@@ -113,14 +120,26 @@ public final class ShrinkRunCommand extends StoreCommand {
                 + ScenarioSize.of(scenario).line()));
         subject.notes().forEach(note -> terminal.println(PlainText.line(note)));
         ShrinkResult result;
-        try (var interruption = new Interruption(terminal, () -> "the smallest scenario so far is in " + directory)) {
-            result = shrinking.within(budget).reportingTo(terminal::println).into(directory, runs);
+        try (var interruption = new Interruption(terminal, () -> "the smallest scenario so far is in " + directory);
+                var progress = ProgressLine.of("repeating the run", terminal)) {
+            result = shrinking.within(budget).reportingTo(line -> show(line, progress)).into(directory, runs);
         }
         conclude(result, subject, terminal);
         if (result.failure().isPresent()) {
             throw new HarnessFailure("shrinking ended early, since its runs failed: " + result.failure().get());
         }
         return (result.repeated() ? Verdict.INVALID : Verdict.UNKNOWN).exitCode();
+    }
+
+    /** A sentence is meant to stay. The other lines form a table of the runs, whose rows begin with the time. */
+    private void show(String line, ProgressLine progress) {
+        if (line.isEmpty() || Character.isLetter(line.charAt(0))) {
+            terminal().println(line);
+        } else if (Character.isDigit(line.strip().charAt(0))) {
+            progress.step("after " + line.strip().replaceFirst("^\\S+ +", "").replaceAll("  +", ", "), line);
+        } else {
+            Screen.detail(terminal(), line);
+        }
     }
 
     private Subject byFinding(Judgement judgement) {

@@ -6,6 +6,7 @@ import io.minos.scenarios.cli.internal.BaselineOption;
 import io.minos.scenarios.cli.internal.CommandLineEnvironment;
 import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
+import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.launch.internal.ClassPath;
 import io.minos.scenarios.launch.internal.PlannedSweep;
@@ -79,6 +80,9 @@ public final class SweepCommand extends StoreCommand {
 
     @Mixin
     private BaselineOption baseline = new BaselineOption();
+
+    @Mixin
+    private VerboseOption verbose;
 
     @Override
     protected int perform() {

@@ -6,6 +6,7 @@ import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.console.internal.Interruption;
+import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.doctor.Diagnosis;
 import io.minos.scenarios.doctor.Doctor;
@@ -119,7 +120,8 @@ public final class DoctorCommand extends StoreCommand {
 
     private Optional<Boolean> examine(Doctor doctor, Path directory) {
         RunLog.in(directory);
-        try (var interruption = new Interruption(terminal(), () -> "the nodes are stopped; see " + directory)) {
+        try (var interruption = new Interruption(terminal(), () -> "the nodes are stopped; see " + directory);
+                var progress = ProgressLine.of("trying each operation and fault", terminal())) {
             return doctor.examineUnlessNamespacesAreNeeded(directory);
         } catch (ScenarioException e) {
             throw e;

@@ -82,7 +82,7 @@ public final class FaultsCommand extends Subcommand {
         try (var stores = new ClassPath(classpath)) {
             Scenario subject = new RunRequest(ENVIRONMENT).target(target).scenario(file == null ? "smoke" : file);
             Path directory = RunSeries.directory("io-points", out);
-            terminal().println("Recording the calls of one node, which takes about 15 s.");
+            terminal().println("Recording the calls of one node.");
             terminal().flush();
             return IoPointLearning.table(IoPointLearning.cached(ENVIRONMENT, subject, directory))
                     + "\nThey are in " + PlainText.line(directory.resolve(IoPointLearning.FILE).toString()) + ".\n";

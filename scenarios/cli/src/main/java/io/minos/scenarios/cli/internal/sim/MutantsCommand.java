@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "It plants each known bug (mutant) in the reference node in turn, and runs seeds until a check catches it."
         },
         footer = {
-            "  minos sim mutants                            # takes a few minutes",
+            "  minos sim mutants                            # every planted bug",
             "  minos sim mutants quorum-is-half",
             "  minos --mutant quorum-is-half sim --seed 2   # see the report for this bug",
             "  minos --mutant quorum-is-half run            # plant it in three real nodes",

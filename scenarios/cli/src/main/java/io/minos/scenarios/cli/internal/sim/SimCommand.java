@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -151,7 +152,8 @@ public final class SimCommand extends Subcommand {
         SearchResult tally;
         try (var interruption = new Interruption(terminal, () -> SimulationText.total(campaign.tally(), System.nanoTime() - start))) {
             terminal.println("SEEDS=" + range);
-            try (var printer = ProgressLine.printer(() -> SimulationText.progress(campaign.tally(), System.nanoTime() - start), terminal)) {
+            Supplier<String> progress = () -> SimulationText.progress(campaign.tally(), System.nanoTime() - start);
+            try (var printer = ProgressLine.of(progress, progress, terminal)) {
                 var begun = new AtomicBoolean(); // the first seed is played however short the limit, so that something is checked
                 tally = campaign.run(() -> begun.getAndSet(true) && System.nanoTime() - start > limit);
             }
@@ -188,7 +190,6 @@ public final class SimCommand extends Subcommand {
     private void found(Played played) {
         Violation violation = played.violation().orElseThrow();
         if (told.merge(violation.promise(), 1, Integer::sum) <= TOLD_MAX) {
-            ProgressLine.clear();
             terminal().println("seed " + played.seed() + "  " + violation.promise());
         }
     }

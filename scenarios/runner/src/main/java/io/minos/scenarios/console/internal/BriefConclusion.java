@@ -1,0 +1,219 @@
+package io.minos.scenarios.console.internal;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
+import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Experiment;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Judgement.FaultRecord;
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.Caveats;
+import io.minos.reports.CoverageText;
+import io.minos.reports.Exhibit;
+import io.minos.reports.Headline;
+import io.minos.reports.LongRunReports;
+import io.minos.reports.Reports;
+import io.minos.reports.RunFacts;
+import io.minos.reports.internal.NextCommands;
+import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageText;
+import io.minos.reports.plot.Units;
+import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.logs.internal.Brief;
+import io.minos.scenarios.logs.internal.Brief.Limit;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The judgement in a few lines. It may omit how each check passed, and never what the verdict leaves out.
+ *
+ * @param directory has the reports, if any were written
+ */
+record BriefConclusion(Judgement judgement, Optional<Path> directory) {
+    void show(Screen screen) {
+        if (!screen.isInSeries()) {
+            screen.show(brief -> alone(brief.gap()));
+        } else if (judgement.verdict() != Verdict.VALID && hasNews(screen)) {
+            screen.show(brief -> alone(brief.gap()).gap());
+        } else {
+            screen.show(this::inSeries);
+        }
+    }
+
+    private boolean hasNews(Screen screen) {
+        List<Triage.Item> findings = Triage.of(judgement).all();
+        return findings.isEmpty() || !findings.stream().map(Triage.Item::id).filter(screen::isFirstSight).toList().isEmpty();
+    }
+
+    private Brief alone(Brief brief) {
+        return judgement.verdict() == Verdict.INVALID ? failure(brief) : passOrDoubt(brief);
+    }
+
+    private void inSeries(Brief brief) {
+        String name = directory.map(Path::getFileName).map(file -> file + ": ").orElse("");
+        List<Triage.Item> findings = Triage.of(judgement).all();
+        brief.outcome(judgement.verdict().name(), name + (findings.isEmpty()
+                ? operations() + ", " + Units.count(judgement.checks().size(), "check") + ", " + Units.count(
+                        judgement.faults().stream().filter(FaultRecord::effective).count(), "fault")
+                : findings.stream().map(Triage.Item::id).collect(joining(", ", "again ", ""))));
+        unhealed(brief);
+        brief.limits(limits().stream().map(limit -> Limit.whole(limit.shortForm())).toList(), 0);
+    }
+
+    private Brief passOrDoubt(Brief brief) {
+        String lead = Headline.lead(judgement);
+        brief.verdict(judgement.verdict().name(), lead);
+        judgement.checks().stream().filter(check -> check.verdict() != Verdict.VALID && !lead.contains(check.reason()))
+                .forEach(check -> brief.row("unknown", check.check() + ": " + check.reason()));
+        hypothesis(brief);
+        long passed = judgement.checks().stream().filter(check -> check.verdict() == Verdict.VALID).count();
+        long proved = judgement.checks().stream().filter(CheckResult::proved).count();
+        brief.row("checked", operations() + "; " + Units.count(passed, "check") + " passed, " + proved + " by proof");
+        brief.row("faults", kinds(FaultRecord::effective));
+        unhealed(brief);
+        List<Limit> limits = limits();
+        limits.addAll(reach());
+        brief.limits(limits, 1);
+        return report(brief);
+    }
+
+    private Brief failure(Brief brief) {
+        Optional<String> accepted = TriageText.outcome(judgement);
+        Triage triage = Triage.of(judgement);
+        brief.verdict(Verdict.INVALID.name(), accepted.orElseGet(() -> Headline.lead(judgement)));
+        if (accepted.isEmpty()) {
+            explain(brief);
+        }
+        TriageText.causes(judgement).forEach(cause -> brief.row("when", cause));
+        triage.fresh().forEach(item -> brief.alert("finding", finding(triage, item)));
+        triage.known().forEach(item -> brief.row("known", finding(triage, item)));
+        triage.notes().forEach(note -> brief.row("note", note));
+        hypothesis(brief);
+        unhealed(brief);
+        brief.limits(limits().stream().map(limit -> Limit.whole(limit.shortForm())).toList(), 0);
+        report(brief);
+        directory.flatMap(run -> RunFacts.recover(run, judgement.run())).ifPresent(line -> brief.literal("recover", line));
+        next().filter(any -> accepted.isEmpty()).ifPresent(line -> brief.literal("next", line));
+        return brief;
+    }
+
+    /** A counterexample that ends with the impossible operation says all that the rest of the headline would. */
+    private void explain(Brief brief) {
+        Optional<Anomaly> example = Exhibit.first(judgement).map(Exhibit::anomaly);
+        List<CheckResult> violated = judgement.checks().stream().filter(check -> check.verdict() == Verdict.INVALID).toList();
+        if (violated.size() == 1 && judgement.harnessFailures().isEmpty() && example.map(Anomaly::impasse).isPresent()) {
+            brief.counterexample(example.get()).row("violated", violated.get(0).check());
+        } else {
+            brief.paragraph(Headline.rest(judgement));
+            example.ifPresent(brief::counterexample);
+        }
+    }
+
+    /** The headline has explained a finding that is alone. */
+    private static String finding(Triage triage, Triage.Item item) {
+        boolean isPlain = triage.all().size() == 1 && item.finding().knownBug() == null && item.note().isEmpty();
+        return triage.name(item) + (isPlain ? "" : ": " + TriageText.description(item)
+                + TriageText.link(item.finding().knownBug()).map(" "::concat).orElse(""));
+    }
+
+    /** Only a run that Minos can start again from its own scenario can be shrunk. */
+    private Optional<String> next() {
+        return directory.filter(run -> Files.exists(run.resolve(ScenarioCopy.FILE)) && !LongRunReports.isLongRun(run)
+                        && !new Provenance(judgement.run()).isAttached())
+                .map(run -> NextCommands.of(judgement.run()).line("shrink", run))
+                .or(() -> new RunFacts(judgement.run(), "").again());
+    }
+
+    private Brief report(Brief brief) {
+        directory.ifPresent(run -> brief.literal("report", run.resolve(Reports.HTML).toString()));
+        return brief;
+    }
+
+    private void hypothesis(Brief brief) {
+        Optional.ofNullable(judgement.experiment().hypothesis()).ifPresent(stated -> brief.row("stated",
+                "\"" + stated.text() + "\" " + stated.ended()
+                        + (stated.outcome() == Verdict.VALID ? "." : ": " + stated.why())));
+    }
+
+    private void unhealed(Brief brief) {
+        brief.alert("UNHEALED", judgement.faults().stream().filter(fault -> fault.healedNanos() == null)
+                .map(fault -> (fault.kind() + " " + String.join(",", fault.target())).strip()).collect(joining("; ")));
+    }
+
+    private String operations() {
+        return Units.count(judgement.counts().operations(), "operation");
+    }
+
+    private String kinds(Predicate<FaultRecord> which) {
+        return judgement.faults().stream().filter(which)
+                .collect(groupingBy(FaultRecord::kind, LinkedHashMap::new, counting())).entrySet().stream()
+                .map(kind -> kind.getKey() + (kind.getValue() == 1 ? "" : " (" + kind.getValue() + ")"))
+                .collect(joining(", "));
+    }
+
+    /** Returns what was skipped, excused or without effect. */
+    private List<Limit> limits() {
+        List<Limit> limits = new ArrayList<>();
+        if (judgement.verdict() == Verdict.VALID) {
+            limits.add(Limit.whole(Headline.rest(judgement)));
+        } else if (!judgement.skipped().isEmpty()) {
+            limits.add(Limit.whole(judgement.skipped().stream().map(skipped -> skipped.check())
+                    .collect(joining(", ", "Skipped: ", "."))));
+        }
+        String idle = kinds(fault -> !fault.effective() && !fault.missed());
+        limits.add(Limit.whole(idle.isEmpty() ? "" : "Without effect: " + idle + "."));
+        String missed = kinds(FaultRecord::missed);
+        limits.add(Limit.whole(missed.isEmpty() ? "" : "Never injected: " + missed + "."));
+        Optional.ofNullable(judgement.experiment().abort()).map(abort -> abort.sentence())
+                .filter(sentence -> !Headline.of(judgement).sentence().contains(sentence))
+                .ifPresent(sentence -> limits.add(Limit.whole(sentence)));
+        String said = judgement.verdict() == Verdict.VALID ? Headline.rest(judgement) : "";
+        Caveats.of(judgement).stream().filter(caveat -> !said.contains(caveat.sentence()))
+                .forEach(caveat -> limits.add(limit(caveat)));
+        return limits;
+    }
+
+    /** A caveat that is not listed here is said in full, so that a new one cannot get lost. */
+    private static Limit limit(Caveats.Caveat caveat) {
+        return switch (caveat.topic()) {
+            case "storm", "network", "shapes", "settings" -> Limit.whole(""); // These are part of the reach, or no limit.
+            case "plan" -> new Limit(caveat.sentence(), "Parts of the scenario were skipped or changed.");
+            case "excused" -> new Limit(caveat.sentence(), "Some violations are excused.");
+            case "lost writes" -> new Limit(caveat.sentence(), "Some writes were lost.");
+            case "stack traces" -> new Limit(caveat.sentence(), "The logs have stack traces.");
+            case "fail-fast" -> new Limit(caveat.sentence(), "The run ended at its first violation.");
+            default -> Limit.whole(caveat.sentence());
+        };
+    }
+
+    /** Returns what the load did not reach, which matters only if no violation was found. */
+    private List<Limit> reach() {
+        List<String> parts = new ArrayList<>();
+        Experiment.Driver driver = judgement.experiment().driver();
+        if (driver != null && driver.bound() != Experiment.Bound.NONE) {
+            parts.add("more than " + Units.count(Math.round(driver.reached()), "operation") + " a second");
+        } else if (driver == null && Conclusion.rate(judgement.run()).isPresent()) {
+            parts.add("the requested rate");
+        }
+        if (!judgement.coverage().isEmpty()) {
+            new CoverageText(judgement.coverage()).unsentRpcs().ifPresent(parts::add);
+        }
+        List<String> topics = Caveats.of(judgement).stream().map(Caveats.Caveat::topic).toList();
+        if (topics.contains("shapes")) {
+            parts.add("some shapes of data");
+        }
+        if (topics.contains("settings")) {
+            parts.add("the store's default settings");
+        }
+        return parts.isEmpty() ? List.of() : List.of(Limit.whole("Not tested: " + String.join(", ", parts) + "."));
+    }
+}

@@ -1,0 +1,78 @@
+package io.minos.scenarios.hunt;
+
+import io.minos.checker.verdict.Judgement;
+import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.RunFindings;
+import io.minos.reports.plot.Units;
+import io.minos.scenarios.logs.internal.Brief;
+import io.minos.scenarios.logs.internal.Brief.Limit;
+import io.minos.scenarios.suite.Ending;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What a hunt says on a terminal: its findings as they come, and its verdict. */
+final class BriefHunt {
+    private BriefHunt() {}
+
+    /** A run without news only counts in the line of progress, and in the closing lines. */
+    static void ofRun(Brief brief, HuntedRun run, Optional<Judgement> judgement, HuntState after, Path directory) {
+        List<HuntFinding> findings = HuntText.newFindings(run, after);
+        for (HuntFinding finding : findings) {
+            brief.gap().alert("finding", finding.title() + ", with seed " + run.seed());
+            brief.row("", finding.summary() + " " + finding.item().note());
+            finding.otherCrashes().forEach(summary -> brief.row("", "and " + summary));
+            judgement.filter(any -> finding.equals(findings.get(0)))
+                    .flatMap(judged -> RunFindings.examples(judged, finding.item().finding()).stream().findFirst())
+                    .ifPresent(example -> brief.counterexample(example.anomaly()));
+        }
+        if (!findings.isEmpty()) {
+            brief.literal("report", directory.resolve(run.path()).resolve(Reports.HTML).toString());
+        }
+        judgement.stream().flatMap(judged -> judged.faults().stream()).filter(fault -> fault.healedNanos() == null)
+                .forEach(fault -> brief.alert("UNHEALED", fault.kind() + " " + String.join(",", fault.target())
+                        + ", with seed " + run.seed()));
+        if (run.ending() == Ending.FAILED) {
+            brief.outcome(run.ending().name(), "Minos failed in " + directory.resolve(run.path()) + ": " + run.reason());
+        }
+    }
+
+    static void closing(Brief brief, HuntLead lead, String whyOver) {
+        HuntState hunt = lead.hunt();
+        brief.gap().verdict(hunt.campaign().ending().name(), HuntText.ending(hunt));
+        brief.row("hunted", HuntText.time(hunt.spent()) + ", " + hunt.campaign().sentence() + ". " + whyOver);
+        List<HuntLead.Point> points = lead.points();
+        brief.limits(limits(hunt), 1 + points.size());
+        brief.literal("report", lead.directory().resolve(HuntDirectory.PAGE).toString());
+        for (HuntLead.Point point : points) {
+            if (!point.label().isEmpty()) {
+                brief.gap().paragraph(point.label() + ". " + point.sentence()
+                        + (point.purpose().isEmpty() ? "" : " " + point.purpose() + ":"));
+            }
+            if (!point.command().isEmpty()) {
+                brief.literal("next", point.command());
+            }
+        }
+    }
+
+    private static List<Limit> limits(HuntState hunt) {
+        List<Limit> limits = new ArrayList<>();
+        HuntText.caveats(hunt).forEach(sentence -> limits.add(Limit.whole(sentence)));
+        hunt.campaign().unusable().forEach(each -> limits.add(Limit.whole("Not counted: " + each + ".")));
+        hunt.triage().notes().forEach(note -> limits.add(Limit.whole(note)));
+        hunt.unknownByCause().forEach((cause, runs) ->
+                limits.add(Limit.whole("Undecided: " + cause + ", in " + Units.count(runs.size(), "run") + ".")));
+        FeatureCoverage coverage = hunt.coverage();
+        if (!coverage.neverReached().isEmpty()) {
+            limits.add(Limit.whole(coverage.neverReached().size() + " of " + coverage.possible().size()
+                    + " features were never reached."));
+        }
+        hunt.untested().sentences()
+                .forEach(sentence -> limits.add(new Limit(sentence, "Some faults could not be tested.")));
+        if (coverage.assertions().containsValue(0)) {
+            limits.add(Limit.whole(HuntText.assertions(coverage)));
+        }
+        return limits;
+    }
+}
