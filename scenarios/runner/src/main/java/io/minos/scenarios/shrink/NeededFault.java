@@ -1,5 +1,6 @@
 package io.minos.scenarios.shrink;
 
+import io.minos.checker.history.Quantity;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
@@ -9,8 +10,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How often a finding recurred with a kind of fault, and how often with the same other kinds but without that one. */
-record NeededFault(FaultKind kind, RepeatRate with, RepeatRate without) {
+/**
+ * How often a finding recurred with a kind of fault, and how often with the same other kinds but without that one.
+ *
+ * @param displaced the further runs without the kind that ended at another violation, which the same bug may cause
+ */
+record NeededFault(FaultKind kind, RepeatRate with, RepeatRate without, int displaced) {
     /** So seldom would all runs without the fault have passed if the fault made no difference. */
     private static final double LUCK_MAX = 0.1;
 
@@ -27,6 +32,8 @@ record NeededFault(FaultKind kind, RepeatRate with, RepeatRate without) {
                 + (targets.equals(Set.of(new Target.Leader())) ? " of the leader" : "");
         return (isProved() ? "It needs " : without.failed() > 0 ? "It does not need "
                 : "Too few runs tell whether it needs ") + fault + ": " + with.text() + " failed with that fault, and "
-                + (without.runs() == 0 ? "no comparable run was made" : without.failed() + " of " + without.runs()) + " without.";
+                + (without.runs() == 0 ? "no comparable run was made" : without.failed() + " of " + without.runs())
+                + " without." + (displaced == 0 || without.failed() > 0 ? "" : " However, another violation ended "
+                        + Quantity.of(displaced, "further run") + " without that fault, and may have the same cause.");
     }
 }

@@ -144,6 +144,8 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     private final Map<Scenario, Trial> trials = new LinkedHashMap<>();
     /** The trial of each run so far. */
     private final List<Trial> ran = new ArrayList<>();
+    /** The kinds of fault in each run that another violation has ended. */
+    private final List<Set<FaultKind>> displacedKinds = new ArrayList<>();
     private Trial best;
     /** The scenario on which the kinds of fault were tested, and the earliest time at which it has failed. */
     private Trial tested;
@@ -262,7 +264,8 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
                     .filter(one -> one.hasFailed() || isControl(one)).toList();
             faults.add(new NeededFault(kind, tested.record,
                     new RepeatRate(controls.stream().mapToInt(one -> one.record.failed()).sum(),
-                            controls.stream().mapToInt(one -> one.record.runs() - one.displaced).sum())));
+                            controls.stream().mapToInt(one -> one.record.runs() - one.displaced).sum()),
+                    (int) displacedKinds.stream().filter(kinds -> !kinds.contains(kind)).count()));
         }
         return faults;
     }
@@ -307,6 +310,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
                 : trial.step, endsEarly);
         trial.refused = attempt.outcome() == Outcome.REFUSED
                 || (attempt.outcome() == Outcome.INCONCLUSIVE && purpose == Purpose.CANDIDATE);
+        if (attempt.outcome() == Outcome.DISPLACED) displacedKinds.add(trial.kinds);
         if (attempt.outcome() == Outcome.DISPLACED && endsEarly && !trial.scenario.hasStorm()) {
             failFast = false;
             return fits(trial) && run(trial, purpose);

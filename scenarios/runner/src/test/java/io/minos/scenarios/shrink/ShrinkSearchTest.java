@@ -146,6 +146,21 @@ class ShrinkSearchTest {
                 "It needs a pause of the leader: 3 of 3 runs failed with that fault, and 0 of 2 without.");
     }
 
+    @Test
+    void the_cause_mentions_another_violation_in_a_run_without_the_fault() {
+        var store = new FlakyStore(1, Duration.ofMinutes(10), scenario -> 1) {
+            @Override
+            public Attempt<FakeFailure> run(Scenario scenario, Purpose purpose, String step, boolean failFast) {
+                Attempt<FakeFailure> attempt = super.run(scenario, purpose, step, failFast);
+                return performed.size() == 1 ? new Attempt<>(Outcome.DISPLACED, Optional.empty()) : attempt;
+            }
+        };
+        State<FakeFailure> result = store.shrink();
+
+        assertThat(result.faults().get(0).sentence(result.scenario())).startsWith("It needs a pause")
+                .endsWith("another violation ended 1 further run without that fault, and may have the same cause.");
+    }
+
     private static State<FakeFailure> shrunk(long seed, Predicate<Scenario> cause, double rate) {
         var store = new FlakyStore(seed, Duration.ofMinutes(20), scenario -> rate);
         store.cause = cause;
