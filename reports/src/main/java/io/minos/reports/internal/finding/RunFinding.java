@@ -128,6 +128,22 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
         return facts.isEmpty() || facts.stream().anyMatch(fact -> fact.contains(Relaxation.AFTER + family));
     }
 
+    /** Returns whether the finding needs this fact of a baseline, and no other family of faults would do as well. */
+    boolean pinsDown(String fact) {
+        return symptoms.stream().anyMatch(sign -> sign.needs().contains(fact) && sign.explanations().stream()
+                .filter(other -> causesIn(other).equals(causesIn(sign.explanations().get(0))))
+                .allMatch(other -> other.contains(fact)));
+    }
+
+    /** Returns the facts that a baseline would list for it, although another family of faults would do as well. */
+    Stream<String> guesses() {
+        return symptoms.stream().flatMap(sign -> sign.needs().stream()).filter(fact -> !pinsDown(fact)).distinct();
+    }
+
+    private static List<String> causesIn(List<String> facts) {
+        return facts.stream().map(RunFinding::causeIn).distinct().toList();
+    }
+
     /** Returns a clause that says what the store did, such as "an acknowledged write is lost". */
     public String title() {
         return knownBug == null ? symptoms.get(0).title() : knownBug.what();

@@ -6,8 +6,11 @@ import io.minos.reports.internal.MarkdownText;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -149,5 +152,20 @@ public final class TriageText {
 
     private static String more(Triage.Item item) {
         return item.runs().size() > RUNS_SHOWN_MAX ? " and " + (item.runs().size() - RUNS_SHOWN_MAX) + " more." : ".";
+    }
+
+    /**
+     * Warns of each fact in new entries whose family of faults no run pins down. A wrong family lets later runs fail,
+     * and accepts that family's real violations.
+     */
+    public static List<String> guesses(Map<String, List<RunFinding>> runs, List<Baseline.Accepted> added) {
+        Set<String> open = added.stream().flatMap(entry -> entry.with().stream())
+                .filter(fact -> runs.values().stream().flatMap(List::stream).noneMatch(one -> one.pinsDown(fact)))
+                .collect(Collectors.toCollection(HashSet::new));
+        List<String> lines = new ArrayList<>();
+        runs.forEach((run, findings) -> findings.stream().flatMap(RunFinding::guesses).filter(open::remove)
+                .forEach(fact -> lines.add("\"" + fact + "\" is a guess, because other faults explain the history too."
+                        + " To test it, shrink " + run + " and accept the result instead.")));
+        return lines;
     }
 }

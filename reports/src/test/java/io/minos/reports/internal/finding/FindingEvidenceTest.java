@@ -241,6 +241,19 @@ class FindingEvidenceTest {
     }
 
     @Test
+    void accepting_warns_of_a_family_of_faults_that_no_run_pins_down() throws IOException {
+        List<RunFinding> either = findings(new ScriptedRun().write("x", 1).write("x", 2).at(5).inject("kill", "n1")
+                .heal().inject("partition", "n1").heal().read("n2", "x", 1));
+        List<RunFinding> isolated = findings(new ScriptedRun().write("x", 1).write("x", 2).at(5)
+                .inject("partition", "n1").heal().read("n2", "x", 1));
+        List<Baseline.Accepted> added = baseline("other").missing(either, "why", "");
+
+        assertThat(TriageText.guesses(Map.of("runs/a", either), added)).singleElement().asString()
+                .startsWith("\"stale-read after isolation\" is a guess").contains("shrink runs/a");
+        assertThat(TriageText.guesses(Map.of("runs/a", either, "runs/b", isolated), added)).isEmpty();
+    }
+
+    @Test
     void an_accepted_loss_holds_for_other_workloads_and_not_for_other_faults() throws IOException {
         List<Baseline.Accepted> entries = baseline("other").missing(findings(lossIn("kill")), "why", "");
         assertThat(entries).flatExtracting(Baseline.Accepted::with).containsExactly("lost-write after restart");

@@ -89,6 +89,7 @@ public final class AcceptCommand extends Subcommand {
         if (BaselineFile.read(file).entries().size() < baseline.entries().size() + added.size()) {
             terminal().println("An entry that was extended keeps its reason.");
         }
+        TriageText.guesses(runs, added).forEach(line -> terminal().println(PlainText.line(line)));
         return 0;
     }
 
