@@ -39,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +101,7 @@ public final class Hunt implements AutoCloseable {
     private volatile boolean stopped;
     private volatile String status;
     private volatile String counts = "";
+    private String shrinkingActivity = "";
     private volatile String activity = "preparing";
     /** Takes the place of the console for runs and the closing lines; null if the output has every line. */
     private @Nullable Consumer<Consumer<Brief>> screen;
@@ -108,7 +110,7 @@ public final class Hunt implements AutoCloseable {
     private final SeedOrder order;
     private final List<OpenRun> open = new ArrayList<>();
     private int failuresInARow;
-    private boolean foundNew;
+    private volatile boolean foundNew;
     private @Nullable OpenShrinking shrinking;
     private long markNanos;
 
@@ -247,7 +249,8 @@ public final class Hunt implements AutoCloseable {
 
     /** Returns the line of progress for a terminal. Any thread may ask. */
     public String briefStatus() {
-        return activity + counts + limits.time().map(limit -> limit.minus(clock.spent()))
+        return activity + counts + limits.time().filter(any -> !(foundNew && limits.failFast()))
+                .map(limit -> limit.minus(clock.spent()))
                 .map(left -> left.isNegative() ? ", ending" : ", " + HuntText.time(left) + " left").orElse("");
     }
 
@@ -273,11 +276,13 @@ public final class Hunt implements AutoCloseable {
     private void describeActivity() {
         List<String> doing = new ArrayList<>();
         if (shrinking != null) {
-            doing.add("shrinking");
+            doing.add(shrinkingActivity);
         }
-        open.stream().map(run -> run.scenario.flatMap(DrawnScenario::profile).map(theme -> theme + " run").orElse("run"))
-                .map(run -> open.size() == 1 ? run : open.size() + " runs at once").findFirst().ifPresent(doing::add);
-        activity = String.join(" and ", doing);
+        if (!open.isEmpty()) {
+            doing.add(open.stream().map(run -> run.scenario.flatMap(DrawnScenario::profile).orElse("a scenario"))
+                    .distinct().collect(Collectors.joining(" and ", "trying ", "")));
+        }
+        activity = String.join(", ", doing);
         counts = HuntText.counts(directory.state());
     }
 
@@ -548,6 +553,7 @@ public final class Hunt implements AutoCloseable {
 
     private void shrink(HuntFinding finding, Duration budget) throws IOException {
         tell(List.of(HuntText.shrinking(finding, budget)), brief -> { });
+        shrinkingActivity = "shrinking for up to " + HuntText.time(budget);
         shrinking = new OpenShrinking(finding, directory);
         shrinking.start(runner, steps, budget, news::release);
     }
