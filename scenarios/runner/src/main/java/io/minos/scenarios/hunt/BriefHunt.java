@@ -28,7 +28,7 @@ final class BriefHunt {
                     .ifPresent(example -> brief.counterexample(example.anomaly()));
         }
         if (!findings.isEmpty()) {
-            brief.literal("report", directory.resolve(run.path()).resolve(Reports.HTML).toString());
+            brief.file("report", directory.resolve(run.path()).resolve(Reports.HTML));
         }
         judgement.stream().flatMap(judged -> judged.faults().stream()).filter(fault -> fault.healedNanos() == null)
                 .forEach(fault -> brief.alert("UNHEALED", fault.kind() + " " + String.join(",", fault.target())
@@ -44,7 +44,7 @@ final class BriefHunt {
         brief.row("hunted", HuntText.time(hunt.spent()) + ", " + hunt.campaign().sentence() + ". " + whyOver);
         List<HuntLead.Point> points = lead.points();
         brief.limits(limits(hunt), 1 + points.size());
-        brief.literal("report", lead.directory().resolve(HuntDirectory.PAGE).toString());
+        brief.file("report", lead.directory().resolve(HuntDirectory.PAGE));
         for (HuntLead.Point point : points) {
             if (!point.label().isEmpty()) {
                 brief.gap().paragraph(point.label() + ". " + point.sentence()

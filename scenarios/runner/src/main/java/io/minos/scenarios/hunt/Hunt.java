@@ -565,8 +565,9 @@ public final class Hunt implements AutoCloseable {
         addEffort(HuntEffort.ofPhase("shrinking", since(markNanos)));
         List<String> lines = ended.record(sinceMark());
         tell(lines, brief -> {
-            brief.gap().row("shrunk", lines.get(0));
-            lines.stream().skip(1).map(line -> line.strip().split(" ", 2)).forEach(file -> brief.literal(file[0], file[1]));
+            brief.gap().paragraph(lines.get(0));
+            lines.stream().skip(1).map(line -> line.strip().split(" ", 2))
+                    .forEach(file -> brief.file(file[0], Path.of(file[1])));
         });
         status = HuntText.status(directory.state(), limits);
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.RunFacts;
+import io.minos.scenarios.logs.internal.Brief;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,36 @@ class HuntLeadTest extends HuntFixture {
                 "New: lost-watch-event, in 2 runs", MINOS + " shrink '" + run(2) + "' --finding lost-watch-event",
                 "Known: issue 1, in 1 run", MINOS + " accept '" + out + "' --baseline baseline.yaml --only 'issue 1'")
                 .doesNotContain("--time-limit"));
+    }
+
+    private List<String> onTerminal(HuntLimits limits) throws Exception {
+        var brief = new Brief(100, false);
+        try (Hunt hunt = open(limits)) {
+            hunt.offer("minos hunt --out hunt", "");
+            hunt.beBrief(author -> author.accept(brief));
+            hunt.perform();
+        }
+        return brief.lines();
+    }
+
+    @Test
+    void a_terminal_gets_each_finding_at_once_and_its_command_at_the_end_but_no_line_for_a_run() throws Exception {
+        runner.behaviours.put(2L, violating("reliable"));
+
+        assertThat(String.join("\n", onTerminal(runs(3)))).containsSubsequence("finding  lost-watch-event, with seed 2",
+                "report   " + run(2), "INVALID: 1 of 3 runs", "next     " + MINOS + " shrink " + run(2));
+        assertThat(printed()).doesNotContain("seed 2", "seed 3");
+    }
+
+    @Test
+    void a_pass_on_a_terminal_has_eight_lines_and_names_its_undecided_runs() throws Exception {
+        runner.behaviours.put(3L, ending(Verdict.UNKNOWN));
+
+        List<String> lines = onTerminal(runs(6));
+
+        assertThat(lines.stream().dropWhile(String::isEmpty)).hasSizeLessThanOrEqualTo(8).first().asString()
+                .startsWith("VALID: ");
+        assertThat(lines).anyMatch(line -> line.startsWith("limits   Undecided: watch, in 1 run."));
     }
 
     @Test

@@ -134,7 +134,7 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
     }
 
     private Brief report(Brief brief) {
-        directory.ifPresent(run -> brief.literal("report", run.resolve(Reports.HTML).toString()));
+        directory.ifPresent(run -> brief.file("report", run.resolve(Reports.HTML)));
         return brief;
     }
 

@@ -85,7 +85,7 @@ public final class CampaignRuns {
         Screen.detail(terminal, campaign.ending().name() + ": " + sentence);
         Screen.detail(terminal, "summary " + summary);
         Screen.brief(terminal).ifPresent(screen -> screen.show(
-                brief -> brief.verdict(campaign.ending().name(), sentence).literal("report", summary.toString())));
+                brief -> brief.verdict(campaign.ending().name(), sentence).file("report", summary)));
         return campaign.outcome().exitCode();
     }
 }

@@ -273,7 +273,7 @@ public final class RunSeries {
         terminal.println((failed == 0 ? "" : ", " + failed + " failed") + (late == 0 ? "" : "; " + late + " did not fit into the budget")
                 + (skipped == 0 ? "" : "; " + skipped + " skipped " + endedBy));
         ended.stream().findFirst().map(run -> run.directory().getParent()).ifPresent(parent -> Screen.brief(terminal)
-                .ifPresent(screen -> screen.show(brief -> brief.literal("reports", parent.toString()))));
+                .ifPresent(screen -> screen.show(brief -> brief.file("reports", parent))));
         return this;
     }
 }

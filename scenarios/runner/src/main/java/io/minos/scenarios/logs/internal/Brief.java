@@ -4,6 +4,7 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.reports.text.AnomalyText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -78,6 +79,16 @@ public final class Brief {
     /** Adds a path or a command. It stays on one line, so that it can be copied. */
     public Brief literal(String label, String text) {
         return labelled(FAINT, label, CYAN, List.of(PlainText.line(text)));
+    }
+
+    public Brief file(String label, Path file) {
+        return literal(label, fromHere(file).toString());
+    }
+
+    /** Returns the way from the working directory to a file below it, and any other path as it is. */
+    public static Path fromHere(Path file) {
+        Path here = Path.of("").toAbsolutePath();
+        return file.startsWith(here) && !file.equals(here) ? here.relativize(file) : file;
     }
 
     /**

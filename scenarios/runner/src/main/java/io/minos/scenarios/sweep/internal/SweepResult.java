@@ -263,7 +263,7 @@ final class SweepResult {
         brief.gap().verdict(verdict().and(ofRecording).name(), headline());
         triage.known().forEach(item -> brief.row("known", triage.name(item)));
         brief.limits(Stream.concat(notes.stream(), triage.notes().stream()).map(Brief.Limit::whole).toList(), 1);
-        brief.literal("result", directory.resolve(FILE).toString());
+        brief.file("result", directory.resolve(FILE));
         for (Triage.Item item : triage.fresh()) {
             brief.gap().alert("finding", place(item.id(), numbers(item)) + " " + item.finding().summary());
             Path state = directory.resolve(first(numbers(item)).directory());
@@ -280,10 +280,10 @@ final class SweepResult {
 
     private void evidence(Brief brief, Path state) {
         if (Files.exists(state.resolve(Reports.HTML))) {
-            brief.literal("report", state.resolve(Reports.HTML).toString());
+            brief.file("report", state.resolve(Reports.HTML));
             RunFacts.recover(state, Map.of("command", command)).ifPresent(recover -> brief.literal("next", recover));
         } else {
-            brief.literal("files", state.toString());
+            brief.file("files", state);
         }
     }
 

@@ -19,6 +19,7 @@ import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.launch.internal.PlantedBugOfRun;
 import io.minos.scenarios.launch.internal.RunSeries;
 import io.minos.scenarios.launch.internal.ShrinkRuns;
+import io.minos.scenarios.logs.internal.Brief;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
@@ -40,6 +41,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -124,7 +126,8 @@ public final class ShrinkRunCommand extends StoreCommand {
                 var progress = ProgressLine.of("repeating the run", terminal)) {
             result = shrinking.within(budget).reportingTo(line -> show(line, progress)).into(directory, runs);
         }
-        conclude(result, subject, terminal);
+        Screen.brief(terminal).ifPresentOrElse(screen -> screen.show(brief -> conclude(result, subject, brief)),
+                () -> conclude(result, subject, terminal));
         if (result.failure().isPresent()) {
             throw new HarnessFailure("shrinking ended early, since its runs failed: " + result.failure().get());
         }
@@ -133,7 +136,7 @@ public final class ShrinkRunCommand extends StoreCommand {
 
     /** A sentence is meant to stay. The other lines form a table of the runs, whose rows begin with the time. */
     private void show(String line, ProgressLine progress) {
-        if (line.isEmpty() || Character.isLetter(line.charAt(0))) {
+        if (line.isBlank() || Character.isLetter(line.charAt(0))) {
             terminal().println(line);
         } else if (Character.isDigit(line.strip().charAt(0))) {
             progress.step("after " + line.strip().replaceFirst("^\\S+ +", "").replaceAll("  +", ", "), line);
@@ -240,15 +243,31 @@ public final class ShrinkRunCommand extends StoreCommand {
         return scenario;
     }
 
+    private Optional<String> continuation(ShrinkResult result, Subject subject) {
+        return !result.repeated() || result.finished() || result.failure().isPresent() ? Optional.empty()
+                : Optional.of(NextCommands.withClassPath(classpath).line("shrink", result.failingRun()) + " "
+                        + subject.options() + " --time-limit " + RunFacts.quoted(timeLimit));
+    }
+
+    private void conclude(ShrinkResult result, Subject subject, Brief brief) {
+        brief.gap().paragraph(result.sentence());
+        result.knownBug().ifPresent(bug -> brief.row("known", bug.sentence()));
+        brief.file("scenario", result.scenario()).file("report", result.report()).file("draft", result.issue());
+        continuation(result, subject).ifPresent(command -> brief.literal("continue", command));
+        if (result.repeated()) {
+            brief.literal("next", NextCommands.withClassPath(classpath)
+                    .line("regression", Brief.fromHere(result.directory()), "ci/regressions"));
+        }
+    }
+
     private void conclude(ShrinkResult result, Subject subject, PrintWriter terminal) {
         terminal.println();
         terminal.println(result.sentence());
         NextCommands next = NextCommands.withClassPath(classpath);
-        if (result.repeated() && !result.finished() && result.failure().isEmpty()) {
+        continuation(result, subject).ifPresent(command -> {
             terminal.println("To continue from here:");
-            terminal.println("  " + next.line("shrink", result.failingRun()) + " " + subject.options()
-                    + " --time-limit " + RunFacts.quoted(timeLimit));
-        }
+            terminal.println("  " + command);
+        });
         result.knownBug().ifPresent(bug -> terminal.println(bug.sentence()));
         terminal.println("scenario  " + result.scenario());
         terminal.println("report    " + result.report());
