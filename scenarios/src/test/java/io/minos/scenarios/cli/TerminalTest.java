@@ -37,7 +37,8 @@ final class TerminalTest {
 
     private String onTerminal(String line) {
         Question.Ended ended = Question.run(List.of("env", "-C", directory.toString(), "-u", "CI", "-u", "NO_COLOR",
-                "TERM=xterm", "SHELL=/bin/sh", "script", "-qec", "stty cols 50; " + line, "/dev/null"), Duration.ofMinutes(2));
+                "TERM=xterm", "SHELL=/bin/sh", "script", "-qec", "stty cols 50; " + line, "/dev/null"),
+                Duration.ofMinutes(2));
         assertThat(ended.status()).as(ended.text()).hasValue(1);
         return ended.text();
     }
@@ -56,6 +57,7 @@ final class TerminalTest {
 
     @Test
     void verbose_output_lists_every_check() {
-        assertThat(onTerminal("./minos recheck run --verbose")).contains("  INVALID  linearizable-register", "\nreport run/report.html");
+        assertThat(onTerminal("./minos recheck run --verbose"))
+                .contains("  INVALID  linearizable-register", "\nreport run/report.html");
     }
 }

@@ -34,7 +34,8 @@ final class BriefHunt {
                 .forEach(fault -> brief.alert("UNHEALED", fault.kind() + " " + String.join(",", fault.target())
                         + ", with seed " + run.seed()));
         if (run.ending() == Ending.FAILED) {
-            brief.outcome(run.ending().name(), "Minos failed in " + directory.resolve(run.path()) + ": " + run.reason());
+            brief.outcome(run.ending().name(),
+                    "Minos failed in " + directory.resolve(run.path()) + ": " + run.reason());
         }
     }
 

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
+import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment;
@@ -18,6 +19,7 @@ import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.reports.internal.NextCommands;
+import io.minos.reports.internal.PlanText;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Units;
@@ -51,7 +53,8 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
 
     private boolean hasNews(Screen screen) {
         List<Triage.Item> findings = Triage.of(judgement).all();
-        return findings.isEmpty() || !findings.stream().map(Triage.Item::id).filter(screen::isFirstSight).toList().isEmpty();
+        return findings.isEmpty()
+                || !findings.stream().map(Triage.Item::id).filter(screen::isFirstSight).toList().isEmpty();
     }
 
     private Brief alone(Brief brief) {
@@ -101,7 +104,8 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
         unhealed(brief);
         brief.limits(limits().stream().map(limit -> Limit.whole(limit.shortForm())).toList(), 0);
         report(brief);
-        directory.flatMap(run -> RunFacts.recover(run, judgement.run())).ifPresent(line -> brief.literal("recover", line));
+        directory.flatMap(run -> RunFacts.recover(run, judgement.run()))
+                .ifPresent(line -> brief.literal("recover", line));
         next().filter(any -> accepted.isEmpty()).ifPresent(line -> brief.literal("next", line));
         return brief;
     }
@@ -109,8 +113,10 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
     /** A counterexample that ends with the impossible operation says all that the rest of the headline would. */
     private void explain(Brief brief) {
         Optional<Anomaly> example = Exhibit.first(judgement).map(Exhibit::anomaly);
-        List<CheckResult> violated = judgement.checks().stream().filter(check -> check.verdict() == Verdict.INVALID).toList();
-        if (violated.size() == 1 && judgement.harnessFailures().isEmpty() && example.map(Anomaly::impasse).isPresent()) {
+        List<CheckResult> violated = judgement.checks().stream()
+                .filter(check -> check.verdict() == Verdict.INVALID).toList();
+        if (violated.size() == 1 && judgement.harnessFailures().isEmpty()
+                && example.map(Anomaly::impasse).isPresent()) {
             brief.counterexample(example.get()).row("violated", violated.get(0).check());
         } else {
             brief.paragraph(Headline.rest(judgement));
@@ -177,7 +183,11 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
                 .filter(sentence -> !Headline.of(judgement).sentence().contains(sentence))
                 .ifPresent(sentence -> limits.add(Limit.whole(sentence)));
         String said = judgement.verdict() == Verdict.VALID ? Headline.rest(judgement) : "";
-        Caveats.of(judgement).stream().filter(caveat -> !said.contains(caveat.sentence()))
+        // These only elaborate on how the run departed from its plan, which another sentence says.
+        List<String> details = PlanAccount.in(judgement.run()).map(PlanText::new)
+                .map(PlanText::details).orElse(List.of());
+        Caveats.of(judgement).stream()
+                .filter(caveat -> !said.contains(caveat.sentence()) && !details.contains(caveat.sentence()))
                 .forEach(caveat -> limits.add(limit(caveat)));
         return limits;
     }
@@ -185,7 +195,7 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
     /** A caveat that is not listed here is said in full, so that a new one cannot get lost. */
     private static Limit limit(Caveats.Caveat caveat) {
         return switch (caveat.topic()) {
-            case "storm", "network", "shapes", "settings" -> Limit.whole(""); // These are part of the reach, or no limit.
+            case "storm", "network", "shapes", "settings" -> Limit.whole(""); // Part of the reach, or no limit.
             case "plan" -> new Limit(caveat.sentence(), "Parts of the scenario were skipped or changed.");
             case "excused" -> new Limit(caveat.sentence(), "Some violations are excused.");
             case "lost writes" -> new Limit(caveat.sentence(), "Some writes were lost.");

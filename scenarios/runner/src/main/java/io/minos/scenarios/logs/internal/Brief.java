@@ -92,7 +92,8 @@ public final class Brief {
     }
 
     /**
-     * Adds the row {@code limits}. The longest sentences give way to their short forms until the lines of a pass suffice.
+     * Adds the row {@code limits}. The longest sentences give way to their short forms until the lines of a pass
+     * suffice. Each begins a line if there is room for that.
      *
      * @param linesAfter how many lines will follow
      */
@@ -107,7 +108,8 @@ public final class Brief {
                 shown.set(shown.indexOf(limit), Limit.whole(limit.shortForm()));
             }
         }
-        return labelled(YELLOW, "limits", PLAIN, wrapped(shown));
+        List<String> apart = shown.stream().distinct().flatMap(limit -> wrapped(List.of(limit)).stream()).toList();
+        return labelled(YELLOW, "limits", PLAIN, apart.size() <= room ? apart : wrapped(shown));
     }
 
     /** Adds the operations that contradict each other. Their drawing is skipped where the terminal would break it. */

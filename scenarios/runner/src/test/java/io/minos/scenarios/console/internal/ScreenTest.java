@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 
 final class ScreenTest {
     private static final Path RUN = Path.of("runs/one");
-    private static final CheckResult PASSED = new CheckResult("set", "", Verdict.VALID, "none lost", List.of(), 0, Map.of(), 0);
+    private static final CheckResult PASSED =
+            new CheckResult("set", "", Verdict.VALID, "none lost", List.of(), 0, Map.of(), 0);
     private static final FaultRecord KILL = fault("kill", 2L, true);
 
     private final StringWriter written = new StringWriter();
@@ -52,7 +53,8 @@ final class ScreenTest {
 
     /** Returns what a terminal would show now. */
     private List<String> shown() {
-        return List.of(written.toString().replaceAll("\u001b\\[(K|\\?7[lh])", "").replaceAll("[^\n]*\r", "").split("\n"));
+        return List.of(written.toString().replaceAll("\u001b\\[(K|\\?7[lh])", "")
+                .replaceAll("[^\n]*\r", "").split("\n"));
     }
 
     private String words() {
@@ -66,7 +68,8 @@ final class ScreenTest {
     private static Judgement judgement(CheckResult check, Map<String, Object> run, List<SkippedCheck> skipped,
             FaultRecord... faults) {
         return new Judgement(1, check.verdict(), check.reason(), run, List.of(check), List.of(faults),
-                new Judgement.Availability(List.of(), List.of(), List.of()), new Judgement.Counts(1200, 1200, 0, 0, Map.of()),
+                new Judgement.Availability(List.of(), List.of(), List.of()),
+                new Judgement.Counts(1200, 1200, 0, 0, Map.of()),
                 List.of(), Experiment.NONE, skipped, ApiCoverage.NONE);
     }
 
@@ -149,7 +152,8 @@ final class ScreenTest {
     @Test
     void a_pass_names_all_that_it_leaves_out_within_eight_lines() {
         Conclusion.print(out, limited(), RUN);
-        assertThat(shown().subList(1, shown().size())).hasSizeLessThanOrEqualTo(8).allMatch(line -> line.length() <= 80);
+        assertThat(shown().subList(1, shown().size())).hasSizeLessThanOrEqualTo(8)
+                .allMatch(line -> line.length() <= 80);
         assertThat(words()).contains("only 1 of 2 faults took effect", "Without effect: pause.", "Skipped: watch.",
                 "1 check found violations that these guarantees allow", "Parts of the scenario were skipped",
                 "the store's default settings");
