@@ -41,7 +41,7 @@ public final class Screen {
     private final LongSupplier nanos;
     /** What is under way, from the whole command to its latest run. */
     private final List<Supplier<String>> activities = new ArrayList<>();
-    private final Set<String> findingsShown = ConcurrentHashMap.newKeySet();
+    private final Set<String> shown = ConcurrentHashMap.newKeySet();
     private volatile boolean brief;
     private int columns = USUAL_COLUMNS;
     private long sinceNanos;
@@ -164,6 +164,16 @@ public final class Screen {
         }
     }
 
+    /** Prints a sentence. A brief screen breaks it between words, and does not repeat it for each run of a series. */
+    public static void remark(PrintWriter out, String sentence) {
+        Optional<Screen> screen = brief(out);
+        if (screen.isEmpty()) {
+            out.println(sentence);
+        } else if (screen.get().isFirstSight(sentence)) {
+            screen.get().show(brief -> brief.paragraph(sentence));
+        }
+    }
+
     /** Prints what the author lays out. */
     public void show(Consumer<Brief> author) {
         var text = new Brief(width.getAsInt(), coloured);
@@ -176,9 +186,9 @@ public final class Screen {
         return !activities.isEmpty();
     }
 
-    /** Returns true once for each finding, since a series need not repeat its counterexample. */
-    boolean isFirstSight(String finding) {
-        return findingsShown.add(finding);
+    /** Returns true once for each remark or finding. */
+    boolean isFirstSight(String subject) {
+        return shown.add(subject);
     }
 
     private synchronized void print(PrintWriter out, String text) {

@@ -77,9 +77,9 @@ public final class CampaignRuns {
         CampaignState campaign = results.campaign();
         terminal.println();
         campaign.unusable().forEach(each -> terminal.println("not counted: " + PlainText.line(each)));
-        results.untested().sentences().forEach(line -> terminal.println(PlainText.line(line)));
-        campaign.assurances().forEach(line -> terminal.println(PlainText.line(line)));
-        TriageText.console(results.triage()).forEach(line -> terminal.println(PlainText.line(line)));
+        results.untested().sentences().forEach(line -> Screen.remark(terminal, PlainText.line(line)));
+        campaign.assurances().forEach(line -> Screen.remark(terminal, PlainText.line(line)));
+        TriageText.console(results.triage()).forEach(line -> Screen.remark(terminal, PlainText.line(line)));
         String sentence = campaign.sentence() + campaign.acceptance().map(". "::concat).orElse("");
         Path summary = directory.resolve("summary.md");
         Screen.detail(terminal, campaign.ending().name() + ": " + sentence);

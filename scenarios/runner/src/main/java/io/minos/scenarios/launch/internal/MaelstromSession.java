@@ -65,7 +65,7 @@ public record MaelstromSession(RunEnvironment environment, MaelstromScenario sce
         environment.logInto(directory);
         Screen.heading(terminal, String.format(Locale.ROOT, "seed %d, workload %s, %s of %s, load %d s", seed, program.test().name(),
                 Quantity.of(program.names().size(), "node"), program.title(), planned.duration().toSeconds()));
-        scenario.plan().differences().forEach(terminal::println);
+        scenario.plan().differences().forEach(remark -> Screen.remark(terminal, remark));
         terminal.flush();
         Judgement judgement;
         try (var interruption = new Interruption(terminal,

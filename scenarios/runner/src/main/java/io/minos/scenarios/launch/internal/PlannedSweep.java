@@ -6,6 +6,7 @@ import io.minos.scenarios.cluster.BypassRestart;
 import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.console.internal.Interruption;
+import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.draw.ScenarioDraw;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.plan.Offer;
@@ -63,7 +64,7 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
         if (!RootlessRun.isChild()) {
             terminal.println("seed " + seed + ", recovery sweep of "
                     + Quantity.of(plan.scenario().cluster().nodes(), program.name() + " node") + ", in " + directory);
-            plan.differences().forEach(terminal::println);
+            plan.differences().forEach(remark -> Screen.remark(terminal, remark));
         }
         try (var interruption = new Interruption(terminal, () -> "the states so far are in " + directory);
                 var console = new SweepConsole(terminal)) {

@@ -24,7 +24,7 @@ record RunNarration(RunEnvironment environment, Options options, PrintWriter ter
                 Quantity.of(scenario.cluster().nodes(), store + " node"),
                 scenario.episodes().isEmpty() ? "" : Quantity.of(scenario.episodes().size(), "episode") + ", then ",
                 YamlText.number(scenario.duration().toMillis() / 1e3)));
-        remarks.forEach(terminal::println);
+        remarks.forEach(remark -> Screen.remark(terminal, remark));
     }
 
     /** Returns the judgement under the baseline. */

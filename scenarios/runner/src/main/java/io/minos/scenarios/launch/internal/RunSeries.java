@@ -265,7 +265,7 @@ public final class RunSeries {
                     run.directory(), run.checks().isEmpty() ? "" : "  " + run.checks()));
         }
         terminal.println();
-        TriageText.console(Triage.of(findings, baseline)).forEach(line -> terminal.println(PlainText.line(line)));
+        TriageText.console(Triage.of(findings, baseline)).forEach(line -> Screen.remark(terminal, PlainText.line(line)));
         terminal.printf(Locale.ROOT, "%s: %d valid, %d invalid, %d unknown", Quantity.of(ended.size(), "run"),
                 counts.getOrDefault(Verdict.VALID, 0), counts.getOrDefault(Verdict.INVALID, 0), counts.getOrDefault(Verdict.UNKNOWN, 0));
         long failed = ended.stream().filter(run -> run.verdict() == null).count();

@@ -184,12 +184,15 @@ final class ScreenTest {
     }
 
     @Test
-    void a_series_explains_a_finding_once() {
+    void a_series_says_a_remark_and_explains_a_finding_once() {
         try (var series = ProgressLine.of("run 1 of 2", out)) {
+            Screen.remark(out, "Skipped workloads: txn.");
             Conclusion.print(out, failure("s/0 is lost"), RUN);
+            Screen.remark(out, "Skipped workloads: txn.");
             Conclusion.print(out, failure("s/0 is lost"), RUN.resolveSibling("two"));
         }
-        assertThat(words()).containsOnlyOnce("s/0 is lost").contains("INVALID two: again ");
+        assertThat(words()).containsOnlyOnce("s/0 is lost").containsOnlyOnce("Skipped workloads")
+                .contains("INVALID two: again ");
     }
 
     @Test
