@@ -54,6 +54,8 @@
     <!-- what Chronicle Queue needs of the JVM, and what keeps it quiet; `minos` passes the same -->
     <chronicle.flags>--add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true -Dchronicle.disk.monitor.disable=true</chronicle.flags>
     <surefire.flags/>
+    <!-- the last of Java's compilers that tests use; `./minos test` raises it for its deep tests -->
+    <surefire.tier>1</surefire.tier>
     <!-- for the modules that `./minos test` leaves out, whose untagged tests are among the remaining ones -->
     <all.tags>any() | none()</all.tags>
     <lint.skip>false</lint.skip>
@@ -203,7 +205,7 @@
                  Without that compiler the code cache has only 48 MiB, and the JVM keeps discarding compiled code.
                  A small metaspace costs a full collection each time it grows.
                  Huge pages save a tenth of the processor time in a virtual machine. Only Linux has that option. -->
-            <argLine>-Xmx2g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${surefire.flags}</argLine>
+            <argLine>-Xmx2g -XX:TieredStopAtLevel=${surefire.tier} -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${surefire.flags}</argLine>
             <trimStackTrace>true</trimStackTrace>
           </configuration></plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
@@ -224,4 +226,22 @@
       </plugins>
     </pluginManagement>
   </build>
+
+  <profiles>
+    <!-- Runs tests on the classes that are there, and changes none, so that another Maven can use them meanwhile. -->
+    <profile>
+      <id>compiled</id>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <protobuf.skip>true</protobuf.skip>
+        <!-- A class may have tests in both Mavens. -->
+        <surefire.reportNameSuffix>oracles</surefire.reportNameSuffix>
+      </properties>
+      <build><plugins>
+        <plugin><artifactId>maven-compiler-plugin</artifactId><configuration><skip>true</skip></configuration></plugin>
+        <plugin><artifactId>maven-resources-plugin</artifactId><configuration><skip>true</skip></configuration></plugin>
+      </plugins></build>
+    </profile>
+  </profiles>
 </project>

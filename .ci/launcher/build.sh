@@ -4,17 +4,20 @@
 checkout_usage() {
   cat <<'EOF'
 Usage: ./minos build
-       ./minos test [--all [--strict] | --remaining [--strict] | MAVEN ARGS]
+       ./minos test [--all [--strict] | --remaining [--strict] | [--deep] MAVEN ARGS]
        ./minos package [MAVEN ARGS]
        ./minos install [MAVEN ARGS]
 
 build:   builds what changed; every command does, when needed.
 test:    builds, and runs the tests that need only a JDK and Maven: at most 10 minutes on two cores.
-         It ends with the slowest classes and the tests that were skipped.
+         It prints a line for each module, the failures and the skipped tests. target/test.log has
+         Maven's whole output, and target/test-seconds.txt the seconds of each class.
          --all adds other stores, the browser, the tutorial, packaging, long tests and the lint, and installs
          what they need (with apt-get as root, else it says what): about 35 minutes.
          --remaining runs only what --all adds.
          --strict fails if a test was skipped that .ci/expected-skips.txt does not list.
+         --deep runs only the comparisons with oracles, at full size and with a fresh seed, which
+         -Dminos.seed=N repeats. It needs root, xfs_io and etcd 3.4.23.
 package: makes minos-VERSION.tar.gz and a .deb, in scenarios/distribution/target. They need Java and nothing else.
 install: puts the jars into the local Maven repository, with their sources. Their groupId is io.minos.
          `./minos install javadoc:jar` adds the Javadoc.

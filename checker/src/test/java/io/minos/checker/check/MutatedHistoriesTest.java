@@ -2,6 +2,7 @@ package io.minos.checker.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.Oracles;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.SimulatedEtcd;
@@ -30,8 +31,9 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
  * found anything. {@code -Dminos.mutations=10000} for so many of them.
  */
 @Tag("long")
+@Tag("oracle")
 class MutatedHistoriesTest {
-    private static final int MUTATIONS = Integer.getInteger("minos.mutations", 400);
+    private static final int MUTATIONS = Integer.getInteger("minos.mutations", Oracles.isDeep() ? 10_000 : 1_000);
     /** Not every history gives an opportunity for every lie; each one tried is longer. */
     private static final int HISTORIES_TRIED_MAX = 40;
 
@@ -40,11 +42,12 @@ class MutatedHistoriesTest {
         @Override
         public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
             context.attributes().setTries(MUTATIONS);
+            context.attributes().setSeed(System.getProperty("minos.seed", "7"));
             return property.execute();
         }
     }
 
-    @Property(seed = "7")
+    @Property
     @AddLifecycleHook(AsOften.class)
     void a_lie_is_found_by_the_promise_it_breaks(@ForAll Mutation mutation, @ForAll @LongRange(max = 1_000_000_000) long seed, @ForAll @IntRange(min = 40, max = 90) int operations) {
         for (int i = 0; i < HISTORIES_TRIED_MAX; i++) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.Oracles;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,16 +36,18 @@ class SimulatedHistoriesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @Tag("oracle")
     void what_a_linearizable_store_did_is_valid_by_every_check(long seed) {
-        Judgement judgement = judge(SimulatedEtcd.events(seed, MIXED));
+        Judgement judgement = judge(SimulatedEtcd.events(Oracles.seed(seed), MIXED));
         assertThat(judgement.verdict()).as("seed %d: %s", seed, judgement.checks()).isEqualTo(Verdict.VALID);
         assertThat(judgement.checks()).extracting(CheckResult::check).contains("linearizable-register", "linearizable-txn", "serializable-txn", "set", "watch", "durability", "convergence", "revision");
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
+    @Tag("oracle")
     void without_revisions_values_alone_are_enough(long seed) {
-        List<Event> events = SimulatedEtcd.events(seed, new SimulatedEtcd.Load(1_200, 6, 150, 0.02, false)).stream().map(SimulatedHistoriesTest::withoutFacts).toList();
+        List<Event> events = SimulatedEtcd.events(Oracles.seed(seed), new SimulatedEtcd.Load(1_200, 6, 150, 0.02, false)).stream().map(SimulatedHistoriesTest::withoutFacts).toList();
         History history = History.of(events);
         for (Check check : List.of(new LinearizableRegister(), new LinearizableTxn(), new SerializableTxn(), new SetCheck())) {
             CheckResult result = check.check(history, Budget.unlimited());
@@ -75,8 +79,9 @@ class SimulatedHistoriesTest {
     /** As in a run full of faults: one operation in eight without an answer, and transactions that do not tell mod revisions. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
+    @Tag("oracle")
     void many_unknown_outcomes_leave_no_doubt(long seed) {
-        List<Event> events = SimulatedEtcd.events(seed, new SimulatedEtcd.Load(6_000, 8, 1_500, 0.12, false)).stream().map(SimulatedHistoriesTest::withoutTxnMods).toList();
+        List<Event> events = SimulatedEtcd.events(Oracles.seed(seed), new SimulatedEtcd.Load(6_000, 8, 1_500, 0.12, false)).stream().map(SimulatedHistoriesTest::withoutTxnMods).toList();
         History history = History.of(events);
         for (Check check : List.of(new LinearizableRegister(), new LinearizableTxn(), new SerializableTxn())) {
             CheckResult result = check.check(history, new Budget(System::nanoTime, Duration.ofSeconds(30).toNanos(), 64L << 20));

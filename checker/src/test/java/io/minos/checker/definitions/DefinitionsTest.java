@@ -2,6 +2,7 @@ package io.minos.checker.definitions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.Oracles;
 import io.minos.checker.definitions.SmallHistory.SmallFault;
 import io.minos.checker.definitions.SmallTxn.Step;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
@@ -46,7 +47,7 @@ class DefinitionsTest {
             "lock", "Its guarantee is mutual exclusion, which is the same at every level.",
             "lock-service", "It runs only with linearizable reads, and revisions give the order of the holders.",
             "election", "It runs only with linearizable reads, and revisions give the order of the leaders.");
-    private static final int HISTORIES_PER_CELL = 6;
+    private static final int HISTORIES_PER_CELL = 10;
     private static final Path SAVED = Path.of("target", "disagreements");
 
     private enum Agreement {
@@ -80,8 +81,9 @@ class DefinitionsTest {
 
     /** It also fails for a level that has no definition. */
     @Test
+    @Tag("oracle")
     void a_history_that_a_level_allows_is_allowed_by_every_level_that_it_contains() {
-        var random = new SplittableRandom(1);
+        var random = new SplittableRandom(Oracles.seed(1));
         for (GuaranteeCell cell : GuaranteeCell.all()) {
             for (int i = 0; cell.workload().isImported() && i < 4; i++) {
                 for (SmallHistory history : cell.draw(random)) {
@@ -96,17 +98,18 @@ class DefinitionsTest {
 
     @Test
     @Tag("long")
+    @Tag("oracle")
     void minos_judges_small_histories_as_the_definitions_do() throws IOException {
         String selected = System.getProperty("minos.cells");
         List<GuaranteeCell> cells = GuaranteeCell.all().stream()
                 .filter(cell -> selected == null || cell.toString().matches(selected)).toList();
-        Integer total = Integer.getInteger("minos.histories");
-        int each = total == null ? HISTORIES_PER_CELL : (total + cells.size() - 1) / cells.size();
+        int total = Oracles.histories(HISTORIES_PER_CELL * cells.size(), 100_000);
+        int each = (total + cells.size() - 1) / cells.size();
 
         List<List<Compared>> byCell = cells.parallelStream().map(cell -> compare(cell, each)).toList();
 
         List<Compared> all = byCell.stream().flatMap(List::stream).toList();
-        if (total != null || selected != null) System.out.println(table(all));
+        if (each != HISTORIES_PER_CELL || selected != null) System.out.println(table(all));
         List<String> wrong = saveSmallest(byCell);
         assertThat(wrong.stream().limit(3)).as("%d disagreements are saved in %s", wrong.size(), SAVED).isEmpty();
         assertThat(count(all, Agreement.UNKNOWN)).as("UNKNOWN").isLessThanOrEqualTo(all.size() / 50);

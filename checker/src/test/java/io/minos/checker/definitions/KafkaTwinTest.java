@@ -2,6 +2,7 @@ package io.minos.checker.definitions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.Oracles;
 import io.minos.checker.definitions.LogCall.Message;
 import io.minos.checker.definitions.LogCall.Step;
 import io.minos.checker.definitions.SimulatedBroker.Bug;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +24,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Compares the model {@code kafka} with its definition, on the histories of a simulated broker.
  * {@code -Dminos.histories=N} sets their number for each bug, and prints the counts.
  */
+@Tag("oracle")
 class KafkaTwinTest {
-    private static final int HISTORIES = Integer.getInteger("minos.histories", 30);
+    private static final int HISTORIES = Oracles.histories(30, 500);
 
     @TempDir
     Path directory;
@@ -35,7 +38,8 @@ class KafkaTwinTest {
         int observable = 0;
         int undecided = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {
-            List<LogCall> calls = SimulatedBroker.history(1_000_000L * bug.name().hashCode() + seed, bug, true);
+            List<LogCall> calls = SimulatedBroker.history(
+                    Oracles.seed(1_000_000L * bug.name().hashCode() + seed), bug, true);
             boolean isLegal = KafkaDefinition.allows(calls);
             boolean isEmpty = calls.stream().allMatch(call -> !call.type.equals("ok") || call.polled().isEmpty());
             Verdict expected = !isLegal ? Verdict.INVALID : isEmpty ? Verdict.UNKNOWN : Verdict.VALID;
@@ -61,7 +65,7 @@ class KafkaTwinTest {
     @Test
     void a_correct_history_without_a_drain_is_never_invalid() throws IOException {
         for (int seed = 0; seed < 3 * HISTORIES; seed++) {
-            List<LogCall> calls = SimulatedBroker.history(seed, Bug.NONE, false);
+            List<LogCall> calls = SimulatedBroker.history(Oracles.seed(seed), Bug.NONE, false);
             CheckResult result = ImportedVerdicts.of("kafka", LogCall.edn(calls), directory);
 
             assertThat(result.verdict()).as(() -> describe(result, calls)).isNotEqualTo(Verdict.INVALID);

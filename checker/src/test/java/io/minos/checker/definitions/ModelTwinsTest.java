@@ -2,6 +2,7 @@ package io.minos.checker.definitions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.Oracles;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,8 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares each imported model with a definition that shares no code with it, from the text of a file to the verdict.
  * {@code -Dminos.histories=N} sets the number of histories for each, and prints the counts.
  */
+@Tag("oracle")
 class ModelTwinsTest {
-    private static final int HISTORIES = Integer.getInteger("minos.histories", 100);
+    private static final int HISTORIES = Oracles.histories(100, 2_000);
     /** The tests that have the twins of the other models. */
     private static final Map<String, String> ELSEWHERE = Map.of("kafka", "KafkaTwinTest", "list-append",
             "DefinitionsTest", "rw-register", "DefinitionsTest", "etcd", "EtcdModelTest");
@@ -50,7 +53,7 @@ class ModelTwinsTest {
         List<String> wrong = new ArrayList<>();
         Map<Verdict, Integer> counts = new EnumMap<>(Verdict.class);
         for (int seed = 0; seed < HISTORIES; seed++) {
-            List<SmallCall> calls = twin.draw(seed);
+            List<SmallCall> calls = twin.draw(Oracles.seed(seed));
             CheckResult result = ImportedVerdicts.of(twin.model(), SmallCall.edn(calls), directory);
             counts.merge(result.verdict(), 1, Integer::sum);
             if (twin.allows().test(calls) == (result.verdict() == Verdict.INVALID)) {

@@ -2,6 +2,7 @@ package io.minos.checker.definitions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.Oracles;
 import io.minos.checker.check.Guarantees.Reads;
 import io.minos.checker.definitions.SmallTxn.Step;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -20,8 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Compares the definitions themselves with the papers that they come from. The papers know only committed transactions
  * that write distinct values and read their own writes, so the histories here have no others.
  */
+@Tag("oracle")
 class PaperAxiomsTest {
-    private static final int HISTORIES = Integer.getInteger("minos.histories", 200);
+    private static final int HISTORIES = Oracles.histories(300, 3_000);
     /** The axioms are evaluated for every permutation. */
     private static final int TXNS_MAX = 5;
 
@@ -49,7 +52,7 @@ class PaperAxiomsTest {
 
     /** Goes on until it has compared enough legal histories and enough impossible ones. */
     private void compare(SmallWorkload workload, String level, BooleanSupplier paper) {
-        var random = new SplittableRandom(level.hashCode());
+        var random = new SplittableRandom(Oracles.seed(level.hashCode()));
         int legal = 0;
         for (int i = 0; i < HISTORIES || Math.min(legal, i - legal) < HISTORIES / 10;) {
             SloppyStore store = new SloppyStore(random, workload, Reads.LINEARIZABLE, true, 0);

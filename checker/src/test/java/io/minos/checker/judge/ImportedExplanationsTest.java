@@ -2,6 +2,7 @@ package io.minos.checker.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.Oracles;
 import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.Event;
 import io.minos.checker.interop.Accesses;
@@ -18,19 +19,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the verdicts and the explanations of small imported histories with a search of all orders. */
 class ImportedExplanationsTest {
-    private static final int HISTORIES = Integer.getInteger("minos.histories", 300);
+    private static final int HISTORIES = Oracles.histories(300, 5_000);
 
     @ParameterizedTest
     @CsvSource({"cas-register, linearizable", "cas-register, sequential", "counter, linearizable",
         "counter, sequential"})
+    @Tag("oracle")
     void the_operations_shown_are_a_violation_and_no_response_among_them_can_go(String model, String level) {
-        var random = new Random(1);
+        var random = new Random(Long.getLong("minos.seed", 1));
         boolean realTime = level.equals("linearizable");
         int violations = 0;
         for (int i = 0; i < HISTORIES; i++) {

@@ -2,6 +2,7 @@ package io.minos.checker.linear;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.Oracles;
 import io.minos.checker.linear.justintime.JustInTime;
 import io.minos.checker.linear.sample.RegisterSample;
 import io.minos.checker.linear.sample.Shape;
@@ -15,14 +16,16 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Histories of clients on one register, many of them with answers changed, judged by every engine and by enumeration. How
  * many: {@code -Dminos.histories=20000}.
  */
+@Tag("oracle")
 class AgreementTest {
-    private static final int HISTORIES = Integer.getInteger("minos.histories", 1_500);
+    private static final int HISTORIES = Oracles.histories(1_500, 20_000);
     private static final int OPERATIONS_MAX = 14;
     private static final Register MODEL = new Register("x");
 
@@ -35,7 +38,7 @@ class AgreementTest {
 
     @Test
     void every_engine_judges_as_enumeration_does() {
-        SplittableRandom random = new SplittableRandom(20);
+        SplittableRandom random = new SplittableRandom(Oracles.seed(20));
         int invalid = 0;
         for (int i = 0; i < HISTORIES; i++) {
             List<Span<Action>> spans = history(random);

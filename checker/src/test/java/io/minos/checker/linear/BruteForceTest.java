@@ -2,6 +2,7 @@ package io.minos.checker.linear;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.Oracles;
 import io.minos.checker.model.Cell;
 import io.minos.checker.model.MultiRegister;
 import io.minos.checker.model.MultiRegister.Part;
@@ -17,15 +18,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small histories by the ten thousand, judged by enumeration: the engine must agree, whatever is reduced before. */
+@Tag("oracle")
 class BruteForceTest {
-    private static final int HISTORIES = Integer.getInteger("minos.histories", 1_500);
+    private static final int HISTORIES = Oracles.histories(6_000, 60_000);
     private static final Register REGISTER = new Register("x");
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     @Tag("long")
     void register_histories_are_judged_as_enumeration_judges_them(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(Oracles.seed(seed));
         int invalid = 0;
         for (int i = 0; i < HISTORIES; i++) {
             int values = 2 + random.nextInt(3);
@@ -38,7 +40,7 @@ class BruteForceTest {
     @ParameterizedTest
     @ValueSource(longs = {11, 12})
     void histories_of_unique_writes_are_judged_as_enumeration_judges_them(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(Oracles.seed(seed));
         int invalid = 0;
         for (int i = 0; i < HISTORIES; i++) {
             int[] unique = {0};
@@ -52,7 +54,7 @@ class BruteForceTest {
     @ValueSource(longs = {21, 22})
     @Tag("long")
     void histories_of_transactions_are_judged_as_enumeration_judges_them(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(Oracles.seed(seed));
         int invalid = 0;
         for (int i = 0; i < HISTORIES; i++) {
             List<Span<MultiRegister.Action>> spans = Agreement.history(random, 2 + random.nextInt(4), BruteForceTest::transaction);

@@ -2,6 +2,7 @@ package io.minos.checker.linear;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.Oracles;
 import io.minos.checker.model.named.Models;
 import io.minos.checker.model.named.NamedModel;
 import io.minos.checker.model.named.Told.Ending;
@@ -16,8 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Small histories of every named model, told in its own words, judged by enumeration: every engine must agree. */
 @Tag("long")
+@Tag("oracle")
 class ModelsBruteForceTest {
-    private static final int HISTORIES = Math.max(20, Integer.getInteger("minos.histories", 3_000) / 12);
+    private static final int HISTORIES = Math.max(20, Oracles.histories(6_000, 60_000) / 12);
     private static final Pattern ONE_OF = Pattern.compile("<([^>]*)>");
 
     /** Operations between slashes; what begins with ! is refused; one of what is between angle brackets is drawn. */
@@ -50,7 +52,7 @@ class ModelsBruteForceTest {
     }
 
     private static <S, A> void judge(NamedModel<S, A> model, List<String> operations) {
-        SplittableRandom random = new SplittableRandom(operations.size());
+        SplittableRandom random = new SplittableRandom(Oracles.seed(operations.size()));
         int invalid = 0;
         for (int i = 0; i < HISTORIES; i++) {
             List<Span<A>> spans = Agreement.history(random, 2 + random.nextInt(4), (generator, optional) -> action(model, operations, generator, optional));

@@ -2,6 +2,7 @@ package io.minos.checker.linear;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.Oracles;
 import io.minos.checker.linear.justintime.JustInTime;
 import io.minos.checker.model.AppendRegister.Action;
 import io.minos.checker.model.AppendRegister;
@@ -12,10 +13,12 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.LongRange;
 import org.jspecify.annotations.Nullable;
 
 /** Appends and gets that overlap: an order explains them, and none does any more once one get is falsified. */
+@Tag("oracle")
 class MutatedAppendsTest {
     private static final AppendRegister MODEL = new AppendRegister("x");
     private static final int OPERATIONS = 24;
@@ -25,7 +28,7 @@ class MutatedAppendsTest {
 
     @Property(tries = 120, seed = "11")
     void one_false_get_contradicts_the_appends(@ForAll Lie lie, @ForAll @LongRange(max = 1_000_000) long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(Oracles.seed(seed));
         List<Span<Action>> spans = Stream.generate(() -> spans(random)).filter(some -> mutated(lie, some) != null).findFirst().orElseThrow();
         List<Span<Action>> mutated = Objects.requireNonNull(mutated(lie, spans));
         for (Engine engine : List.of(new Wgl(), JustInTime.both())) {

@@ -2,6 +2,7 @@ package io.minos.checker.txn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.Oracles;
 import io.minos.checker.txn.TxnBruteForce.Respect;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
@@ -12,14 +13,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small histories by the ten thousand, judged by enumeration. */
 @Tag("long")
+@Tag("oracle")
 class TxnBruteForceTest {
-    private static final int HISTORIES = Integer.getInteger("minos.histories", 2_500);
+    private static final int HISTORIES = Oracles.histories(10_000, 100_000);
 
     /** Of lists everything is known: what no order explains has an anomaly, and what has one no order explains. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void list_histories_are_judged_as_enumeration_judges_them(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(Oracles.seed(seed));
         int[] broken = new int[3];
         for (int i = 0; i < HISTORIES; i++) {
             Txns txns = RandomTxns.draw(random, true, false, false);
@@ -43,7 +45,7 @@ class TxnBruteForceTest {
     @ParameterizedTest
     @ValueSource(longs = {11, 12, 13, 14})
     void an_anomaly_of_registers_is_one_by_enumeration(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(Oracles.seed(seed));
         boolean revisions = seed % 2 == 0;
         int found = 0;
         int broken = 0;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.Oracles;
 import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.CustomAction;
@@ -44,6 +45,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -157,11 +159,12 @@ public class CustomCheckTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("oracle")
     void the_search_agrees_with_trying_every_order(boolean nondeterministic) {
         NondeterministicModel<Integer, Op> model = nondeterministic ? LEAKY : STOCK;
-        var random = new SplittableRandom(1);
+        var random = new SplittableRandom(Oracles.seed(1));
         Map<Verdict, Integer> verdicts = new TreeMap<>();
-        for (int i = 0; i < Integer.getInteger("minos.histories", 500); i++) {
+        for (int i = 0; i < Oracles.histories(500, 10_000); i++) {
             drawHistory(random);
             CheckResult result = check(model);
             List<Operation> operations = History.of(events).operations().stream().filter(one -> !one.failed()).toList();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.Oracles;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.linear.Budget;
@@ -26,8 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the watch check with deciders that follow the manual's definitions, and share no code with it. */
+@Tag("oracle")
 class WatchBruteForceTest {
-    private static final int HISTORIES = Integer.getInteger("minos.histories", 600);
+    private static final int HISTORIES = Oracles.histories(600, 10_000);
     private static final long TICK_NANOS = 100_000_000L;
     private static final int LIMIT_TICKS = 50;
     private static final int LAG_TICKS = 5;
@@ -44,7 +46,7 @@ class WatchBruteForceTest {
     void a_stream_is_valid_exactly_if_it_is_the_beginning_of_a_replay_of_the_writes() {
         Map<String, Integer> outcomes = new TreeMap<>();
         for (int seed = 0; seed < HISTORIES; seed++) {
-            Contents run = new Contents(new SplittableRandom(seed));
+            Contents run = new Contents(new SplittableRandom(Oracles.seed(seed)));
             CheckResult result = run.tape.judged();
             boolean legal = run.isLegal(new ArrayList<>(), run.indeterminate);
             boolean proved = "proved".equals(result.facts().get("passed"));
@@ -66,7 +68,7 @@ class WatchBruteForceTest {
     void an_event_is_late_exactly_if_its_healthy_time_adds_up_to_the_limit(boolean hasRevisions) {
         int late = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {
-            Delays run = new Delays(new SplittableRandom(seed), hasRevisions);
+            Delays run = new Delays(new SplittableRandom(Oracles.seed(seed)), hasRevisions);
             CheckResult result = run.tape.judged();
             boolean expected = run.writes().stream().anyMatch(run::isLate);
             assertThat(result.verdict() == Verdict.INVALID).as("seed %d: %s", seed, result.reason())

@@ -2,6 +2,7 @@ package io.minos.checker.linear.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.Oracles;
 import io.minos.checker.linear.Finding;
 import io.minos.checker.linear.Reductions;
 import io.minos.checker.linear.Span;
@@ -23,14 +24,16 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares each algorithm with the enumeration of all orders. {@code -Dminos.histories=N} makes more histories. */
+@Tag("oracle")
 class DirectDecisionTest {
-    private static final int HISTORIES = Integer.getInteger("minos.histories", 1_000);
+    private static final int HISTORIES = Oracles.histories(1_000, 10_000);
     private static final int OPERATIONS_MAX = 10;
     private static final int PROCESSES = 4;
 

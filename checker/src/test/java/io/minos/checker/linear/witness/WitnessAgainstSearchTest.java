@@ -2,16 +2,19 @@ package io.minos.checker.linear.witness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.Oracles;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Finding;
 import io.minos.checker.linear.Wgl;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever the witness decides, a search with etcd's own model decides alike; and it decides nearly always. */
+@Tag("oracle")
 class WitnessAgainstSearchTest {
-    private static final int HISTORIES = Integer.getInteger("minos.histories", 3_000);
+    private static final int HISTORIES = Oracles.histories(6_000, 60_000);
     private static final int LONG_HISTORIES = 300;
 
     @Test
@@ -41,7 +44,7 @@ class WitnessAgainstSearchTest {
     /** Too long to be searched: right ones, so that nothing may be said against them. */
     @Test
     void right_histories_of_many_unknown_outcomes_are_explained() {
-        Random random = new Random(7);
+        Random random = new Random(Long.getLong("minos.seed", 7));
         int explained = 0;
         for (int number = 0; number < LONG_HISTORIES; number++) {
             List<Told> history = RandomHistories.next(random, 20 + random.nextInt(60), false);

@@ -2,6 +2,7 @@ package io.minos.checker.linear.zones;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.Oracles;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.linear.Finding;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Longer histories than enumeration can judge, of what the zones are for, against the search that knows nothing of zones. */
 final class UniqueValuesTest {
     private static final Register REGISTER = new Register("x");
-    private static final int HISTORIES = Integer.getInteger("minos.histories", 3_000);
+    private static final int HISTORIES = Oracles.histories(3_000, 30_000);
 
     private record Made(long invoked, long takesEffect, long returned, int kind, boolean unknown) {}
 
@@ -48,8 +50,9 @@ final class UniqueValuesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
+    @Tag("oracle")
     void zones_say_what_the_search_says(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(Oracles.seed(seed));
         int invalid = 0;
         for (int i = 0; i < HISTORIES; i++) {
             List<Span<Action>> whole = history(random, 4 + random.nextInt(16));

@@ -16,11 +16,14 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code --fail-fast}, and {@code recheck} after a crash, judge a history that ends anywhere. No check may take what is
  * merely missing for a violation. {@code -Dprefix.seeds=N} tries more seeds.
  */
+@Tag("oracle")
 class InterruptedHistoryTest {
     private static final int CUTS = 8;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("prefix.seeds", 3));
+        long first = Long.getLong("minos.seed", 1);
+        long count = Long.getLong("prefix.seeds", Boolean.getBoolean("minos.deep") ? 50 : 5);
+        return LongStream.range(first, first + count);
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.minos.checker.internal.workload.predicate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.Oracles;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -21,19 +22,21 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares the check with a twin that tries every order, and evaluates each select on the table itself. */
+@Tag("oracle")
 class PredicateBruteForceTest {
-    private static final int HISTORIES = 400;
+    private static final int HISTORIES = Oracles.histories(400, 10_000);
 
     private record Sample(PredicateTxn txn, Event.Type outcome) {}
 
     @ParameterizedTest
     @EnumSource(names = {"READ_COMMITTED", "REPEATABLE_READ", "SNAPSHOT_ISOLATION", "SERIALIZABLE"})
     void the_check_agrees_with_the_twin(ConsistencyModel level) {
-        var random = new Random(1);
+        var random = new Random(Long.getLong("minos.seed", 1));
         int legal = 0;
         for (int i = 0; i < HISTORIES; i++) {
             List<Sample> samples = draw(random);

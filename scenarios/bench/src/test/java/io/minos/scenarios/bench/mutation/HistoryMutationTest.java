@@ -30,8 +30,6 @@ import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +41,14 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The small, seeded form of {@code minos bench mutations}. */
+/**
+ * The small, seeded form of {@code minos bench mutations}. The histories are fixed, because together they must have
+ * every field. {@code minos.seed} chooses the operations that are changed.
+ */
 @Tag("long")
+@Tag("oracle")
 class HistoryMutationTest {
+    private static final long SEED = Long.getLong("minos.seed", 1);
     private static final Map<TrueHistory, List<HistoryMutation>> MUTATIONS = new IdentityHashMap<>();
     private static final String LOAD = """
             name: mutated
@@ -120,7 +123,7 @@ class HistoryMutationTest {
         List<HistoryMutation> mutations = mutationsOf(OF_WATCHES).stream()
                 .filter(mutation -> mutation.path().startsWith(F.WATCH_RESPONSE)).toList();
 
-        MutationScore score = OF_WATCHES.score(sample(mutations));
+        MutationScore score = OF_WATCHES.score(mutations);
 
         assertThat(mutations).extracting(mutation -> mutation.field() + " " + mutation.edit()).contains("Message.watchId far",
                 "Message.watchId of no watch", "Message.fragment set", "Message.fragment cleared", "WatchEvent.prev not asked for");
@@ -173,7 +176,7 @@ class HistoryMutationTest {
     void every_impossible_response_of_the_lease_lock_election_and_maintenance_services_is_invalid() {
         assertThat(OF_SERVICES.judgement().verdict()).isEqualTo(Verdict.VALID);
 
-        MutationScore score = OF_SERVICES.score(sample(ofServices()));
+        MutationScore score = OF_SERVICES.score(ofServices());
 
         assertThat(ofServices()).extracting(HistoryMutation::field).contains("HashKv.hash", "TimeToLive.ttl", "Status.raftIndex");
         assertThat(score.survivors()).isEmpty();
@@ -189,7 +192,7 @@ class HistoryMutationTest {
         assertThat(OF_CALLS.judgement().verdict()).isEqualTo(Verdict.VALID);
         assertThat(OF_CALLS.timeouts()).isPositive();
 
-        MutationScore score = OF_CALLS.score(sample(ofCalls()));
+        MutationScore score = OF_CALLS.score(ofCalls());
 
         assertThat(ofCalls()).extracting(HistoryMutation::path).contains("api-range.RangeResponse.more", "api-txn.KeyValue.lease",
                 "api-txn.TxnResponse.succeeded", "api-delete-range.DeleteRangeResponse.prev_kvs", "api-lease-grant.LeaseGrantResponse.TTL");
@@ -208,7 +211,7 @@ class HistoryMutationTest {
     void every_impossible_response_of_the_auth_service_and_every_groundless_denial_is_invalid() {
         assertThat(OF_USERS.judgement().verdict()).isEqualTo(Verdict.VALID);
 
-        MutationScore score = OF_USERS.score(sample(ofUsers()));
+        MutationScore score = OF_USERS.score(ofUsers());
 
         assertThat(ofUsers()).extracting(HistoryMutation::path).contains("auth-login.response", "auth-get.response", "api-range.type");
         assertThat(score.survivors()).isEmpty();
@@ -231,18 +234,8 @@ class HistoryMutationTest {
         }
     }
 
-    /** Keeps each edit of each field, and each place of a field, at least once. {@code -Dminos.load=full} keeps all. */
-    private static List<HistoryMutation> sample(List<HistoryMutation> mutations) {
-        if ("full".equals(System.getProperty("minos.load"))) return mutations;
-        List<HistoryMutation> shuffled = new ArrayList<>(mutations);
-        Collections.shuffle(shuffled, new Random(1));
-        Set<String> covered = new HashSet<>();
-        return shuffled.stream()
-                .filter(one -> covered.addAll(List.of(one.path(), one.field() + " " + one.edit()))).toList();
-    }
-
     private static List<HistoryMutation> mutationsOf(TrueHistory history) {
-        return MUTATIONS.computeIfAbsent(history, absent -> history.mutations(1, 1));
+        return MUTATIONS.computeIfAbsent(history, absent -> history.mutations(1, SEED));
     }
 
     private static TrueHistory simulated(String yaml) {
@@ -256,7 +249,7 @@ class HistoryMutationTest {
             assertThat(history.judgement().verdict()).isNotEqualTo(Verdict.INVALID);
 
             List<HistoryMutation> mutations = mutationsOf(history);
-            MutationScore score = history.score(sample(mutations));
+            MutationScore score = history.score(mutations);
 
             assertThat(mutations).hasSizeGreaterThan(500);
             assertThat(score.survivors()).isEmpty();
@@ -278,11 +271,11 @@ class HistoryMutationTest {
     /** The sample has each kind of mutation under about one allowance. {@code -Dminos.load=full} has all pairs. */
     @Test
     void what_no_loss_repetition_or_delay_explains_is_invalid_under_every_excuse() {
-        boolean full = "full".equals(System.getProperty("minos.load"));
+        boolean full = Boolean.getBoolean("minos.deep") || "full".equals(System.getProperty("minos.load"));
         var excused = new ExcusedMutations(full ? 1 : Allowance.all().size());
 
         Stream.concat(OF_OBJECTS.stream(), Stream.of(OF_USERS, OF_CALLS, OF_WATCHES, OF_SERVICES, CALM, WITH_TIMEOUTS))
-                .forEach(history -> excused.add(history, 1));
+                .forEach(history -> excused.add(history, SEED));
 
         if (full) System.out.println(excused.summary());
         assertThat(excused.wrongVerdicts()).isEmpty();
