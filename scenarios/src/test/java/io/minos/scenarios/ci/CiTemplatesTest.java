@@ -152,7 +152,7 @@ class CiTemplatesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"github-actions.yaml", "github-verdict.yaml", "github-hunt.yaml"})
+    @ValueSource(strings = {"github-actions.yaml", "github-verdict.yaml", "github-hunt.yaml", "github-deep-tests.yaml"})
     @Tag("programs")
     void a_workflow_passes_actionlint_with_the_inputs_that_the_action_has(String example) throws IOException {
         StoreRuns.assumeInstalled("actionlint");

@@ -1,0 +1,29 @@
+# Compares Minos with its oracles each night on GitHub Actions, with a fresh seed. See CONTRIBUTING.md.
+# Copy this file to .github/workflows in the repository of Minos. It has not been run on GitHub's own runners.
+name: deep tests
+on:
+  workflow_dispatch:
+  schedule:
+    - cron: "0 2 * * *"
+
+jobs:
+  deep:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    container:
+      image: debian:12                       # It has etcd 3.4.23, whose responses the tests compare with.
+      options: --privileged -v /dev:/dev     # The comparison with ext4 needs loop devices.
+    steps:
+      - run: |
+          apt-get update
+          apt-get install --yes --no-install-recommends ca-certificates git openjdk-17-jdk-headless maven \
+            python3 perl etcd-server e2fsprogs xfsprogs
+      - uses: actions/checkout@v7
+      - run: ./minos test --deep
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: deep-tests
+          path: |
+            target/test.log
+            checker/target/disagreements
