@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,6 +18,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,12 +28,17 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dminos.programs=1000} runs more of them, and {@code -Dminos.seed} chooses the first.
  */
 @Tag("programs")
+@Tag("oracle")
 final class Ext4AgreementTest {
     private static final String NODE = "n1";
     private static final int DRAWS_MIN = 32;
+    /** A listed difference is accepted only if this many draws do not have it. */
+    private static final int DRAWS_BEFORE_EXCUSE = 2_000;
     private static final int DRAWS_MAX = 20_000;
     /** These programs sync a range after a move or a resize, or leave a size that no call has set. */
     private static final int[] RARE = {123, 711, 731, 858, 882};
+    /** ext4 can differ in these programs, in the ways that {@code docs/reference/crash-states.md} lists. */
+    private static final int[] RARE_LISTED = {};
 
     @TempDir
     Path directory;
@@ -40,28 +47,32 @@ final class Ext4AgreementTest {
     @Test
     void the_model_can_lose_what_ext4_loses_and_keeps_what_posix_calls_durable() throws Exception {
         assumeTrue(DiskRecorder.missing().or(Devices::missing).isEmpty(), "this needs the recorder and loop devices");
-        int programs = Integer.getInteger("minos.programs", 12);
+        int programs = Integer.getInteger("minos.programs", Boolean.getBoolean("minos.deep") ? 1_000 : 20);
         int first = Integer.getInteger("minos.seed", 1);
-        int[] seeds = IntStream.concat(IntStream.range(first, first + programs), IntStream.of(RARE)).toArray();
+        int[] seeds = Stream.of(IntStream.range(first, first + programs), IntStream.of(RARE), IntStream.of(RARE_LISTED))
+                .flatMapToInt(some -> some).toArray();
         List<String> disagreements = new ArrayList<>();
+        List<Integer> listed = new ArrayList<>();
         try (NodeDisks memory = NodeDisks.open(directory.resolve("memory"), List.of(NODE), 16 << 20);
                 NodeDisks ext4 = NodeDisks.open(directory.resolve("ext4"), List.of(NODE), 32 << 20, true)) {
             for (int seed : seeds) {
                 var program = new FileProgram(seed);
                 try {
-                    compare(program, record(program, memory), ext4);
+                    if (compare(program, record(program, memory), ext4)) listed.add(seed);
                 } catch (AssertionError e) {
                     disagreements.add("\nseed " + seed + ": " + e.getMessage() + "\n" + program.text());
                 }
             }
         }
-        System.out.println(seeds.length + " programs: ext4 lost something in " + programsWithLoss + ", and "
-                + disagreements.size() + " disagree");
+        System.out.println(seeds.length + " programs: ext4 lost something in " + programsWithLoss + ", the seeds "
+                + listed + " differ in a listed way, and " + disagreements.size() + " disagree");
         assertThat(disagreements).isEmpty();
         assertThat(programsWithLoss).isGreaterThanOrEqualTo(programs / 3);
+        assertThat(listed).hasSizeLessThanOrEqualTo(RARE_LISTED.length + 1 + programs / 50);
     }
 
-    private void compare(FileProgram program, DiskJournal journal, NodeDisks ext4) throws IOException {
+    /** Returns whether ext4 differed in a way that the manual lists. Any other difference fails. */
+    private boolean compare(FileProgram program, DiskJournal journal, NodeDisks ext4) throws IOException {
         long nanos = System.nanoTime();
         var random = new SplittableRandom(1);
         clear(ext4);
@@ -76,11 +87,12 @@ final class Ext4AgreementTest {
         assertHas("the state without a loss", written,
                 facts(journal.crash(nanos, CrashState.EVERYTHING, false, random).image()));
         Map<String, Object> durable = program.durable();
-        assertHas("ext4", durable, left);
+        Map<String, Object> durableOnExt4 = new HashMap<>(durable);
+        boolean stranded = durableOnExt4.entrySet().removeIf(fact -> program.isStranded(fact.getKey())
+                && !fact.getValue().equals(0) && left.getOrDefault(fact.getKey(), 0).equals(0));
+        assertHas("ext4", durableOnExt4, left);
         Map<String, Object> unexplained = new TreeMap<>(left);
-        // The documented limit: the model does not see a mapped write that is overwritten before a sync.
-        unexplained.entrySet().removeIf(fact -> fact.getKey().contains(" cell ")
-                && program.isMapped((Integer) fact.getValue()));
+        boolean excused = false;
         for (int draw = 0; draw < (unexplained.isEmpty() ? DRAWS_MIN : DRAWS_MAX); draw++) {
             CrashState state = draw < DRAWS_MIN ? CrashState.values()[draw % CrashState.values().length]
                     : CrashState.SUBSET;
@@ -92,8 +104,12 @@ final class Ext4AgreementTest {
             if (drawn.files().keySet().toString().equals(left.get("names"))) {
                 unexplained.entrySet().removeAll(facts(drawn).entrySet());
             }
+            if (draw == DRAWS_BEFORE_EXCUSE) {
+                excused = unexplained.entrySet().removeIf(fact -> program.explains(fact.getKey(), fact.getValue()));
+            }
         }
         assertThat(unexplained).as("what ext4 has left, and no crash state has").isEmpty();
+        return stranded || excused;
     }
 
     /** A sync of a hole need not save the file's size, so an absent cell counts as zeros. */

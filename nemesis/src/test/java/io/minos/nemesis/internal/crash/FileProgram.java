@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * A random Python program of file calls, and the facts that POSIX calls durable after it. A fact is durable if a sync
@@ -43,9 +44,21 @@ final class FileProgram {
         boolean sizeIsSynced;
         int attribute;
         boolean attributeIsSynced;
+        /** The size at the last sync of the whole file, or at a later truncation below it. */
+        int syncedEnd;
+        /** These sizes of a {@code fallocate} lie within unsynced appends. */
+        final Set<Integer> allocatedSizes = new HashSet<>();
+        /** These cells follow an unsynced truncation in its page. */
+        final Set<Integer> truncatedCells = new HashSet<>();
+        /** These cells were synced as a range, behind the synced end and before an unsynced append. */
+        final Set<Integer> strandedCells = new HashSet<>();
 
         void resize(int size) {
             sizeIsSynced &= size == cells.length;
+            syncedEnd = Math.min(syncedEnd, size);
+            for (int cell = size; cell < cells.length && cell % PAGE != 0; cell++) {
+                truncatedCells.add(cell);
+            }
             syncedCells.removeIf(cell -> cell >= size);
             cells = Arrays.copyOf(cells, size);
         }
@@ -59,6 +72,7 @@ final class FileProgram {
         void syncCells(int from, int to) {
             for (int cell = from; cell < Math.min(to, cells.length); cell++) {
                 syncedCells.add(cell);
+                if (cell >= syncedEnd && to < cells.length) strandedCells.add(cell);
             }
         }
 
@@ -66,6 +80,8 @@ final class FileProgram {
             syncCells(0, cells.length);
             unsyncedNames.clear();
             sizeIsSynced = true;
+            syncedEnd = cells.length;
+            List.of(allocatedSizes, truncatedCells, strandedCells).forEach(Set::clear);
             attributeIsSynced |= withAttribute;
         }
     }
@@ -73,6 +89,8 @@ final class FileProgram {
     private final SplittableRandom random;
     private final List<String> lines = new ArrayList<>();
     private final Node root = new Node();
+    /** The files that each path has named, since a crash may undo renames. */
+    private final Map<String, Set<Node>> named = new HashMap<>();
 
     FileProgram(long seed) {
         random = new SplittableRandom(seed);
@@ -105,9 +123,26 @@ final class FileProgram {
         return String.join("\n", lines);
     }
 
-    /** Returns whether a write through a mapping stored this value. */
-    boolean isMapped(int value) {
-        return value > 0 && lines.get(value - 1).startsWith("mapped");
+    /** Returns whether this program's calls explain a fact on ext4 by a difference that the manual lists. */
+    boolean explains(String fact, Object value) {
+        String[] words = fact.split(" ");
+        if (!(value instanceof Integer number)) return false;
+        if (words[1].equals("cells")) {
+            return anyFile(words[0], file -> file.allocatedSizes.contains(number)
+                    || number >= file.syncedEnd && file.strandedCells.stream().anyMatch(cell -> cell >= number));
+        }
+        if (number > 0) return lines.get(number - 1).startsWith("mapped");
+        return isStranded(fact) || anyFile(words[0], file -> file.truncatedCells.contains(Integer.valueOf(words[2])));
+    }
+
+    /** Returns whether the fact is of a cell that ext4 may lose although POSIX calls it durable. */
+    boolean isStranded(String fact) {
+        String[] words = fact.split(" ");
+        return words.length == 3 && anyFile(words[0], file -> file.strandedCells.contains(Integer.valueOf(words[2])));
+    }
+
+    private boolean anyFile(String path, Predicate<Node> condition) {
+        return named.getOrDefault(path, Set.of()).stream().anyMatch(condition);
     }
 
     private String pick(String... choices) {
@@ -134,6 +169,14 @@ final class FileProgram {
         String name = path.substring(path.length() - 1);
         parent(path).entries.compute(name, (same, old) -> node);
         parent(path).unsyncedNames.add(name);
+        noteNames("", root);
+    }
+
+    private void noteNames(String prefix, Node directory) {
+        directory.entries.forEach((name, node) -> {
+            named.computeIfAbsent(prefix + name, path -> new HashSet<>()).add(node);
+            noteNames(prefix + name + "/", node);
+        });
     }
 
     private void create(String path, boolean isDirectory) {
@@ -187,6 +230,7 @@ final class FileProgram {
             }
             case 2 -> {
                 emit("os.posix_fallocate(f('%s'), 0, %d)", path, size * CELL);
+                if (size > file.syncedEnd && size < file.cells.length) file.allocatedSizes.add(size);
                 file.resize(Math.max(size, file.cells.length));
             }
             case 3 -> {
