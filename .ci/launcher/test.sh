@@ -198,8 +198,8 @@ module_lines() {
       # This module needs all others whose classes the lint and the oracles read.
       [ "${BASH_REMATCH[2]}" != scenarios ] || : >"$state/tests-compiled"
     elif [[ $line =~ $totals_line ]] && ((BASH_REMATCH[2] > 0)); then
-      local thread=${BASH_REMATCH[1]} run=${BASH_REMATCH[2]} skipped=${BASH_REMATCH[5]} failed=$((BASH_REMATCH[3] + BASH_REMATCH[4]))
-      line="${module[$thread]:-a module}${1:-}: $((run - failed - skipped)) passed"
+      local thread=${BASH_REMATCH[1]} count=${BASH_REMATCH[2]} skipped=${BASH_REMATCH[5]} failed=$((BASH_REMATCH[3] + BASH_REMATCH[4]))
+      line="${module[$thread]:-a module}${1:-}: $((count - failed - skipped)) passed"
       ((failed == 0)) || line+=", $failed FAILED"
       ((skipped == 0)) || line+=", $skipped skipped"
       [ $# != 0 ] || line+=" in $((SECONDS - ${began[$thread]:-0})) s"

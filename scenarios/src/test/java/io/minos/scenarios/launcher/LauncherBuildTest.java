@@ -219,7 +219,7 @@ class LauncherBuildTest {
 
     @Test
     void a_lint_that_fails_after_the_tests_have_passed_fails_the_command() throws Exception {
-        Ended ended = test("case $* in *-o?-q?-pl*) timeout 20 sh -c 'until [ -e tested ]; do sleep 0.1; done'; exit 1 ;;"
+        Ended ended = test("case $* in *-o?-q*) timeout 20 sh -c 'until [ -e tested ]; do sleep 0.1; done'; exit 1 ;;"
                 + " *-ntp*) touch tested ;; esac");
 
         assertThat(ended.code()).isEqualTo(255);
