@@ -13,4 +13,9 @@ public interface StoredSegments {
 
     /** All of the segment; not to be changed by the caller. */
     byte[] bytes(long segment) throws IOException;
+
+    /** Returns what {@link SegmentScan#scan} finds in the segment's bytes. */
+    default SegmentScan.Contents scan(long segment, long expectedSeq) throws IOException {
+        return SegmentScan.scan(bytes(segment), expectedSeq);
+    }
 }

@@ -64,7 +64,7 @@ public record WalContents(
                     throw damaged(segment, 0, "segment " + (segments.lastKey() + 1) + " before it is missing");
                 }
                 boolean newest = segment == stored.numbers().last();
-                SegmentScan.Contents contents = SegmentScan.scan(stored.bytes(segment), nextSeq);
+                SegmentScan.Contents contents = stored.scan(segment, nextSeq);
                 checkIntact(segment, contents, newest);
                 if (contents.damage().isPresent()) {
                     doubtful = Optional.of(new Blamed(segment, contents));

@@ -22,7 +22,20 @@ public record SegmentDirectory(SortedMap<Long, Path> files) implements StoredSeg
 
     /** @param expectedSeq as {@link SegmentScan#scan} */
     public static SegmentScan.Contents scan(Path file, long expectedSeq) throws IOException {
-        return SegmentScan.scan(bytes(file), expectedSeq);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            // After a crash the newest segment is mostly zeros, which need no room in the heap.
+            int size = size(channel);
+            SegmentScan.Contents used = SegmentScan.scan(read(channel, usedBytesMax(channel, size)), expectedSeq);
+            if (used.damage().isPresent() && used.bytes() < size) { // The last record may end in those zeros.
+                return SegmentScan.scan(read(channel, size), expectedSeq);
+            }
+            return new SegmentScan.Contents(size, used.records(), used.end(), used.damage());
+        }
+    }
+
+    @Override
+    public SegmentScan.Contents scan(long segment, long expectedSeq) throws IOException {
+        return scan(files.get(segment), expectedSeq);
     }
 
     @Override
@@ -37,18 +50,33 @@ public record SegmentDirectory(SortedMap<Long, Path> files) implements StoredSeg
 
     @Override
     public byte[] bytes(long segment) throws IOException {
-        return bytes(files.get(segment));
+        try (FileChannel channel = FileChannel.open(files.get(segment), StandardOpenOption.READ)) {
+            return read(channel, size(channel));
+        }
     }
 
-    private static byte[] bytes(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            long size = Math.min(channel.size(), 2 * SegmentSize.BLOCK_BYTES_MAX);
-            ByteBuffer into = ByteBuffer.allocate((int) size);
-            // Java reads through a native buffer as large as the read, and fresh memory is slow.
-            while (into.position() < size && channel.read(into.limit((int) Math.min(size, into.position() + READ_BYTES))) >= 0) {
-                // reads on; a file that shrinks meanwhile ends in zeros
-            }
-            return into.array();
+    private static int size(FileChannel channel) throws IOException {
+        return (int) Math.min(channel.size(), 2 * SegmentSize.BLOCK_BYTES_MAX);
+    }
+
+    /** Returns a length after which the file has only zeros. */
+    private static int usedBytesMax(FileChannel channel, int size) throws IOException {
+        if (size <= READ_BYTES) return size;
+        ByteBuffer chunk = ByteBuffer.allocateDirect(READ_BYTES);
+        ByteBuffer zeros = ByteBuffer.allocateDirect(READ_BYTES);
+        int end = size;
+        while (end > READ_BYTES && channel.read(chunk.clear(), end - READ_BYTES) == READ_BYTES && chunk.flip().equals(zeros)) {
+            end -= READ_BYTES;
         }
+        return end;
+    }
+
+    private static byte[] read(FileChannel channel, int length) throws IOException {
+        ByteBuffer into = ByteBuffer.allocate(length);
+        // Java reads through a native buffer as large as the read, and fresh memory is slow.
+        while (into.position() < length && channel.read(into.limit(Math.min(length, into.position() + READ_BYTES)), into.position()) >= 0) {
+            // reads on; a file that shrinks meanwhile ends in zeros
+        }
+        return into.array();
     }
 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.minos.node.raft.Entry;
 import io.minos.node.raft.HardState;
 import io.minos.node.wal.RecordCodec;
@@ -340,6 +341,22 @@ final class ChronicleWalTest {
         Arrays.fill(bytes, from, from + 512, (byte) 0);
         Files.write(file, bytes);
         assertThatThrownBy(this::open).isInstanceOf(WalOpenException.class).hasMessageContaining("was durable");
+    }
+
+    /** Only the part of a segment that is not zeros is read at first. */
+    @Test
+    void a_last_record_that_ends_in_many_zeros_is_whole() throws IOException {
+        Path file = SegmentFiles.active(dir, 1);
+        List<Entry> zeros = List.of(new Entry(1, 1, Entry.Kind.COMMAND, ByteString.copyFrom(new byte[512 << 10])));
+        try (ChronicleWal wal = ChronicleWal.open(dir, 4 << 20)) {
+            wal.append(batch(zeros));
+            wal.sync();
+
+            SegmentScan.Contents contents = SegmentDirectory.scan(file, 0);
+
+            assertThat(contents.damage()).isEmpty();
+            assertThat(contents).isEqualTo(SegmentScan.scan(Files.readAllBytes(file), 0));
+        }
     }
 
     @Test
