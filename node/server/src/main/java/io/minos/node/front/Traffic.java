@@ -1,6 +1,8 @@
 package io.minos.node.front;
 
 import io.minos.node.outcome.EtcdError.Code;
+import java.util.List;
+import java.util.function.Supplier;
 
 /** Is told of gRPC calls. Any thread. */
 public interface Traffic {
@@ -41,6 +43,11 @@ public interface Traffic {
 
     /** Before the first call. */
     void serves(Method method);
+
+    /** Listing the methods is slow, so an implementation may wait until it needs them. */
+    default void servesAll(Supplier<List<Method>> methods) {
+        methods.get().forEach(this::serves);
+    }
 
     /** @param clientVersion as the client says; empty if it does not */
     Call started(Method method, String clientVersion);

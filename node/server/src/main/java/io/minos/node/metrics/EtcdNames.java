@@ -1,7 +1,7 @@
 package io.minos.node.metrics;
 
-import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 final class EtcdNames {
     private static final String TOTAL = "_total";
 
-    private final Map<String, String> etcds = new HashMap<>();
+    private final Map<String, String> etcds = new ConcurrentHashMap<>();
 
     String gauge(String name) {
         return withoutTotal(name, "");

@@ -6,18 +6,21 @@ import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Calls, as Go's grpc_prometheus and etcd's interceptors count them; every method from the start, at 0. */
+/** Calls, as Go's grpc_prometheus and etcd's interceptors count them; every method from the first scrape, at 0. */
 final class GrpcMetrics implements Traffic {
     private static final String[] LABELS = {"grpc_type", "grpc_service", "grpc_method"};
     private static final double[] SECONDS = {.005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10};
     /** Whatever else a client says is its own invention, and must not make a series of its own. */
     private static final Pattern VERSION = Pattern.compile("[0-9]{1,3}([.][0-9]{1,3}){1,2}");
 
+    private final Instruments instruments;
     private final Counter started;
     private final Counter handled;
     private final Counter received;
@@ -29,6 +32,7 @@ final class GrpcMetrics implements Traffic {
     private final Map<Method, Counts> byMethod = new ConcurrentHashMap<>();
 
     GrpcMetrics(Instruments instruments, boolean extensive) {
+        this.instruments = instruments;
         started = instruments.counter("grpc_server_started_total", "Total number of RPCs started on the server.", LABELS);
         handled = instruments.counter("grpc_server_handled_total", "Total number of RPCs completed on the server, regardless of success or failure.",
                 LABELS[0], LABELS[1], LABELS[2], "grpc_code");
@@ -67,6 +71,11 @@ final class GrpcMetrics implements Traffic {
     @Override
     public void serves(Method method) {
         byMethod.computeIfAbsent(method, Counts::new);
+    }
+
+    @Override
+    public void servesAll(Supplier<List<Method>> methods) {
+        instruments.beforeScrape(() -> methods.get().forEach(this::serves));
     }
 
     @Override

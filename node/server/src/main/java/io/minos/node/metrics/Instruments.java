@@ -11,6 +11,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 
@@ -18,18 +20,26 @@ import java.util.function.DoubleSupplier;
 final class Instruments {
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final EtcdNames names = new EtcdNames();
-    private boolean hasProcessMetrics;
+    private final Queue<Runnable> unregistered = new ConcurrentLinkedQueue<>();
 
-    /** Adds {@code process_*} and {@code jvm_*}. They wait for the first scrape, because JMX takes long to start. */
-    private synchronized void addProcessMetrics() {
-        if (hasProcessMetrics) return;
-        hasProcessMetrics = true;
-        JvmMetrics.builder().register(registry);
-        OpenFiles.register(this);
+    Instruments() {
+        beforeScrape(() -> {
+            JvmMetrics.builder().register(registry);
+            OpenFiles.register(this);
+        });
+    }
+
+    /** Runs this once, before the next scrape. Instruments that only a scrape reads need not slow a start. */
+    void beforeScrape(Runnable register) {
+        unregistered.add(register);
+    }
+
+    private synchronized void registerAll() {
+        while (!unregistered.isEmpty()) unregistered.remove().run();
     }
 
     Counter counter(String name, String help, String... labels) {
-        return Counter.builder().name(names.counter(name)).help(help).labelNames(labels).register(registry);
+        return Counter.builder().name(names.counter(name)).help(help).labelNames(labels).withoutExemplars().register(registry);
     }
 
     void counter(String name, String help, Consumer<CounterWithCallback.Callback> values, String... labels) {
@@ -54,11 +64,12 @@ final class Instruments {
     }
 
     Histogram histogram(String name, String help, double[] bounds, String... labels) {
-        return Histogram.builder().name(names.histogram(name)).help(help).labelNames(labels).classicOnly().classicUpperBounds(bounds).register(registry);
+        return Histogram.builder().name(names.histogram(name)).help(help).labelNames(labels).withoutExemplars()
+                .classicOnly().classicUpperBounds(bounds).register(registry);
     }
 
     String text() {
-        addProcessMetrics();
+        registerAll();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
             PrometheusTextFormatWriter.create().write(out, registry.scrape());

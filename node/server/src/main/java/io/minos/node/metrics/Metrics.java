@@ -44,6 +44,10 @@ public final class Metrics {
     /** @param extensive etcd's {@code --metrics=extensive}: how long calls take as well */
     public Metrics(boolean extensive) {
         grpc = new GrpcMetrics(instruments, extensive);
+        instruments.beforeScrape(this::registerDisk);
+    }
+
+    private void registerDisk() {
         instruments.gauge("etcd_disk_wal_write_bytes_total", "Bytes of commands given to the WAL.", walBytes::get);
         instruments.gauge("etcd_disk_defrag_inflight", "Whether or not defrag is active on the member. 1 means active, 0 means not.", defragmenting::get);
     }
@@ -58,11 +62,15 @@ public final class Metrics {
 
     /** From then on a member is shown. */
     public void observe(Supplier<Published> node, long quotaBytes) {
-        StateGauges.register(instruments, node, quotaBytes);
+        instruments.beforeScrape(() -> StateGauges.register(instruments, node, quotaBytes));
     }
 
     /** What clients hold of this process; etcd has no names for these. */
     public void observe(Front front) {
+        instruments.beforeScrape(() -> register(front));
+    }
+
+    private void register(Front front) {
         instruments.gauge("minos_client_connections", "Connections that clients have open.", front::connectionCount);
         instruments.gauge("minos_client_streams", "Streams that are open, and gRPC calls that are not answered yet.", front::streamCount);
         instruments.gauge("minos_client_unsent_bytes", "Of answers and events that clients have not read yet.", front::unsentBytes);

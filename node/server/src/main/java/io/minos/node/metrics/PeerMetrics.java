@@ -24,6 +24,10 @@ public final class PeerMetrics {
 
     /** @param received bytes by the peer that they came from */
     public void observe(long self, Supplier<List<PeerStatus>> lanes, Supplier<SortedMap<Long, Long>> received) {
+        instruments.beforeScrape(() -> register(self, lanes, received));
+    }
+
+    private void register(long self, Supplier<List<PeerStatus>> lanes, Supplier<SortedMap<Long, Long>> received) {
         sum("etcd_network_peer_sent_bytes_total", "The total number of bytes sent to peers.", lanes, PeerStatus::sentBytes);
         sum("etcd_network_peer_sent_failures_total", "The total number of messages to peers that were given up.", lanes, PeerStatus::droppedMessages);
         instruments.counter("etcd_network_peer_received_bytes_total", "The total number of bytes received from peers.",

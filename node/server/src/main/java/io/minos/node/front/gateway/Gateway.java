@@ -42,6 +42,7 @@ public final class Gateway extends Handler.Abstract.NonBlocking {
     private final Executor executor;
     /** By what follows {@code /v3/} in their paths. */
     private final Map<String, Consumer<Exchange>> calls = new HashMap<>();
+    private final Services services = new Services();
     private final Pages pages;
     private final Optional<V2Routes> v2;
     private final OpenStreams streams;
@@ -62,7 +63,6 @@ public final class Gateway extends Handler.Abstract.NonBlocking {
         this.streams = streams;
         this.pages = new Pages(backend, executor);
         this.v2 = v2;
-        new Services().ofGateway().forEach((path, unary) -> calls.put(path, exchange -> UnaryCall.start(this, unary, exchange)));
         calls.put("watch", exchange -> WatchCall.start(this, exchange));
         calls.put("lease/keepalive", exchange -> KeepAliveCall.start(this, exchange));
         calls.put("election/observe", exchange -> ObserveCall.start(this, exchange));
@@ -115,6 +115,9 @@ public final class Gateway extends Handler.Abstract.NonBlocking {
 
     private void call(String path, Exchange exchange) {
         Consumer<Exchange> call = calls.get(path);
+        if (call == null) {
+            call = services.ofGateway(path).<Consumer<Exchange>>map(unary -> request -> UnaryCall.start(this, unary, request)).orElse(null);
+        }
         if (call == null) {
             Answers.textError(exchange.response(), HttpStatus.NOT_FOUND_404, "Not Found", exchange.callback());
         } else if (!HttpMethod.POST.is(exchange.request().getMethod())) {

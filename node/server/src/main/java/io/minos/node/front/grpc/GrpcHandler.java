@@ -31,7 +31,7 @@ public final class GrpcHandler extends Handler.Abstract.NonBlocking {
     public GrpcHandler(Backend backend, Limits limits, Executor executor, OpenStreams streams, long electionTimeoutMillis) {
         this.backend = backend;
         this.executor = executor;
-        services.methods().forEach(method -> backend.traffic().serves(method.traffic()));
+        backend.traffic().servesAll(services::traffic);
         serving = new Serving(limits, streams, new LeaderWatch(backend, electionTimeoutMillis));
     }
 

@@ -12,13 +12,14 @@ import io.minos.node.front.Traffic;
 import io.minos.node.front.concurrency.Elections;
 import io.minos.node.front.concurrency.Locks;
 import io.minos.node.outcome.EtcdError.Code;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 
 /** The methods of etcd 3.4's services that this node has, by their paths in gRPC and in the JSON gateway (rpc.proto's http options). */
@@ -35,27 +36,55 @@ public final class Services {
     /** @param traffic as which it is counted: etcd's gateway is a client of its own port */
     public record Unary<Q extends Message, A extends Message>(Traffic.Method traffic, Q prototype, Manner manner, BiFunction<Backend, Q, CompletableFuture<A>> call) {}
 
-    private final Set<String> services = new HashSet<>();
-    private final Map<String, Method<?, ?>> methods = new HashMap<>();
-    private final Map<String, Unary<?, ?>> ofGateway = new HashMap<>();
+    /** The methods, the most common first. A group loads many classes, so it is defined only when a search reaches it. */
+    private enum Group { KEYS, WATCHES_AND_LEASES, MAINTENANCE, CLUSTER, LOCKS_AND_ELECTIONS, USERS, ROLES, HEALTH }
 
-    public Services() {
+    private final Set<String> services = ConcurrentHashMap.newKeySet();
+    private final Map<String, Method<?, ?>> methods = new ConcurrentHashMap<>();
+    private final Map<String, Unary<?, ?>> ofGateway = new ConcurrentHashMap<>();
+    private final Iterator<Group> undefined = List.of(Group.values()).iterator();
+
+    /** Returns false if all groups were defined already. */
+    private synchronized boolean defineNext() {
+        if (!undefined.hasNext()) return false;
+        switch (undefined.next()) {
+            case KEYS -> keys();
+            case WATCHES_AND_LEASES -> watchesAndLeases();
+            case MAINTENANCE -> maintenance();
+            case CLUSTER -> cluster();
+            case LOCKS_AND_ELECTIONS -> locksAndElections();
+            case USERS -> users();
+            case ROLES -> roles();
+            case HEALTH -> health();
+        }
+        return true;
+    }
+
+    private <T> Optional<T> find(Map<String, T> defined, String path) {
+        while (!defined.containsKey(path) && defineNext()) {
+            // The next group may have it.
+        }
+        return Optional.ofNullable(defined.get(path));
+    }
+
+    private void keys() {
         read(KVGrpc.getRangeMethod(), Backend::range, "kv/range");
         command(KVGrpc.getPutMethod(), Backend::put, "kv/put");
         command(KVGrpc.getDeleteRangeMethod(), Backend::deleteRange, "kv/deleterange");
         command(KVGrpc.getTxnMethod(), Backend::txn, "kv/txn");
         command(KVGrpc.getCompactMethod(), Backend::compact, "kv/compaction");
+    }
+
+    private void watchesAndLeases() {
         add(WatchGrpc.getWatchMethod(), (backend, answering) -> ServerCalls.asyncBidiStreamingCall(out -> WatchSession.open(backend, out)));
         command(LeaseGrpc.getLeaseGrantMethod(), Backend::leaseGrant, "lease/grant");
         command(LeaseGrpc.getLeaseRevokeMethod(), Backend::leaseRevoke, "lease/revoke", "kv/lease/revoke");
         add(LeaseGrpc.getLeaseKeepAliveMethod(), (backend, answering) -> ServerCalls.asyncBidiStreamingCall(out -> KeepAliveSession.open(backend, answering, out)));
         read(LeaseGrpc.getLeaseTimeToLiveMethod(), Backend::leaseTimeToLive, "lease/timetolive", "kv/lease/timetolive");
         read(LeaseGrpc.getLeaseLeasesMethod(), Backend::leaseLeases, "lease/leases", "kv/lease/leases");
-        cluster();
-        maintenance();
-        users();
-        roles();
-        locksAndElections();
+    }
+
+    private void health() {
         read(HealthGrpc.getCheckMethod(), (backend, request) -> ServingStatus.check(request));
         add(HealthGrpc.getWatchMethod(), (backend, answering) -> ServerCalls.asyncServerStreamingCall(ServingStatus::watch));
     }
@@ -112,18 +141,31 @@ public final class Services {
 
     /** The unary ones, by what follows {@code /v3/} in their paths. */
     public Map<String, Unary<?, ?>> ofGateway() {
+        defineAll();
         return ofGateway;
     }
 
-    Collection<Method<?, ?>> methods() {
-        return methods.values();
+    /** Returns the unary method with this path after {@code /v3/}. */
+    public Optional<Unary<?, ?>> ofGateway(String path) {
+        return find(ofGateway, path);
+    }
+
+    List<Traffic.Method> traffic() {
+        defineAll();
+        return methods.values().stream().map(Method::traffic).toList();
+    }
+
+    private void defineAll() {
+        while (defineNext()) {
+            // Each call defines one group.
+        }
     }
 
     /** @throws RpcException as grpc-go answers to what it does not know */
     Method<?, ?> at(String path) {
-        Method<?, ?> method = methods.get(path);
-        if (method != null) {
-            return method;
+        Optional<Method<?, ?>> method = find(methods, path);
+        if (method.isPresent()) {
+            return method.get();
         }
         int slash = path.lastIndexOf('/');
         if (slash < 1) {
