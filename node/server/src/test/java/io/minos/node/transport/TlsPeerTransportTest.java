@@ -17,8 +17,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -131,6 +133,20 @@ class TlsPeerTransportTest {
     @Test
     void members_with_good_certificates_talk() throws IOException {
         assertThat(echo(good("a"), good("b"))).isEqualTo("hello");
+    }
+
+    /** The handshake gets as far as the certificate, so the caller has set up TLS, and with the system's authorities. */
+    @Test
+    void a_cleartext_member_dials_an_https_peer_that_joins_and_checks_its_certificate() throws IOException {
+        HttpPeerTransport caller = HttpPeerTransport.start(new HttpPeerTransport.Options(7, 1, List.of(URI.create("http://127.0.0.1:0")), List.of(),
+                new TreeMap<>(), Duration.ofMillis(500), 1 << 20, Optional.empty()), message -> { });
+        open.add(caller);
+        int port = Ports.free();
+        start(2, port, "127.0.0.1", good("b").tls()).serve("echo", CompletableFuture::completedFuture);
+
+        caller.members(new TreeMap<>(Map.of(2L, List.of(URI.create("https://127.0.0.1:" + port)))), new TreeSet<>());
+
+        assertThat(echo(caller)).contains("unable to find valid certification path");
     }
 
     @Test
