@@ -34,7 +34,10 @@ public final class LongTasks {
     private final Queue<Task> encodings = new ArrayDeque<>();
     private final Queue<Task> reads = new ArrayDeque<>();
     private boolean running;
-    /** A read that follows a huge response is likely to be huge too. */
+    /**
+     * The reads that wait behind a huge response are likely to be huge too. This holds until none waits, because the
+     * next read often starts before another thread has weighed the last response.
+     */
     private boolean lastWasHuge;
 
     private LongTasks(Executor threads, EndPoint socket) {
@@ -105,7 +108,7 @@ public final class LongTasks {
     private Task nextRead() {
         Task read = reads.remove();
         boolean isLikelyHuge = lastWasHuge && read.threads().equals(threads);
-        lastWasHuge = false;
+        lastWasHuge &= !reads.isEmpty();
         return isLikelyHuge ? new Task(read.work(), HUGE_ENCODERS) : read;
     }
 
