@@ -184,19 +184,27 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
                 .ifPresent(sentence -> limits.add(Limit.whole(sentence)));
         String said = judgement.verdict() == Verdict.VALID ? Headline.rest(judgement) : "";
         // These only elaborate on how the run departed from its plan, which another sentence says.
-        List<String> details = PlanAccount.in(judgement.run()).map(PlanText::new)
-                .map(PlanText::details).orElse(List.of());
+        List<String> details = plan().map(PlanText::details).orElse(List.of());
         Caveats.of(judgement).stream()
                 .filter(caveat -> !said.contains(caveat.sentence()) && !details.contains(caveat.sentence()))
                 .forEach(caveat -> limits.add(limit(caveat)));
         return limits;
     }
 
+    private Optional<PlanText> plan() {
+        return PlanAccount.in(judgement.run()).map(PlanText::new);
+    }
+
+    private List<String> departures() {
+        return plan().map(PlanText::shortfalls).orElse(List.of());
+    }
+
     /** A caveat that is not listed here is said in full, so that a new one cannot get lost. */
-    private static Limit limit(Caveats.Caveat caveat) {
+    private Limit limit(Caveats.Caveat caveat) {
         return switch (caveat.topic()) {
             case "storm", "network", "shapes", "settings" -> Limit.whole(""); // Part of the reach, or no limit.
-            case "plan" -> new Limit(caveat.sentence(), "Parts of the scenario were skipped or changed.");
+            case "plan" -> new Limit(caveat.sentence(), departures().contains(caveat.sentence())
+                    ? caveat.sentence() : "Parts of the scenario were skipped or changed.");
             case "excused" -> new Limit(caveat.sentence(), "Some violations are excused.");
             case "lost writes" -> new Limit(caveat.sentence(), "Some writes were lost.");
             case "stack traces" -> new Limit(caveat.sentence(), "The logs have stack traces.");

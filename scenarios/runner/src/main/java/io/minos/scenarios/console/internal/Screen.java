@@ -33,6 +33,8 @@ public final class Screen {
     private static final String WRAP_ON = "\u001b[?7h";
     private static final String BETWEEN = " | ";
     private static final int USUAL_COLUMNS = 80;
+    /** The terminal echoes ^C at the end of the line, which could not be erased if that made it wrap. */
+    private static final int ECHO_COLUMNS = 3;
     private static final long PAINT_MILLIS = 200;
 
     private final PrintWriter terminal;
@@ -235,7 +237,7 @@ public final class Screen {
             }
             long seconds = TimeUnit.NANOSECONDS.toSeconds(nanos.getAsLong() - sinceNanos);
             String time = String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);
-            String text = fitted(texts, columns - 1 - time.length() - 2);
+            String text = fitted(texts, columns - ECHO_COLUMNS - time.length() - 2);
             String line = (coloured ? "\u001b[2m" + time + "\u001b[0m" : time) + "  " + text;
             if (!line.equals(painted)) {
                 painted = line;

@@ -111,7 +111,7 @@ final class ScreenTest {
         try (var series = ProgressLine.of("run 1 of 2: a scenario with a long name", out);
                 var run = ProgressLine.of("under\u001b[2J\nkill of n1 and much more", out)) {
             screen.paint();
-            assertThat(shown()).singleElement().asString().hasSize(39).contains("run 1 of 2", "under")
+            assertThat(shown()).singleElement().asString().hasSize(37).contains("run 1 of 2", "under")
                     .doesNotContain("\u001b");
         }
     }
