@@ -100,7 +100,8 @@ begin_tests() {
   build
   await_installer
   touch "$state/tests-started"
-  rm -f "$state/tests-compiled"
+  rm -rf "$state/tests"
+  mkdir "$state/tests"   # for the marks of how far Maven is
   : >"$test_log"
 }
 
@@ -132,14 +133,14 @@ test_and_lint() {
   maven -q -pl .,.ci/lint verify -Dlint.skip
   (
     [ ! -e "$state/lint.lock" ] || flock "$state/lint.lock" true   # .ci/run may still be filling Checkstyle's cache.
-    idle_maven -q -pl .,.ci/lint verify
+    idle_maven scenarios -q -pl .,.ci/lint verify
   ) </dev/null &
   linter=$!
-  idle_maven "$thread_names" -Pcompiled -Dgroups="$idle_tags" -pl scenarios/bench -am test </dev/null >"$state/oracles.log" 2>&1 &
+  idle_maven scenarios-cli "$thread_names" -Pcompiled -Dgroups="$idle_tags" -pl scenarios/bench -am test \
+    </dev/null >"$state/oracles.log" 2>&1 &
   oracles=$!
   logged_maven -T2 verify -Dlint.skip -DexcludedGroups="$idle_tags" "${selection[@]}"
   [ "$ended" = 0 ] || fail_tests
-  : >"$state/tests-compiled"
 
   wait "$oracles" || ended=$?
   oracles=
@@ -154,24 +155,23 @@ test_and_lint() {
   }
 }
 
-# idle_maven ARGS...: replaces its subshell with a second Maven, which reads the modules' classes. The first one deletes
-# and writes those when it compiles, as it does in a copied checkout, so this waits until it has compiled them all.
+# idle_maven MODULE ARGS...: replaces its subshell with a second Maven, which reads the classes that MODULE needs. The first
+# one deletes and writes those when it compiles, as it does in a copied checkout, so this waits until it tests MODULE.
 idle_maven() {
-  until [ -e "$state/tests-compiled" ]; do
+  until [ -e "$state/tests/began-$1" ] || [ -e "$state/tests/ended" ]; do
     kill -0 $$ 2>/dev/null || exit
     sleep 0.5
   done
-  cd "$home" && MAVEN_OPTS=$(maven_options) exec nice -n 19 mvn -B -o "$@"
+  cd "$home" && MAVEN_OPTS=$(maven_options) exec nice -n 19 mvn -B -o "${@:2}"
 }
 
 # logged_maven ARGS...: prints a line for each module, with Maven's output in the log and its exit code in $ended
 logged_maven() {
   ensure_build_tools
-  rm -f "$state/tests-ended"
   follow_log </dev/null | module_lines &
   local follower=$!
   run_maven -ntp "$thread_names" "$@" >>"$test_log" 2>&1
-  : >"$state/tests-ended"
+  : >"$state/tests/ended"
   wait "$follower" || true
   [ -z "$signal" ] || fail "ended by SIG$signal while Maven was at work"
 }
@@ -180,7 +180,7 @@ logged_maven() {
 follow_log() {
   local last=''
   while :; do
-    if [ -e "$state/tests-ended" ] || ! kill -0 $$ 2>/dev/null; then last=1; fi
+    if [ -e "$state/tests/ended" ] || ! kill -0 $$ 2>/dev/null; then last=1; fi
     cat
     [ -z "$last" ] || return 0
     sleep 0.5
@@ -195,8 +195,7 @@ module_lines() {
     [[ $line = *' ---' || $line = *'Tests run: '* ]] || continue
     if [[ $line =~ $begins ]]; then
       module[${BASH_REMATCH[1]}]=${BASH_REMATCH[2]} began[${BASH_REMATCH[1]}]=$SECONDS
-      # This module needs all others whose classes the lint and the oracles read.
-      [ "${BASH_REMATCH[2]}" != scenarios ] || : >"$state/tests-compiled"
+      : >"$state/tests/began-${BASH_REMATCH[2]}"
     elif [[ $line =~ $totals_line ]] && ((BASH_REMATCH[2] > 0)); then
       local thread=${BASH_REMATCH[1]} count=${BASH_REMATCH[2]} skipped=${BASH_REMATCH[5]} failed=$((BASH_REMATCH[3] + BASH_REMATCH[4]))
       line="${module[$thread]:-a module}${1:-}: $((count - failed - skipped)) passed"

@@ -195,7 +195,7 @@ class LauncherBuildTest {
                 case $* in
                   *-T2?verify*)
                     sleep 1.5; echo compiled >>order
-                    echo '[one] [INFO] --- surefire:3.2.5:test (default-test) @ scenarios ---'
+                    printf '[one] [INFO] --- surefire:3.2.5:test (default-test) @ %s ---\\n' scenarios-cli scenarios
                     timeout 20 sh -c 'until [ $(wc -l <order) = 3 ]; do sleep 0.1; done' ;;
                   -B?-o*) echo "nice $(nice)" >>order ;;
                 esac""");
