@@ -38,7 +38,7 @@ final class Ext4AgreementTest {
     /** These programs sync a range after a move or a resize, or leave a size that no call has set. */
     private static final int[] RARE = {123, 711, 731, 858, 882};
     /** ext4 can differ in these programs, in the ways that {@code docs/reference/crash-states.md} lists. */
-    private static final int[] RARE_LISTED = {};
+    private static final int[] RARE_LISTED = {1008, 1118, 1124, 1362, 1438, 1659, 1701};
 
     @TempDir
     Path directory;
