@@ -102,8 +102,8 @@ public final class RegressionFile {
         String body = portableText(directory.toAbsolutePath().normalize(), choices.target());
         Scenario scenario = ScenarioFile.parse(file.toString(), head + body);
         create(file, head + body);
-        List<String> lines = new ArrayList<>(List.of("Wrote " + file + ": " + Quantity.of(repeat, "run") + " of about "
-                + scenario.expectedRunTime().toSeconds() + " s on " + scenario.cluster().target() + "."));
+        List<String> lines = new ArrayList<>(List.of("Wrote " + file + ": " + Quantity.of(repeat, "run") + " with "
+                + scenario.expectedLoadTime().toSeconds() + " s of load on " + scenario.cluster().target() + "."));
         lines.addAll(odds);
         ABSOLUTE_PATH.matcher(body).results().map(path -> path.group().replace("%2F", "/")).distinct()
                 .forEach(path -> lines.add("It names " + path + ", which another machine may not have."));
