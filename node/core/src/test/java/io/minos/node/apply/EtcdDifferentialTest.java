@@ -37,10 +37,12 @@ import org.junit.jupiter.api.Test;
 
 /** The same requests, valid and invalid, to a real etcd and to this state machine: the answers must be the same, errors too. */
 @Tag("programs")
+@Tag("oracle")
 class EtcdDifferentialTest {
     private static final String VERSION = "3.4.23";
     private static final long SEED = Long.getLong("minos.seed", 20240607);
-    private static final int REQUESTS = Integer.getInteger("minos.requests", 1_100);
+    private static final int REQUESTS =
+            Integer.getInteger("minos.requests", Boolean.getBoolean("minos.deep") ? 20_000 : 2_000);
     private static final Map<Class<? extends Message>, String> PATHS = Map.of(
             RangeRequest.class, "/v3/kv/range",
             PutRequest.class, "/v3/kv/put",

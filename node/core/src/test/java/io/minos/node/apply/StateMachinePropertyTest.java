@@ -23,15 +23,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Random requests, watches with slow readers, compactions and restarts from snapshots, against a {@link DumbTwin}: all answers
  * are the same, each watcher gets what the twin says it must, and a member that never restarts ends with the same hashes.
  */
 @Tag("long")
+@Tag("oracle")
 class StateMachinePropertyTest {
     private static final int STEPS = 700;
     private static final int STREAMS = 3;
@@ -61,8 +63,13 @@ class StateMachinePropertyTest {
     private final List<View> views = new ArrayList<>();
     private SplittableRandom random;
 
+    static LongStream seeds() {
+        long first = Long.getLong("minos.seed", 1);
+        return LongStream.range(first, first + (Boolean.getBoolean("minos.deep") ? 80 : 8));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @MethodSource("seeds")
     void it_does_what_the_twin_does(long seed) {
         random = new SplittableRandom(seed);
         RandomRequests requests = new RandomRequests(seed);

@@ -5,15 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Seeds {@code 1 .. minos.raft.seeds} (system property); {@code minos.raft.seed} runs one alone. */
+/** Runs {@code minos.raft.seeds} seeds from {@code minos.seed} on; {@code minos.raft.seed} runs one alone. */
 final class RaftClusterTest {
-    private static final long SEEDS = Long.getLong("minos.raft.seeds", 300);
+    private static final long SEEDS = Long.getLong("minos.raft.seeds", Boolean.getBoolean("minos.deep") ? 5_000 : 300);
 
     @Test
     @Tag("long")
+    @Tag("oracle")
     void clusters_keep_their_promises_whatever_happens_and_recover() {
-        long first = Long.getLong("minos.raft.seed", 1);
-        long last = System.getProperty("minos.raft.seed") == null ? SEEDS : first;
+        long first = Long.getLong("minos.raft.seed", Long.getLong("minos.seed", 1));
+        long last = System.getProperty("minos.raft.seed") == null ? first + SEEDS - 1 : first;
         System.out.println("Raft clusters with seeds " + first + " to " + last);
         long applied = 0;
         long reads = 0;

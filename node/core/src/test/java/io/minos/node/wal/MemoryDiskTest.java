@@ -68,8 +68,11 @@ final class MemoryDiskTest {
      */
     @Test
     @Tag("long")
+    @Tag("oracle")
     void after_a_power_cut_the_log_is_what_was_written_up_to_somewhere_after_what_was_durable() throws IOException {
-        for (int seed = 0; seed < Integer.getInteger("minos.seeds", 100); seed++) {
+        int first = Integer.getInteger("minos.seed", 0);
+        int seeds = Integer.getInteger("minos.seeds", Boolean.getBoolean("minos.deep") ? 3_000 : 300);
+        for (int seed = first; seed < first + seeds; seed++) {
             Random random = new Random(seed);
             MemoryDisk walked = new MemoryDisk(MemoryDisk.SEGMENT_BYTES_MIN << random.nextInt(6));
             MemoryWal wal = walked.open();

@@ -14,10 +14,12 @@ import org.junit.jupiter.api.Test;
 
 /** The same random requests to a real etcd and to the node, both over gRPC: the same answers, errors and events. */
 @Tag("programs")
+@Tag("oracle")
 class DifferentialTest {
     private static final String VERSION = "3.4.23";
     private static final long FIXED_SEED = 20261121;
-    private static final int REQUESTS = Integer.getInteger("minos.requests", 750);
+    private static final int REQUESTS =
+            Integer.getInteger("minos.requests", Boolean.getBoolean("minos.deep") ? 10_000 : 1_500);
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration PATIENCE_SHRINKING = Duration.ofSeconds(2);
     private static final Duration SHRINKING = Duration.ofSeconds(Integer.getInteger("minos.shrink.seconds", 60));

@@ -20,10 +20,12 @@ import org.junit.jupiter.api.Test;
 
 /** Random requests, valid and invalid, of which the checker's model of etcd predicts every answer, errors too. */
 @Tag("programs")
+@Tag("oracle")
 class EtcdModelTest {
     private static final String VERSION = "3.4.23";
     private static final long SEED = Long.getLong("minos.seed", 20261122);
-    private static final int REQUESTS = Integer.getInteger("minos.requests", 1000);
+    private static final int REQUESTS =
+            Integer.getInteger("minos.requests", Boolean.getBoolean("minos.deep") ? 20_000 : 2_000);
     private static final int DEADLINE_SECONDS = 30;
     /** As {@link Side} leaves them. */
     private static final ResponseHeader HEADER = ResponseHeader.newBuilder().setClusterId(1).setMemberId(1).setRaftTerm(1).build();

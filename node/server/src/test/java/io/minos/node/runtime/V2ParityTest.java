@@ -28,7 +28,8 @@ class V2ParityTest {
     private static final Path REQUESTS = Path.of("src/test/testdata/v2/requests.txt");
     private static final Path ANSWERS = Path.of("src/test/testdata/v2/answers.txt");
     private static final long SEED = Long.getLong("minos.seed", 20261121);
-    private static final int RANDOM_REQUESTS = Integer.getInteger("minos.requests", 1_200);
+    private static final int RANDOM_REQUESTS =
+            Integer.getInteger("minos.requests", Boolean.getBoolean("minos.deep") ? 20_000 : 5_000);
 
     @TempDir
     private Path directory;
@@ -97,6 +98,7 @@ class V2ParityTest {
     }
 
     @Test
+    @Tag("oracle")
     void it_answers_random_requests_as_etcd_does() throws Exception {
         SplittableRandom random = new SplittableRandom(SEED);
         System.out.println("seed " + SEED + " (another: -Dminos.seed=N)");

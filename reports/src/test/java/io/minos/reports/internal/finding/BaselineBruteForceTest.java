@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random small histories and random baselines, from the judge to the baseline's decision, against brute force. */
+@Tag("oracle")
 class BaselineBruteForceTest {
-    private static final int HISTORIES = Integer.getInteger("histories", 400);
+    private static final int HISTORIES =
+            Integer.getInteger("minos.histories", Boolean.getBoolean("minos.deep") ? 4_000 : 400);
     private static final List<String> NAMES = List.of("wrong-refusal", "stale-read", "lost-update", "duplicate-write",
             "failed-write-applied", "lost-write");
     private static final List<String> PHASES = List.of(" without a fault", " after restart", " after isolation");
@@ -23,7 +26,7 @@ class BaselineBruteForceTest {
     @TempDir
     Path directory;
 
-    private final Random random = new Random(Long.getLong("seed", 1));
+    private final Random random = new Random(Long.getLong("minos.seed", 1));
 
     private String any(String... all) {
         return all[random.nextInt(all.length)];

@@ -6,9 +6,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whole replicas under power cuts, partitions, lost messages, pauses, full disks and compaction; {@code -Dminos.sim.seeds=1..500} for more. */
+@Tag("oracle")
 class FaultyRunTest {
     static java.util.stream.LongStream seeds() {
-        String[] range = System.getProperty("minos.sim.seeds", "1..12").split("\\.\\.");
+        long first = Long.getLong("minos.seed", 1);
+        long last = first + (Boolean.getBoolean("minos.deep") ? 300 : 30) - 1;
+        String[] range = System.getProperty("minos.sim.seeds", first + ".." + last).split("\\.\\.");
         return java.util.stream.LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[1]));
     }
 
