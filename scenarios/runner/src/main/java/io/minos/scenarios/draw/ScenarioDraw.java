@@ -123,8 +123,8 @@ public final class ScenarioDraw {
 
     /** Returns a draw whose lengths, rates and clients follow these measurements. */
     public ScenarioDraw with(StorePace pace) {
-        return new ScenarioDraw(new Subject(subject.scenario(), subject.nodeCounts(), subject.program(), subject.offer(),
-                pace), versions, learned);
+        return new ScenarioDraw(new Subject(subject.scenario(), subject.nodeCounts(), subject.program(),
+                subject.version(), subject.offer(), pace), versions, learned);
     }
 
     private boolean isReplicated() {
@@ -346,7 +346,7 @@ public final class ScenarioDraw {
     public Map<String, String> machineLacks() {
         Map<String, String> reasons = new TreeMap<>();
         subject.program().ifPresent(program -> {
-            var equipped = new Subject(subject.scenario(), subject.nodeCounts(), subject.program(),
+            var equipped = new Subject(subject.scenario(), subject.nodeCounts(), subject.program(), subject.version(),
                     Plan.offerOfStoreAndPlace(subject.scenario().cluster(), program), subject.pace());
             Set<Feature> wanted = new ScenarioDraw(equipped, versions, learned).possible();
             Stream.of(FaultKind.values()).filter(kind -> wanted.contains(Feature.of(kind))).forEach(kind ->

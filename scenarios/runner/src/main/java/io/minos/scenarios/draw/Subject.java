@@ -40,9 +40,10 @@ import java.util.stream.Collectors;
  *
  * @param nodeCounts those that the scenario's file allows; empty if there is no file, and the scenario only names the store
  * @param program empty for a Maelstrom program
+ * @param version the program's, which is asked only once because that may start a process
  */
-record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgram> program, Offer offer,
-        StorePace pace) {
+record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgram> program, String version,
+        Offer offer, StorePace pace) {
     /** Maelstrom's own tests have these. Its programs need not keep their state, so others are drawn only if named. */
     private static final Set<FaultKind> OF_MAELSTROM = EnumSet.of(FaultKind.PARTITION, FaultKind.PARTITION_ONE_WAY,
             FaultKind.FLAPPING, FaultKind.LATENCY, FaultKind.PAUSE);
@@ -52,14 +53,14 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
     static Subject of(Scenario scenario, List<Integer> nodeCounts) {
         Scenario.Cluster cluster = scenario.cluster();
         if (cluster.isMaelstrom()) {
-            return new Subject(scenario, nodeCounts, Optional.empty(), new MaelstromOffer(), StorePace.UNKNOWN);
+            return new Subject(scenario, nodeCounts, Optional.empty(), "", new MaelstromOffer(), StorePace.UNKNOWN);
         } else if (Endpoints.of(cluster.target()).isPresent()) {
             throw new ScenarioException("scenarios can be drawn only for nodes that Minos starts");
         }
         try {
             StoreProgram program = Stores.program(cluster.target());
             Scenario sized = program.isSingleNode() ? scenario.onFirstNode() : scenario;
-            return new Subject(sized, nodeCounts, Optional.of(program),
+            return new Subject(sized, nodeCounts, Optional.of(program), program.version(),
                     Plan.offer(scenario.name(), sized.cluster(), program, true), StorePace.UNKNOWN);
         } catch (IOException e) {
             throw new ScenarioException(String.valueOf(e.getMessage()));
@@ -94,7 +95,7 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
     /** Returns what brings about each state of the store's profile. */
     Map<String, StateCause> causes() {
         Map<String, StateCause> causes = new TreeMap<>();
-        program.ifPresent(store -> ProgramProfile.of(store.profile()).whole().states(store.name(), store.version())
+        program.ifPresent(store -> ProgramProfile.of(store.profile()).whole().states(store.name(), version)
                 .forEach((name, sign) -> sign.cause().ifPresent(cause -> causes.put(name, cause))));
         return causes;
     }
@@ -172,7 +173,7 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
 
     /** Returns the same store with these flags, on which its guarantees may depend. */
     Subject with(Map<String, String> flags) {
-        return new Subject(scenario.withFlags(flags), nodeCounts, program, offer, pace);
+        return new Subject(scenario.withFlags(flags), nodeCounts, program, version, offer, pace);
     }
 
     /** Returns the store's ranges, without those of which the scenario has set a flag. */

@@ -23,7 +23,7 @@ class MachineLacksTest {
                 return List.of(missing).contains(kind) ? Lack.withRemedy("needs root") : Optional.empty();
             }
         };
-        var subject = new Subject(here.scenario(), List.of(), here.program(),
+        var subject = new Subject(here.scenario(), List.of(), here.program(), here.version(),
                 Plan.offerOfStoreAndPlace(here.scenario().cluster(), here.program().orElseThrow()).and(machine),
                 here.pace());
         return new ScenarioDraw(subject, MixedVersions.of(subject, List.of()), IoPoints.NONE).machineLacks();
