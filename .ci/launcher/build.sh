@@ -13,7 +13,7 @@ test:    builds, and runs the tests that need only a JDK and Maven: at most 10 m
          It prints a line for each module, the failures and the skipped tests. target/test.log has
          Maven's whole output, and target/test-seconds.txt the seconds of each class.
          --all adds other stores, the browser, the tutorial, packaging, long tests and the lint, and installs
-         what they need (with apt-get as root, else it says what): about 35 minutes.
+         what they need (with apt-get as root, else it says what): about 40 minutes.
          --remaining runs only what --all adds.
          --strict fails if a test was skipped that .ci/expected-skips.txt does not list.
          --deep runs only the comparisons with oracles, at full size and with a fresh seed, which
