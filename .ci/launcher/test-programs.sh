@@ -25,6 +25,7 @@ install_test_peers() {
   { command -v sshd || [ -x /usr/sbin/sshd ]; } >/dev/null || missing+=(openssh-server)
   # for clusters in containers
   command -v podman >/dev/null || missing+=(podman netavark aardvark-dns iptables)
+  { command -v dockerd || [ -x /usr/sbin/dockerd ]; } >/dev/null || missing+=(docker.io)
   { command -v runc || [ -x /usr/sbin/runc ]; } >/dev/null || missing+=(runc)
   command -v catatonit >/dev/null || missing+=(catatonit)
   # for npm's etcd3, and the lint of the reports' scripts

@@ -12,15 +12,20 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
-/** A shell beside a Podman of the test's own, in namespaces from which no other engine can be reached. */
+/** A shell beside an engine of the test's own, in namespaces from which no other engine can be reached. */
 final class PrivateEngine implements AutoCloseable {
     private final Path directory;
     private final Process shell;
     private int scripts;
 
     PrivateEngine(Path directory) throws IOException {
+        this(directory, "podman");
+    }
+
+    /** @param engine {@code podman} or {@code docker}, which scripts find in {@code $ENGINE} */
+    PrivateEngine(Path directory, String engine) throws IOException {
         this.directory = directory;
-        var builder = new ProcessBuilder(Manual.ROOT.resolve(".ci/containers/engine").toString(), "bash")
+        var builder = new ProcessBuilder(Manual.ROOT.resolve(".ci/containers/engine").toString(), "--" + engine, "bash")
                 .directory(directory.toFile()).redirectErrorStream(true)
                 .redirectOutput(directory.resolve("engine.out").toFile());
         builder.environment().put("ROOT", Manual.ROOT.toString());
