@@ -14,12 +14,16 @@ import io.minos.checker.internal.facts.Workloads;
 import io.minos.checker.internal.facts.WrittenValues;
 import io.minos.checker.linear.Budget;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The operations on a register, an element of a set or a counter, and the weaker guarantees that they satisfy. */
@@ -45,15 +49,19 @@ final class ObjectHistory {
     /** Returns the operations by key. Reads of values that no request wrote are left to the check of responses. */
     static Map<String, List<Operation>> byKey(List<Operation> all, Keys keys, History history) {
         Map<String, List<Operation>> byKey = new LinkedHashMap<>();
+        Map<String, Map<String, Action>> lastAnswers = new HashMap<>();
         for (Operation operation : all) {
-            if (operation.action().serializable() || (operation.action().readOnly() && !operation.ok())) continue;
+            if (operation.action().readOnly() && !operation.ok()) continue;
+            boolean isFinal = operation.f().equals(F.FINAL_READ);
+            if (operation.action().serializable() && !isFinal) continue;
             List<Operation> parts = !(operation.action() instanceof Action.Range) ? List.of(operation)
                     : RegisterAccess.all(operation, keys).stream()
                             .map(one -> changed(operation, operation.f(), read(one.key(), one.expected()))).toList();
             for (Operation part : parts) {
-                if (keys.contains(part.action().firstKey()) && (part.mayHaveChanged() || isSent(part, history))) {
-                    byKey.computeIfAbsent(part.action().firstKey(), absent -> new ArrayList<>()).add(part);
-                }
+                String key = part.action().firstKey();
+                if (!keys.contains(key) || !(part.mayHaveChanged() || isSent(part, history))) continue;
+                if (isFinal) lastAnswers.computeIfAbsent(key, any -> new HashMap<>()).put(part.node(), part.action());
+                if (!operation.action().serializable()) byKey.computeIfAbsent(key, any -> new ArrayList<>()).add(part);
             }
         }
         byKey.forEach((key, own) -> {
@@ -62,8 +70,22 @@ final class ObjectHistory {
             if (!Workloads.of(history).registers().keys().contains(key) && last.action().readOnly()) {
                 own.set(own.size() - 1, changed(last, F.FINAL_READ, last.action()));
             }
+            allowStaleFinalReads(own, lastAnswers.getOrDefault(key, Map.of()).values());
         });
         return byKey;
+    }
+
+    /**
+     * Final reads must be fresh, or a stale read would excuse a loss. But if all nodes agree in the end, and a final
+     * read shows that state, then it is enough that the reads of that state are fresh.
+     */
+    private static void allowStaleFinalReads(List<Operation> own, Collection<Action> lastAnswers) {
+        Set<Action> agreed = new HashSet<>(lastAnswers);
+        Predicate<Operation> isFinal = one -> one.f().equals(F.FINAL_READ);
+        if (agreed.size() == 1 && own.stream().filter(isFinal).map(Operation::action).anyMatch(agreed::contains)) {
+            own.replaceAll(one -> isFinal.test(one) && !agreed.contains(one.action())
+                    ? changed(one, F.READ, one.action()) : one);
+        }
     }
 
     static boolean isSent(Operation read, History history) {

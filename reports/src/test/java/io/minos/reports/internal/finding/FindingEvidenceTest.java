@@ -101,6 +101,20 @@ class FindingEvidenceTest {
     }
 
     @Test
+    void a_final_read_is_stale_only_if_the_nodes_then_agree_on_a_fresh_one() throws IOException {
+        Baseline stale = baseline("stale-read", "stale-read without a fault");
+        ScriptedRun run = new ScriptedRun().write("x", 1).write("x", 2).finalReads(false, 2, 1, 2);
+        assertThat(findings(run)).anyMatch(finding -> !stale.accepts(finding));
+        assertThat(findings(run.finalReads(true, 2, 2, 2))).singleElement().matches(stale::accepts)
+                .extracting(RunFinding::id).isEqualTo("stale-read");
+
+        for (int agreed : List.of(1, 2)) {
+            assertThat(findings(new ScriptedRun().write("x", 1).write("x", 2).write("x", 3).finalReads(false, 3, 1, 1)
+                    .finalReads(true, agreed, agreed, agreed))).anyMatch(finding -> !stale.accepts(finding));
+        }
+    }
+
+    @Test
     void an_accepted_stale_read_hides_no_later_lost_update_on_any_key() throws IOException {
         var run = new ScriptedRun();
         for (int key = 10; key < 50; key++) {

@@ -64,6 +64,15 @@ final class ScriptedRun {
                 value == null ? ",'kv':null" : ",'kv':{'key':'%s','value':'%d'}".formatted(key, value));
     }
 
+    /** Reads x through each node in turn, which gives these values. */
+    ScriptedRun finalReads(boolean serializable, int... values) {
+        for (int node = 0; node < values.length; node++) {
+            call("n" + (node + 1), "final-read", "'prefix':'x','serializable':" + serializable,
+                    ",'count':1,'kvs':[{'key':'x','value':'" + values[node] + "'}]");
+        }
+        return this;
+    }
+
     ScriptedRun add(String node, int from, int to) {
         IntStream.range(from, to).forEach(i -> call(node, "add", "'key':'s/%03d','value':'v'".formatted(i), ""));
         return this;
