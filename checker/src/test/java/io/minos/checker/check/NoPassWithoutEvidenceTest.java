@@ -160,6 +160,20 @@ class NoPassWithoutEvidenceTest {
                 .satisfies(anomaly -> assertThat(anomaly.summary()).endsWith(". n2 logged: no snapshot found."));
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"n1 n2 n3, a majority", "n1 n2 n3 n4, half", "n1 n2 n3 n4 n5, "})
+    void crash_loops_that_leave_no_quorum_are_blamed_for_the_other_nodes_outage(String nodes, String share) {
+        String exits = " | node n2 exited | node n3 exited";
+        List<Event> events = Notation.events("nodes " + nodes + " | 0 w x 1 | 0! r x | 0:n2! r x | 0:n3! r x" + exits
+                + " | +8000" + exits + " | +8000" + exits + " | 0! r x | 0:n2! r x | 0:n3! r x");
+        events.stream().map(Event::value).filter(value -> value != null && value.has("state"))
+                .forEach(value -> ((ObjectNode) value).put("detail", "unexpected, exit status 1"));
+
+        assertThat(new RecoveryCheck().check(History.of(events), Budget.unlimited()).anomalies())
+                .filteredOn(anomaly -> anomaly.summary().startsWith("n1")).hasSize(share == null ? 0 : 1)
+                .allMatch(anomaly -> anomaly.summary().contains(share + " of the nodes exited whenever"));
+    }
+
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = ';', textBlock = """
             behind;  +11000 | 0 sfinal * x=1~2 @2 | 0:n2 sfinal * x=2~3 @3

@@ -130,7 +130,7 @@ public final class RecoveryCheck implements Check {
             subjects.put(name, others.stream().filter(operation -> name.equals(operation.node())).toList());
         }
         Set<String> looping = inCrashLoop(events, subjects, healed);
-        boolean majorityLoops = looping.size() > events.header().nodes().size() / 2;
+        boolean majorityLoops = leaveNoQuorum(looping.size(), events.header().nodes().size());
         Set<String> down = stuckMembers(history, ruling);
         subjects.keySet().removeAll(down);
         // Only a stuck member is probed in the end, and another node has accepted writes.
@@ -150,7 +150,8 @@ public final class RecoveryCheck implements Check {
             String what = (node.isEmpty() ? "The cluster accepted no write" : node + " answered no request") + " for "
                     + outage.nanos() / 1_000_000_000 + " s " + when;
             String cause = looping.contains(node) ? ": it exited whenever it was started"
-                    : majorityLoops ? ": a majority of the nodes exited whenever they were started" : "";
+                    : majorityLoops ? ": " + (2 * looping.size() > events.header().nodes().size() ? "a majority" : "half")
+                            + " of the nodes exited whenever they were started" : "";
             if ((outage.nanos() >= BOUND.toNanos() || !cause.isEmpty()) && unhealed.isEmpty()) {
                 down.add(node);
                 List<String> blamed = majorityLoops && !looping.contains(node) ? looping.stream().sorted().toList()
@@ -321,6 +322,11 @@ public final class RecoveryCheck implements Check {
                 ruling.doubt(node + " " + service.missing + " " + when + ", and the history ends too soon to call that permanent");
             }
         });
+    }
+
+    /** Returns whether so many dead nodes leave no majority. One of two nodes may be a primary that serves alone. */
+    public static boolean leaveNoQuorum(long dead, int nodes) {
+        return nodes == 2 ? dead == 2 : dead > 0 && 2 * dead >= nodes;
     }
 
     /** Returns the nodes that have been in a crash loop since the heal and since their last success. */

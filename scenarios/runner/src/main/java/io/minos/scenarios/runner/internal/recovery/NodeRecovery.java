@@ -197,14 +197,14 @@ public final class NodeRecovery {
         }
     }
 
-    /** Returns whether all nodes that are still down, or a majority of the cluster, are in a crash loop. */
+    /** Returns whether all nodes that are still down, or too many for a quorum, are in a crash loop. */
     private boolean cannotRecover() {
         return hasLostQuorum() || down.stream().allMatch(this::isInCrashLoop);
     }
 
-    /** Returns whether a majority is dead for good, so that nothing is left to wait for. */
+    /** Returns whether the quorum is lost for good, so that nothing is left to wait for. */
     public boolean hasLostQuorum() {
-        return down.stream().filter(this::isInCrashLoop).count() > system.nodes().size() / 2;
+        return RecoveryCheck.leaveNoQuorum(down.stream().filter(this::isInCrashLoop).count(), system.nodes().size());
     }
 
     /** Returns whether a request is sent only for the record, because nodes that it needs are dead for good. */
