@@ -26,6 +26,8 @@ final class FaultSelection {
     static final Duration LOAD = Duration.ofSeconds(20);
     /** The nodes are compared after each round, before further faults can repair them. */
     private static final Duration ROUND = Duration.ofSeconds(4);
+    /** Most latencies then last until their round ends. A least length would hold up that end, with no new fault. */
+    private static final Duration LATENCY = ROUND.multipliedBy(3);
     private static final Duration CALM = Duration.ofMillis(300);
     private static final double STORM_RATE = 20;
     private static final Duration DOWNTIME = Duration.ofMillis(300);
@@ -68,8 +70,8 @@ final class FaultSelection {
                     boolean restarts = !fault.isOfStorm() && fault.facts().has(FaultTrait.ENDS_PROCESS);
                     return new FaultSpec(fault.kind(), fault.isOfStorm() ? fault.target() : new Target.Any(),
                             fault.parameters(),
-                            new Trigger.Storm(own.weight(), lasts ? ROUND : own.shortest(), STORM_RATE, ROUND, CALM),
-                            lasts ? ROUND : restarts ? DOWNTIME : fault.duration(), true);
+                            new Trigger.Storm(own.weight(), own.shortest(), STORM_RATE, ROUND, CALM),
+                            lasts ? LATENCY : restarts ? DOWNTIME : fault.duration(), true);
                 }).distinct().toList();
         return ScenarioReductions.changed(unswept(scenario),
                 Map.of("faults", entries, "episodes", List.of(), "duration", LOAD, "majorityFirst", false));

@@ -82,6 +82,14 @@ class AmplificationsTest {
     }
 
     @Test
+    void a_storms_latency_may_outlast_a_round_and_need_not() {
+        Scenario slow = ScenarioFile.parse("s", "{name: s, workloads: [{kind: set}], storm: {kinds: [kill, latency]}}");
+
+        assertThat(text(variants(slow, Optional.empty()), "a busy storm")).contains("round: 4s")
+                .containsPattern("kind: latency.*for: 1ms..12s");
+    }
+
+    @Test
     void no_storm_is_held_to_a_limit_on_outages() {
         assertThat(ofHunted(ScenarioFile.parse("s", ScenarioCopy.text(HUNTED) + "limits: {withoutSuccess: 5s}")))
                 .noneMatch(variant -> variant.scenario().hasStorm());
