@@ -65,9 +65,11 @@ final class Redirection {
         var destinations = new StringBuilder();
         var sources = new StringBuilder();
         gates.forEach((link, gate) -> {
-            // The first 32 bits of a TCP header end with the port that is dialed.
+            // The first 32 bits of a TCP header end with the port that is dialed. Newer versions of nft take such a
+            // number for an address only as part of a concatenation.
             destinations.append("ip saddr " + address(link.from()) + " ip daddr " + address(link.to()) + " meta l4proto"
-                    + " tcp dnat to @th,0,32 & 0xffff | " + relayedPrefix() + " : " + gate.getPort() + "\n");
+                    + " tcp dnat ip addr . port to @th,0,32 & 0xffff | " + relayedPrefix() + " . " + gate.getPort()
+                    + "\n");
             destinations.append("iifname uplink ip daddr " + alias(link) + " dnat to " + address(link.to()) + "\n");
             sources.append("ip saddr " + namespaces.ownAddress() + " ct original ip daddr " + alias(link)
                     + " snat to " + address(link.from()) + "\n");
