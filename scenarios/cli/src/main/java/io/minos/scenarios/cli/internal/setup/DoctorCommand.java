@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli.internal.setup;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.scenarios.cli.internal.RunLog;
 import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
@@ -8,6 +9,7 @@ import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.console.internal.Interruption;
 import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.console.internal.RunLine;
+import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.doctor.Diagnosis;
 import io.minos.scenarios.doctor.Doctor;
 import io.minos.scenarios.launch.internal.Destination;
@@ -16,6 +18,7 @@ import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.launch.internal.RunSeries;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -37,9 +40,11 @@ import picocli.CommandLine.Parameters;
             "Verifies that Minos can start and control your store.",
             "It tries each step once: startup, each request, finding the leader, a kill, a partition and the operator "
                     + "actions. For each step it prints whether it works and what to fix. If no cluster forms through "
-                    + "the proxies, it tries network namespaces."
+                    + "the proxies, it tries network namespaces.",
+            "Without a store, it tries the kernel's features that faults use, and names those that are missing."
         },
         footer = {
+            "  minos doctor",
             "  minos doctor mystore/mystore.yaml",
             "  minos doctor mystore/mystore.yaml --hosts namespaces",
             "",
@@ -71,10 +76,25 @@ public final class DoctorCommand extends StoreCommand {
     @Override
     protected int perform() throws IOException, InterruptedException {
         if (file == null && target == null) {
-            throw new ScenarioException("doctor needs a store: give its scenario FILE, or --target");
+            if (hosts != null || out != null || !set.values().isEmpty() || !classpath.isEmpty()) {
+                throw new ScenarioException("these options need a store: give its scenario FILE, or --target");
+            }
+            return examineKernel();
         }
         Scenario scenario = scenario(hosts);
         return conclude(scenario, hosts, RunSeries.directory("doctor-" + scenario.name(), out));
+    }
+
+    private int examineKernel() {
+        List<Diagnosis> all = KernelProbes.all().toList();
+        all.forEach(this::print);
+        boolean isComplete = all.stream().allMatch(one -> one.status() == Diagnosis.Status.OK);
+        terminal().println();
+        terminal().println(isComplete ? "The kernel has all that faults use."
+                : "Faults that need none of the missing features still work."
+                        + (NamespacePrivileges.areHeld() ? "" : " Try it as root, or in a container with --privileged."));
+        terminal().println("To try your store, give its scenario FILE, or --target.");
+        return isComplete ? 0 : Verdict.UNKNOWN.exitCode();
     }
 
     private Scenario scenario(@Nullable String where) {
@@ -99,6 +119,12 @@ public final class DoctorCommand extends StoreCommand {
             return RootlessRun.repeat(line.toString(), "", directory, terminal());
         }
         StoreProgram program = ENVIRONMENT.program(scenario.cluster().target());
+        if (NamespacePrivileges.areHeld() && (program instanceof ComposeProgram
+                || scenario.cluster().hosts().filter(Hosts::areNamespaces).isPresent())) {
+            // A start would fail for these with no more than nft's "No such file or directory".
+            KernelProbes.ofNetworks().filter(one -> one.status() == Diagnosis.Status.FAILED)
+                    .forEach(one -> print(new Diagnosis(Diagnosis.Status.SKIPPED, one.subject(), one.text())));
+        }
         Optional<Boolean> healthy = examine(new Doctor(scenario, program, this::print), directory);
         terminal().println();
         if (healthy.isEmpty()) {

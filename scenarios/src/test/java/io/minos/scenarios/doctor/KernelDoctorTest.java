@@ -1,0 +1,39 @@
+package io.minos.scenarios.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.minos.scenarios.cli.Main;
+import io.minos.scenarios.process.Question;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The doctor without a store. */
+@Tag("programs")
+class KernelDoctorTest {
+    @Test
+    void it_names_the_one_option_that_the_kernel_lacks(@TempDir Path programs) throws IOException {
+        assumeTrue(Question.ask(List.of("sh", "-c", "command -v nft tc && unshare --net nft list tables"), 60)
+                .succeeded(), "it needs root, nft and tc");
+        // This is how nft fails on a kernel without the option.
+        Files.writeString(programs.resolve("nft"), """
+                #!/bin/sh
+                case $* in *socket*) echo 'Error: Could not process rule: No such file or directory' >&2; exit 1 ;; esac
+                PATH=${PATH#*:} exec nft "$@"
+                """).toFile().setExecutable(true);
+
+        String said = Question.ask(List.of("sh", "-c", "\"$@\"; echo status $?", "test", "env",
+                "PATH=" + programs + ":" + System.getenv("PATH"),
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-cp",
+                System.getProperty("java.class.path"), Main.class.getName(), "doctor"), 120).text();
+
+        assertThat(said.replaceAll(" +", " ")).contains("ok veth", "ok nft nat", "ok nft dup", "ok htb", "status 2",
+                "FAILED nft socket needs a kernel with CONFIG_NFT_SOCKET (Error: Could not process rule",
+                "\n for --hosts namespaces and Compose files").containsOnlyOnce("CONFIG_");
+    }
+}
