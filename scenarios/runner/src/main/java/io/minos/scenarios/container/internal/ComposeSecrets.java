@@ -33,8 +33,7 @@ final class ComposeSecrets {
     ComposeSecrets(ContainerEngine engine, ComposeModel model) throws IOException {
         environment.putAll(model.section().variables());
         if (Files.exists(model.section().files().get(0).resolveSibling(".env"))) {
-            ComposeModel.config(engine, model.section(), "--environment").lines().map(line -> line.split("=", 2))
-                    .filter(pair -> pair.length == 2).forEach(pair -> environment.putIfAbsent(pair[0], pair[1]));
+            EnvFile.beside(engine, model.section()).forEach(environment::putIfAbsent);
         }
         List<String> found = new ArrayList<>();
         environment.forEach((name, value) -> {

@@ -71,18 +71,20 @@ final class ComposeStack {
     }
 
     private void fetchImages() throws IOException {
-        Map<String, String> built = build();
+        ImageSource source = ImageSource.of(engine);
+        Map<String, String> built = build(source.engine());
         builtNames.addAll(built.keySet());
         for (ComposeService service : model.services().values()) {
             String name = imageName(service);
             if (!images.containsKey(name)) {
-                images.put(name, built.containsKey(name) ? engine.inspect("image", built.get(name)) : pulled(service));
+                images.put(name, source.forRunner(built.containsKey(name)
+                        ? source.engine().inspect("image", built.get(name)) : pulled(source.engine(), service)));
             }
         }
     }
 
     /** Builds under tags of Minos's own, because the user's stack would take a new image at its next start. */
-    private Map<String, String> build() throws IOException {
+    private Map<String, String> build(ContainerEngine source) throws IOException {
         String project = "minos-build-" + Sha256.ofText(model.section().files() + " "
                 + new TreeMap<>(model.section().variables())).substring(0, 8);
         ObjectNode builds = ContainerEngine.JSON.createObjectNode().put("name", project);
@@ -98,21 +100,21 @@ final class ComposeStack {
         }
         if (!tags.isEmpty()) {
             Optional.ofNullable(model.root().get("secrets")).ifPresent(all -> builds.set("secrets", all));
-            engine.apply(builds, IMAGES_WITHIN, "build");
+            source.apply(builds, IMAGES_WITHIN, "build");
         }
         return tags;
     }
 
-    private JsonNode pulled(ComposeService service) throws IOException {
+    private JsonNode pulled(ContainerEngine source, ComposeService service) throws IOException {
         try {
-            return engine.inspect("image", imageName(service));
+            return source.inspect("image", imageName(service));
         } catch (IOException missing) {
             ObjectNode pull = ContainerEngine.JSON.createObjectNode().put("name", "minos-pull");
             pull.withObjectProperty("services").set(service.declared(),
                     service.definition().<ObjectNode>deepCopy().retain("image", "platform", "pull_policy"));
             try {
-                engine.apply(pull, IMAGES_WITHIN, "pull");
-                return engine.inspect("image", imageName(service));
+                source.apply(pull, IMAGES_WITHIN, "pull");
+                return source.inspect("image", imageName(service));
             } catch (IOException e) {
                 throw new IOException("pull or build the image " + imageName(service) + "; " + e.getMessage(), e);
             }
