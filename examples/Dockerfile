@@ -1,10 +1,29 @@
-# Minos as an image, for CI and clusters. Where the package is: docker build -t minos -f examples/Dockerfile scenarios/distribution/target
-FROM debian:13-slim
-COPY minos_*_all.deb /tmp/
-# slim images lack a directory in which Java's package makes links
+# Minos as an image, with all that its faults need; see docs/image.md. The context is the directory with the .deb:
+#   docker build -t minos -f examples/Dockerfile scenarios/distribution/target
+# The base must have the packages of Debian 13.
+ARG BASE=debian:13-slim
+FROM $BASE
+
+ARG JAVA="default-jre-headless"
+ARG FAULT_TOOLS="dnsmasq-base e2fsprogs iproute2 nftables perl procps strace xfsprogs"
+ARG CONTAINER_TOOLS="docker.io docker-cli docker-buildx docker-compose kubectl tini"
+ARG CLIENT_TOOLS="ca-certificates curl openssh-client python3"
+# Slim images lack a directory in which Java's package makes links.
 RUN mkdir -p /usr/share/man/man1 \
  && apt-get update \
- && apt-get install --yes --no-install-recommends /tmp/minos_*_all.deb \
- && rm -rf /tmp/minos_*_all.deb /var/lib/apt/lists/*
-# no entry point: CI systems start a shell in it
-CMD ["minos", "help"]
+ && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends \
+      $JAVA $FAULT_TOOLS $CONTAINER_TOOLS $CLIENT_TOOLS \
+ && apt-get clean \
+ && rm -rf /var/lib/apt/lists/*
+
+# Each container would otherwise make the reference node's class-data archive anew.
+ENV LANG=C.UTF-8 XDG_CACHE_HOME=/var/cache
+RUN --mount=type=bind,target=/mnt dpkg --install /mnt/minos_*_all.deb \
+ && install -m 755 /usr/share/minos/lib/image/* /usr/local/bin \
+ && minos node --help >/dev/null
+
+WORKDIR /work
+# An engine cannot keep its layers in a layer of another one.
+VOLUME /var/lib/docker
+ENTRYPOINT ["tini", "-s", "-g", "--", "minos-entrypoint"]
+CMD ["help"]

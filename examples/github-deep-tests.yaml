@@ -17,7 +17,7 @@ jobs:
       - run: |
           apt-get update
           apt-get install --yes --no-install-recommends ca-certificates git openjdk-17-jdk-headless maven \
-            python3 perl etcd-server e2fsprogs xfsprogs
+            python3 perl etcd-server e2fsprogs xfsprogs debootstrap podman runc netavark aardvark-dns iptables iproute2
       - uses: actions/checkout@v7
       - run: ./minos test --deep
       - uses: actions/upload-artifact@v7

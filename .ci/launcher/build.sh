@@ -17,7 +17,8 @@ test:    builds, and runs the tests that need only a JDK and Maven: at most 10 m
          --remaining runs only what --all adds.
          --strict fails if a test was skipped that .ci/expected-skips.txt does not list.
          --deep runs only the comparisons with oracles, at full size and with a fresh seed, which
-         -Dminos.seed=N repeats. It needs root, xfs_io and etcd 3.4.23.
+         -Dminos.seed=N repeats. It needs root, xfs_io and etcd 3.4.23. Without other arguments it then
+         builds and tests the image of Minos, which needs debootstrap and Podman.
 package: makes minos-VERSION.tar.gz and a .deb, in scenarios/distribution/target. They need Java and nothing else.
 install: puts the jars into the local Maven repository, with their sources. Their groupId is io.minos.
          `./minos install javadoc:jar` adds the Javadoc.

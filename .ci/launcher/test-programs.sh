@@ -27,6 +27,7 @@ install_test_peers() {
   command -v podman >/dev/null || missing+=(podman netavark aardvark-dns iptables)
   { command -v dockerd || [ -x /usr/sbin/dockerd ]; } >/dev/null || missing+=(docker.io)
   { command -v runc || [ -x /usr/sbin/runc ]; } >/dev/null || missing+=(runc)
+  { command -v debootstrap || [ -x /usr/sbin/debootstrap ]; } >/dev/null || missing+=(debootstrap)
   command -v catatonit >/dev/null || missing+=(catatonit)
   # for npm's etcd3, and the lint of the reports' scripts
   command -v node >/dev/null || missing+=(nodejs)

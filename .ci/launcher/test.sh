@@ -65,6 +65,14 @@ run_deep_tests() {
   if [ "$ended" != 0 ] || grep -q '^\[[^]]*\] \[ERROR\]' "$test_log"; then fail_tests "$again repeats it"; fi
   case $(print_totals) in 'Tests run: 0,'*) fail "no test with the tag oracle was selected" 254 ;; esac
   end_tests --strict
+  [ ${#others[@]} != 0 ] || test_image
+}
+
+test_image() {
+  make_package >/dev/null
+  say "building and testing the image"
+  attend "$home/.ci/containers/test-minos-image"
+  [ "$ended" = 0 ] || fail "the test of the image failed; .ci/containers/test-minos-image repeats it"
 }
 
 # run_all_tests [--strict]

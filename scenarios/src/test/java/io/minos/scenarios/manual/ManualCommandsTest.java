@@ -46,6 +46,7 @@ class ManualCommandsTest {
             "(\\.|minos)/minos test", "runs this test",
             "./minos (package|install)", "builds everything; PackagedLauncherTest runs a small package",
             "(tar|sudo apt-get|docker|minos) ", "unpacks, installs or runs the package; PackagedLauncherTest",
+            "alias minos=", "runs the image; .ci/containers/test-minos-image",
             "./minos levels .*--(target|attach) ", "runs a database at each level; StoreLevelsTest",
             "./minos shrink ", "runs clusters for minutes; ShrinkRunCommandTest, ShrinkingTest",
             "./minos regression ", "needs a shrunk finding; RegressionFileTest",
