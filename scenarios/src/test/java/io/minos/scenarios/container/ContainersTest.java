@@ -56,16 +56,41 @@ class ContainersTest {
                 """);
 
         assertThat(output).contains("n1 is etcd1, n2 is etcd2, n3 is etcd3", "3 faults, each with evidence",
-                "Skipped faults: read-only-disk");
+                "Skipped faults: read-only-disk").doesNotContain("GUESS", "has not seen");
         assertThat(new ObjectMapper().readTree(directory.resolve("etcd/run/result.json").toFile())
                 .at("/run/targetSha256").asText())
                 .isEqualTo(engine.run(0, "podman inspect -f '{{.Id}}' quay.io/coreos/etcd:v3.5.21").strip());
     }
 
     @Test
+    void init_takes_roles_and_ports_from_a_trial_start_and_leaves_nothing() throws IOException {
+        String output = engine.run(0, """
+                mkdir unnamed && cd unnamed
+                cat >compose.yaml <<'END'
+                # Only a start reveals these ports, the connection, and that three ends.
+                x-any: &any {image: localhost/busybox, stop_signal: SIGKILL, entrypoint: [busybox, sh, -c]}
+                services:
+                  one: {<<: *any, command: ['true; busybox httpd -f -p $$((7000+1))']}
+                  two:
+                    <<: *any
+                    expose: [8080]
+                    command:
+                      - busybox httpd -p $$((7000+2));
+                        while busybox sleep 0.2; do echo | busybox nc o""ne $$((7000+1)); done
+                  three: {<<: *any, expose: [9042], command: ['true']}
+                END
+                $MINOS init --compose compose.yaml
+                $ENGINE ps --all --quiet --filter label=io.minos.run | sed 's/^/left: /'
+                """);
+
+        assertThat(output).contains("nodes: [two]", "backends: [one]", "without faults: three", "port: 7002 # for clients")
+                .doesNotContain("has not seen", "left: ");
+    }
+
+    @Test
     void a_storm_hits_containers() throws IOException {
         String output = engine.run(0, """
-                $MINOS init stormy --compose "$ROOT/examples/compose/etcd/compose.yaml"
+                $MINOS init stormy --no-start --compose "$ROOT/examples/compose/etcd/compose.yaml"
                 sed -i '/^duration/,$d' stormy/minos.yaml
                 echo 'duration: 4s
                 storm: {kinds: [kill, pause, partition], for: 100ms..400ms}' >>stormy/minos.yaml

@@ -1,12 +1,16 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.process.Host;
 import io.minos.scenarios.container.internal.ComposeProject;
 import io.minos.scenarios.container.internal.ComposeSection;
 import io.minos.scenarios.container.internal.ComposeService;
+import io.minos.scenarios.container.internal.TrialStart;
 import io.minos.scenarios.process.Pause;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -45,6 +50,29 @@ final class ContainerStart {
         this.project = project;
         this.section = section;
         this.containers = containers;
+    }
+
+    /** Starts a project outside of a run; see {@link TrialStart.Starter}. */
+    static Closeable withoutRun(ComposeProject project, ComposeSection section, Path logs,
+            BiConsumer<String, Integer> exits) throws IOException {
+        Map<String, ContainerNode> containers = new HashMap<>();
+        var start = new ContainerStart(project, section, containers);
+        for (ComposeService service : project.services()) {
+            String name = service.name();
+            containers.put(name, new ContainerNode(project, name, Optional.empty(), Host.HERE, () -> false,
+                    logs.resolve(name + ".out"), (status, wanted) -> {
+                        start.takesExit(name, status);
+                        exits.accept(name, status);
+                    }));
+        }
+        Closeable following = () -> containers.values().forEach(ContainerNode::abandon);
+        try {
+            start.perform(delay -> { });
+            return following;
+        } catch (IOException | RuntimeException e) {
+            following.close();
+            throw e;
+        }
     }
 
     /** Returns whether this exit belongs to the start, and so not to the history. */

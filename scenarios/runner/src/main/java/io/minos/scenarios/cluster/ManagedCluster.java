@@ -47,6 +47,7 @@ import io.minos.scenarios.cluster.internal.NodeInspection;
 import io.minos.scenarios.cluster.internal.RunningNode;
 import io.minos.scenarios.cluster.internal.StoreLeaders;
 import io.minos.scenarios.container.internal.ComposeProgram;
+import io.minos.scenarios.container.internal.TrialStart;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.identity.internal.BuildSource;
@@ -119,6 +120,11 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     private boolean checksForBypass;
     private boolean mayStartAgain;
     private boolean closed;
+
+    /** Returns how {@code init} starts a Compose project, which is as a run does. It is not API. */
+    public static TrialStart.Starter trialStarter() {
+        return ContainerStart::withoutRun;
+    }
 
     /** Chooses ports and sets up the network and the disks. It starts no node yet. */
     public ManagedCluster(ClusterSpec spec) throws IOException {

@@ -115,8 +115,8 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
         List<Integer> declared = stack.model.services().get(service).ports();
         if (section().backends().contains(service)) {
             return declared.isEmpty() ? 1 : declared.get(0);
-        } else if (section().port() > 0) {
-            return section().port();
+        } else if (!section().ports().isEmpty()) {
+            return section().ports().get(section().nodes().indexOf(service));
         } else if (ports.isEmpty() && declared.size() != 1) {
             throw section().refusal(service + " declares " + (declared.isEmpty() ? "no port" : "the ports " + declared)
                     + "; set cluster.compose.port to the one for clients, as it is inside the container");

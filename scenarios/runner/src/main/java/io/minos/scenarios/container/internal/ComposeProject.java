@@ -236,6 +236,11 @@ public final class ComposeProject implements Closeable {
                 stack.tools), false);
     }
 
+    /** Returns a directory that is removed with the project. */
+    Path privateDirectory() {
+        return copies(name);
+    }
+
     private static Path copies(String project) {
         return Path.of(System.getProperty("java.io.tmpdir"), project).toAbsolutePath();
     }

@@ -8,6 +8,7 @@ import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.store.AttachableStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,16 +23,16 @@ import java.util.stream.IntStream;
  * @param nodes the services that clients reach, which become {@code n1}, {@code n2} and so on
  * @param backends the services that get faults and no clients
  * @param client a built-in store, a JDBC URL or a store's class; empty for an adapter or test commands
- * @param port where the nodes listen for clients; 0 if the store or the file has to say
+ * @param ports where each of the nodes listens for clients; empty if the store or the file has to say
  * @param variables are interpolated into the files
  * @param data paths in containers that get an empty volume
  * @param copied paths in containers whose bind mounts get a private copy
  * @param outbound whether containers may connect to addresses outside the project, except those of this machine
  * @param reachable the addresses to which containers may connect in any case
  */
-public record ComposeSection(List<Path> files, List<String> nodes, List<String> backends, String client, int port,
-        String user, String passwordVariable, Map<String, String> variables, List<String> profiles,
-        List<String> without, List<String> data, List<String> copied, boolean outbound,
+public record ComposeSection(List<Path> files, List<String> nodes, List<String> backends, String client,
+        List<Integer> ports, String user, String passwordVariable, Map<String, String> variables,
+        List<String> profiles, List<String> without, List<String> data, List<String> copied, boolean outbound,
         List<NetworkFence.Reachable> reachable) {
 
     /** Returns the section of a scenario file, if it has one. */
@@ -42,7 +43,7 @@ public record ComposeSection(List<Path> files, List<String> nodes, List<String> 
 
     /** Returns a section that names nothing but the file. */
     static ComposeSection of(Path file) {
-        return new ComposeSection(List.of(file.toAbsolutePath()), List.of(), List.of(), "", 0, "", "", Map.of(),
+        return new ComposeSection(List.of(file.toAbsolutePath()), List.of(), List.of(), "", List.of(), "", "", Map.of(),
                 List.of(), List.of(), List.of(), List.of(), false, List.of());
     }
 
@@ -55,10 +56,7 @@ public record ComposeSection(List<Path> files, List<String> nodes, List<String> 
             throw fields.complaint(fields.pathOf("file"), "must name a Compose file, relative to this file"
                     + (missing.isEmpty() ? "" : "; there is no " + missing.get(0)));
         }
-        int port = fields.integer("port", 0);
-        if (fields.has("port") && (port < 1 || port > 0xffff)) {
-            throw fields.complaint(fields.pathOf("port"), "must be 1 to 65535, not " + port);
-        }
+        List<Integer> ports = ports(fields, list.apply("nodes").size());
         String client = fields.text("client", "");
         if (AttachableStore.of(client).isPresent() && !client.matches("[\\w:]+//\\{host}:\\{port}([/;?].*)?")) {
             throw fields.complaint(fields.pathOf("client"), "must have {host}:{port} as its only address,"
@@ -68,7 +66,7 @@ public record ComposeSection(List<Path> files, List<String> nodes, List<String> 
             throw fields.complaint(fields.pathOf("variables"), "must have names of letters, digits and underscores");
         }
         var section = new ComposeSection(files.stream().map(file -> directory.resolve(file).normalize()).toList(),
-                list.apply("nodes"), list.apply("backends"), client, port, fields.text("user", ""),
+                list.apply("nodes"), list.apply("backends"), client, ports, fields.text("user", ""),
                 fields.text("passwordVariable", ""), fields.texts("variables"), list.apply("profiles"),
                 list.apply("without"), list.apply("data"), list.apply("copied"), fields.truth("outbound", false),
                 fields.list("reachable", NetworkFence.Reachable::read));
@@ -78,6 +76,25 @@ public record ComposeSection(List<Path> files, List<String> nodes, List<String> 
             throw fields.complaint(fields.pathOf("nodes"), "and backends must not name a service twice");
         }
         return section;
+    }
+
+    private static List<Integer> ports(Fields fields, int nodes) {
+        List<Integer> ports = !fields.has("port") ? List.of()
+                : fields.isList("port") ? fields.list("port", one -> one.node().isInt() ? one.node().intValue() : 0)
+                : Collections.nCopies(nodes, fields.integer("port", 0));
+        if (fields.isList("port") && ports.size() != nodes) {
+            throw fields.complaint(fields.pathOf("port"), "must be one number, or a list with one for each node");
+        }
+        ports.stream().filter(port -> port < 1 || port > 0xffff).findFirst().ifPresent(port -> {
+            throw fields.complaint(fields.pathOf("port"), "must be 1 to 65535, not " + port);
+        });
+        return ports;
+    }
+
+    /** Returns a section with which the files only start. A section needs a node, whose port is not used. */
+    ComposeSection forTrial(String anyService, List<String> omitted, List<String> emptied) {
+        return new ComposeSection(files, List.of(anyService), List.of(), "", List.of(1), "", "", variables, profiles,
+                omitted, emptied, List.of(), false, List.of());
     }
 
     /** Returns the service of each backend and then of each node, by Minos's names for them. */

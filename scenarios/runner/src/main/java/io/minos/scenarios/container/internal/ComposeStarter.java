@@ -1,114 +1,250 @@
 package io.minos.scenarios.container.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A guess at the section {@code cluster.compose} for a Compose file. It needs Compose, and no engine.
- *
- * @param lines the section's lines, without its {@code file}
- * @param members how many containers get faults
- */
-public record ComposeStarter(List<String> lines, Client client, int members) {
-    private static final Pattern JOB = Pattern.compile("(?i)(.*[-_])?(init|setup|migrat|seed|bootstrap|creat).*");
-    private static final Pattern TOOL = Pattern.compile("(?i).*(exporter|prometheus|grafana|admin|[-_]ui\\b|(?<!zoo)keeper|"
-            + "navigator|insight|commander|dashboard|jaeger).*");
-
+/** Writes the section {@code cluster.compose} for a Compose file, and marks what it could only guess. */
+public final class ComposeStarter {
     public enum Client { BUILT_IN, DATABASE, ADAPTER }
 
-    /** @param databases returns the lines for the clients of a known database, by its image and its variables */
-    public static ComposeStarter of(Path file, BiFunction<String, JsonNode, List<String>> databases) throws IOException {
-        ComposeModel model = ComposeModel.resolve(ContainerEngine.find(), ComposeSection.of(file));
-        Collection<ComposeService> all = model.services().values();
-        List<ComposeService> omitted = all.stream().filter(service -> service.unisolated().isPresent()
-                || (TOOL.matcher(family(service)).matches() && awaited(service, all).findAny().isEmpty())).toList();
-        List<ComposeService> servers = all.stream().filter(service -> !omitted.contains(service)
-                && !JOB.matcher(service.declared()).matches()
-                && awaited(service, all).noneMatch("service_completed_successfully"::equals)).toList();
-        if (servers.isEmpty()) {
-            model.requireIsolation();
-            throw model.section().refusal("no active service is a server; write cluster.compose by hand");
+    private final ComposeModel model;
+    private final BiFunction<String, JsonNode, List<String>> databases;
+    private final Map<String, JsonNode> images = new HashMap<>();
+    private final List<String> lines = new ArrayList<>();
+    private final List<String> remarks = new ArrayList<>();
+    private Map<String, TrialStart.Seen> seen = Map.of();
+    private Client client = Client.ADAPTER;
+    private int members;
+
+    /** @param databases returns the lines for the clients of a known database, by its name and its variables */
+    ComposeStarter(ComposeModel model, BiFunction<String, JsonNode, List<String>> databases) {
+        this.model = model;
+        this.databases = databases;
+    }
+
+    /** @param starter is present if the engine may be asked, and the stack be started */
+    public static ComposeStarter of(Path file, BiFunction<String, JsonNode, List<String>> databases,
+            Optional<TrialStart.Starter> starter) throws IOException {
+        ContainerEngine engine = ContainerEngine.find();
+        var result = new ComposeStarter(ComposeModel.resolve(engine, ComposeSection.of(file)), databases);
+        if (result.isolated().findAny().isEmpty()) {
+            result.model.requireIsolation();
+            throw result.model.section().refusal("no service is active; write cluster.compose by hand");
         }
-        // Clients reach the largest group of like services on which no other depends.
-        List<ComposeService> nodes = servers.stream()
-                .collect(Collectors.groupingBy(ComposeStarter::group, LinkedHashMap::new, Collectors.toList()))
-                .values().stream().max(Comparator.comparing((List<ComposeService> group) -> isFront(group, servers))
-                        .thenComparing(List::size)).orElseThrow().stream().limit(Scenario.NODES_MAX).toList();
-        List<String> backends = servers.stream().filter(service -> !nodes.contains(service))
-                .filter(service -> !isProxyOf(service, nodes))
-                .limit(Scenario.NODES_MAX).map(ComposeService::name).toList();
-        List<String> lines = new ArrayList<>();
-        lines.add("nodes: " + nodes.stream().map(ComposeService::name).toList() + " # clients reach these: n1, n2, ...");
-        if (!backends.isEmpty()) {
-            lines.add("backends: " + backends + " # these get faults and no clients: b1, b2, ...");
+        Optional<String> untried = starter.isEmpty() ? Optional.of("--no-start") : result.look(engine, starter.get());
+        untried.ifPresent(why -> result.note("Minos has not seen the stack run (" + why + ")."));
+        return result.write();
+    }
+
+    private Stream<ComposeService> isolated() {
+        return model.services().values().stream().filter(service -> service.unisolated().isEmpty());
+    }
+
+    /** Asks the engine about the images, and starts the stack. Returns why that has failed. */
+    private Optional<String> look(ContainerEngine engine, TrialStart.Starter starter) {
+        ComposeSection section = model.section().forTrial(isolated().findFirst().orElseThrow().name(),
+                model.services().values().stream().filter(service -> service.unisolated().isPresent())
+                        .map(ComposeService::declared).distinct().toList(), dataPaths(isolated()));
+        try {
+            ComposeStack stack = ComposeStack.of(section);
+            isolated().forEach(service -> images.put(service.name(), stack.image(service)));
+            List<ServiceFacts> expected = facts();
+            seen = TrialStart.perform(section, starter, (name, listens) -> isReady(expected.stream()
+                    .filter(one -> one.name().equals(name)).findAny().orElseThrow(), listens, expected));
+            return Optional.empty();
+        } catch (IOException | ScenarioException e) {
+            inspectImagesAtHand(ImageSource.of(engine).engine());
+            return Optional.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    private void inspectImagesAtHand(ContainerEngine engine) {
+        isolated().filter(service -> service.definition().has("image") && !images.containsKey(service.name()))
+                .collect(Collectors.groupingBy(service -> service.definition().path("image").asText()))
+                .forEach((name, services) -> {
+                    try {
+                        JsonNode image = engine.inspect("image", name);
+                        services.forEach(service -> images.put(service.name(), image));
+                    } catch (IOException missing) {
+                        // The file alone has to do for these services.
+                    }
+                });
+    }
+
+    /** A store opens its port for clients last. Of any other service, the trial waits for a first port or its end. */
+    private static boolean isReady(ServiceFacts service, Set<Integer> listens, List<ServiceFacts> all) {
+        if (service.program().isEmpty() && service.known.filter(KnownProgram::hasClients).isPresent()) {
+            return listens.contains(ClientPort.of(service, List.of(), all).orElseThrow().number());
+        }
+        return !listens.isEmpty();
+    }
+
+    private List<ServiceFacts> facts() {
+        return model.services().values().stream().map(service -> new ServiceFacts(model, service,
+                images.getOrDefault(service.name(), ContainerEngine.JSON.missingNode()),
+                Optional.ofNullable(seen.get(service.name())))).toList();
+    }
+
+    ComposeStarter write() {
+        List<ServiceFacts> all = facts();
+        var roles = new ServiceRoles(all);
+        if (roles.nodes().isEmpty()) {
+            throw model.section().refusal("every active service ends, so none is a server; write cluster.compose by hand");
+        }
+        List<ServiceFacts> nodes = listed("nodes", roles.nodes(), roles.doubtOfNodes(), "clients reach these: n1, n2, ...");
+        List<ServiceFacts> backends = listed("backends", roles.backends(), roles.doubtOfBackends(),
+                "these get faults and no clients: b1, b2, ...");
+        List<ServiceFacts> hit = Stream.concat(nodes.stream(), backends.stream()).toList();
+        members = hit.size();
+        addOthers(all.stream().filter(one -> !hit.contains(one)).toList());
+        addClient(nodes, addPort(nodes, all));
+        addData(hit);
+        for (ServiceFacts one : hit) {
+            one.service.unisolated().ifPresent(what -> note("WARNING: " + one.name() + " has " + what
+                    + ", which Minos cannot isolate; override that in a second file."));
+        }
+        hit.stream().filter(one -> ClientPort.advertisesOwnMachine(one).isPresent())
+                .collect(Collectors.groupingBy(one -> ClientPort.advertisesOwnMachine(one).orElseThrow(),
+                        TreeMap::new, Collectors.mapping(ServiceFacts::name, Collectors.joining(", "))))
+                .forEach((setting, names) -> note("WARNING: " + setting + " of " + names + " advertises localhost. A client"
+                        + " that follows it reaches your own stack, so advertise the service's name in a second file."));
+        return this;
+    }
+
+    private List<ServiceFacts> listed(String field, List<ServiceFacts> services, Optional<String> doubt, String meaning) {
+        List<ServiceFacts> kept = services.stream().limit(Scenario.NODES_MAX).toList();
+        if (!kept.isEmpty()) {
+            add(field + ": " + list(kept.stream().map(ServiceFacts::name)), kept.size() == services.size() ? doubt
+                    : Optional.of("these are the first " + kept.size() + " of " + services.size()
+                            + doubt.map(", and "::concat).orElse("")), meaning);
+        }
+        return kept;
+    }
+
+    private void addOthers(List<ServiceFacts> others) {
+        List<ServiceFacts> unisolated = others.stream().filter(one -> one.service.unisolated().isPresent()).toList();
+        List<ServiceFacts> omitted = others.stream()
+                .filter(one -> unisolated.contains(one) || (one.has(KnownProgram.Role.TOOL) && model.services().values()
+                        .stream().allMatch(other -> other.awaits(one.service).isEmpty() || others.stream()
+                                .anyMatch(tool -> tool.service == other && tool.has(KnownProgram.Role.TOOL))))).toList();
         if (!omitted.isEmpty()) {
-            lines.add("without: " + omitted.stream().map(ComposeService::declared).distinct().toList()
-                    + " # tools, and services that Minos cannot isolate");
+            add("without: " + list(omitted.stream().map(one -> one.service.declared()).distinct()),
+                    unisolated.stream().filter(one -> !one.has(KnownProgram.Role.TOOL)).findFirst()
+                            .map(one -> "the stack may need " + one.name() + ", but Minos cannot isolate "
+                                    + one.service.unisolated().orElseThrow()), "these tools do not run");
         }
-        ComposeService first = nodes.get(0);
-        Client client = addClient(first, databases.apply(family(first), first.definition().path("environment")), lines);
-        List<String> data = servers.stream().flatMap(ComposeService::bindMounts)
-                .filter(mount -> !mount.path("read_only").asBoolean()
+        if (omitted.size() < others.size()) {
+            lines.add("# These run without faults: " + others.stream().filter(one -> !omitted.contains(one))
+                    .map(ServiceFacts::name).collect(Collectors.joining(", ")));
+        }
+    }
+
+    /** Returns the first node's port. */
+    private Optional<Integer> addPort(List<ServiceFacts> nodes, List<ServiceFacts> all) {
+        List<Optional<ClientPort>> found = nodes.stream().map(node -> ClientPort.of(node, nodes, all)).toList();
+        Optional<ClientPort> any = found.stream().flatMap(Optional::stream).findFirst();
+        if (any.isEmpty()) {
+            add("# port:", Optional.of("nothing names a port, so add the one for clients, as it is in the container"), "");
+            return Optional.empty();
+        }
+        List<ClientPort> ports = found.stream().map(port -> port.orElse(
+                new ClientPort(any.get().number(), Optional.of("not all nodes name a port")))).toList();
+        List<Integer> numbers = ports.stream().map(ClientPort::number).toList();
+        boolean areEqual = Set.copyOf(numbers).size() == 1;
+        // Files often publish the port of only one node.
+        boolean isShownByOne = areEqual && nodes.get(0).known.isPresent()
+                && ports.stream().anyMatch(port -> port.doubt().isEmpty());
+        add("port: " + (areEqual ? numbers.get(0) : numbers), isShownByOne ? Optional.empty()
+                : ports.stream().flatMap(port -> port.doubt().stream()).findFirst(), "for clients, in the container");
+        return Optional.of(numbers.get(0));
+    }
+
+    private void addClient(List<ServiceFacts> nodes, Optional<Integer> port) {
+        ServiceFacts first = nodes.get(0);
+        String store = first.known.or(() -> port.flatMap(KnownProgram::withClientPort)).map(KnownProgram::name).orElse("");
+        Optional<String> byPort = first.known.isPresent() ? Optional.empty() : Optional.of("only the port suggests it");
+        List<String> ofDatabase = databases.apply(store, first.service.definition().path("environment"));
+        if (ComposeProgram.builtIn().containsKey(store)) {
+            client = Client.BUILT_IN;
+            add("client: " + store, byPort.or(() -> first.settings.stream()
+                    .filter(one -> one.name().matches("(.*_)?(requirepass|password|cert_file|tls_port)"))
+                    .map(one -> "it sends no password and uses no TLS, but " + first.name() + " has " + one.name())
+                    .findFirst()), "it sends no password, and uses no TLS");
+        } else if (!ofDatabase.isEmpty()) {
+            client = Client.DATABASE;
+            add(ofDatabase.get(0), byPort, "");
+            lines.addAll(ofDatabase.subList(1, ofDatabase.size()));
+        }
+    }
+
+    private void addData(List<ServiceFacts> hit) {
+        List<String> data = dataPaths(hit.stream().map(one -> one.service));
+        if (!data.isEmpty()) {
+            add("data: " + list(data.stream()), hit.stream().flatMap(one -> one.service.bindMounts())
+                    .filter(mount -> data.contains(mount.path("target").asText()))
+                    .map(mount -> new File(mount.path("source").asText()))
+                    .filter(source -> Stream.ofNullable(source.list()).anyMatch(entries -> entries.length > 0)).findFirst()
+                    .map(source -> "a run starts without the files in " + source.getName()),
+                    "empty volumes replace these bind mounts");
+        }
+    }
+
+    private static List<String> dataPaths(Stream<ComposeService> services) {
+        return services.flatMap(ComposeService::bindMounts).filter(mount -> !mount.path("read_only").asBoolean()
                         && !new File(mount.path("source").asText()).isFile())
                 .map(mount -> mount.path("target").asText()).distinct()
                 .filter(target -> target.matches("(?=[\\w/.-]+$)(.*data.*|/var/lib/.*|/bitnami.*)")).toList();
-        if (!data.isEmpty()) {
-            lines.add("data: " + data + " # empty volumes replace these bind mounts");
-        }
-        return new ComposeStarter(lines, client, nodes.size() + backends.size());
     }
 
-    /** Returns the last part of the image's name, without its tag. */
-    private static String family(ComposeService service) {
-        return service.definition().path("image").asText("").replaceAll("@.*|.*/", "").replaceFirst(":.*", "");
+    /** YAML would take {@code 1.10} for a number, and {@code no} for a truth value. */
+    private static String list(Stream<String> words) {
+        return words.map(word -> word.matches("(?i)(?!(null|true|false|yes|no|on|off|y|n)$)[a-z/][\\w./-]*") ? word
+                : TextNode.valueOf(word).toString()).collect(Collectors.joining(", ", "[", "]"));
     }
 
-    private static String group(ComposeService service) {
-        return family(service) + " " + service.declared()
-                .replaceAll("(?i)[-_][a-e]$|master|primary|secondary|leader|slave|replica|standby|follower|[\\d_-]", "");
+    private void add(String line, Optional<String> doubt, String meaning) {
+        String comment = oneLine(doubt.map("GUESS: "::concat).orElse(meaning));
+        lines.add(comment.isEmpty() ? line : line + " # " + comment);
     }
 
-    private static Stream<String> awaited(ComposeService service, Collection<ComposeService> by) {
-        return by.stream().map(other -> other.awaits(service)).filter(condition -> !condition.isEmpty());
+    private void note(String sentence) {
+        remarks.add(oneLine(sentence));
     }
 
-    /** Clients reach the nodes directly, so a fault of a proxy in front of them would test nothing. */
-    private static boolean isProxyOf(ComposeService service, List<ComposeService> nodes) {
-        return group(service).matches(".*(proxy|nginx).*")
-                && nodes.stream().anyMatch(node -> !service.awaits(node).isEmpty());
+    private static String oneLine(String text) {
+        return text.replaceAll("[\\p{Cc}\\u2028\\u2029]+", " ");
     }
 
-    private static boolean isFront(List<ComposeService> group, List<ComposeService> servers) {
-        List<ComposeService> serving = servers.stream().filter(one -> !group(one).matches(".*(sentinel|proxy|nginx).*")
-                && (!one.ports().isEmpty() || ComposeProgram.builtIn().containsKey(family(one)))).toList();
-        List<ComposeService> others = serving.stream().filter(one -> !group.contains(one)).toList();
-        return group.stream().anyMatch(serving::contains)
-                && group.stream().flatMap(one -> awaited(one, others)).findAny().isEmpty();
+    /** Returns the section's lines, without its {@code file}. */
+    public List<String> lines() {
+        return Stream.concat(lines.stream(), remarks.stream().map("# "::concat)).toList();
     }
 
-    private static Client addClient(ComposeService node, List<String> ofDatabase, List<String> lines) {
-        String family = family(node).replace("cp-", "");
-        if (ComposeProgram.builtIn().containsKey(family)) {
-            lines.add("client: " + family + " # it sends no password, and uses no TLS");
-            return Client.BUILT_IN;
-        } else if (ofDatabase.isEmpty()) {
-            lines.add("port: " + node.ports().stream().findFirst().orElse(8080) + " # for clients, in the container");
-            return Client.ADAPTER;
-        }
-        lines.addAll(ofDatabase);
-        return Client.DATABASE;
+    public boolean hasGuesses() {
+        return lines.stream().anyMatch(line -> line.contains("# GUESS: "));
+    }
+
+    public Client client() {
+        return client;
+    }
+
+    /** Returns how many containers get faults. */
+    public int members() {
+        return members;
     }
 }

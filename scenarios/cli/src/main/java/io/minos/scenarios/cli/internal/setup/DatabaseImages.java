@@ -11,21 +11,22 @@ import java.util.stream.Stream;
 final class DatabaseImages {
     private DatabaseImages() {}
 
-    /** Returns the lines of {@code cluster.compose} for a service with these variables; none for another image. */
-    static List<String> clientLines(String image, JsonNode variables) {
+    /** Returns the lines of {@code cluster.compose} for a service with these variables; none for another store. */
+    static List<String> clientLines(String store, JsonNode variables) {
         Function<List<String>, Optional<String>> word = names -> names.stream()
                 .map(name -> variables.path(name).asText("")).filter(value -> value.matches("[\\w-]+")).findFirst();
         List<String> lines = new ArrayList<>();
-        if (image.matches("postgres(ql)?")) {
-            lines.addAll(List.of("client: jdbc:postgresql://{host}:{port}/postgres", "port: 5432",
-                    "user: " + word.apply(List.of("POSTGRES_USER")).orElse("postgres")));
-        } else if (image.matches("mariadb.*|mysql")) {
+        if (store.equals("postgres")) {
+            lines.addAll(List.of("client: jdbc:postgresql://{host}:{port}/postgres",
+                    "user: " + word.apply(List.of("POSTGRES_USER", "PATRONI_SUPERUSER_USERNAME")).orElse("postgres")));
+        } else if (store.equals("mysql")) {
             String database = word.apply(List.of("MARIADB_DATABASE", "MYSQL_DATABASE")).orElse("mysql");
-            lines.addAll(List.of("client: jdbc:mariadb://{host}:{port}/" + database, "port: 3306", "user: root"));
+            lines.addAll(List.of("client: jdbc:mariadb://{host}:{port}/" + database, "user: root"));
         } else {
             return lines;
         }
-        Stream.of("POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD", "MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD")
+        Stream.of("PATRONI_SUPERUSER_PASSWORD", "PGPASSWORD_SUPERUSER", "POSTGRESQL_POSTGRES_PASSWORD",
+                        "POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD", "MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD")
                 .filter(variables::has).limit(1).forEach(name -> lines.add("passwordVariable: " + name));
         return lines;
     }

@@ -3,7 +3,9 @@ package io.minos.scenarios.cli.internal.setup;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.minos.reports.internal.Resources;
 import io.minos.scenarios.cli.internal.Subcommand;
+import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.console.internal.FailureLog;
+import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.container.internal.ComposeStarter;
 import io.minos.scenarios.installation.Version;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,10 +73,17 @@ public final class InitCommand extends Subcommand {
                     + "NAME is then optional.")
     private @Nullable Path compose;
 
+    @Option(names = "--no-start",
+            description = "With --compose: only read the file. By default Minos pulls or builds the images, and starts "
+                    + "a private copy of the stack to see what listens.")
+    private boolean readsOnly;
+
     @Override
     public Integer call() {
         if (compose != null) {
             return forCompose(compose);
+        } else if (readsOnly) {
+            throw new ScenarioException("--no-start requires --compose FILE");
         } else if (directory.toString().isEmpty()) {
             throw new ScenarioException("give a NAME for the store, such as my-store, or --compose FILE");
         }
@@ -106,32 +116,37 @@ public final class InitCommand extends Subcommand {
             throw new ScenarioException(language == Language.MAVEN ? "--compose writes an adapter in python, go or java"
                     : "there is no Compose file " + file);
         }
-        ComposeStarter guess;
-        try {
-            guess = ComposeStarter.of(file, DatabaseImages::clientLines);
+        Path scenario = directory.resolve("minos.yaml");
+        requireNew(scenario); // A trial may take minutes.
+        ComposeStarter found;
+        try (var progress = ProgressLine.of(readsOnly ? "reading " + file
+                : "getting the images, and starting a private copy to see what listens", terminal())) {
+            found = ComposeStarter.of(file, DatabaseImages::clientLines,
+                    readsOnly ? Optional.empty() : Optional.of(ManagedCluster.trialStarter()));
         } catch (IOException e) {
             throw new ScenarioException(String.valueOf(e.getMessage()));
         }
         Path source = file.toAbsolutePath().normalize();
         String cluster = ("file: " + TextNode.valueOf(directory.toAbsolutePath().normalize().relativize(source).toString())
-                + "\n" + String.join("\n", guess.lines())).indent(4);
-        Path scenario = directory.resolve("minos.yaml");
+                + "\n" + String.join("\n", found.lines())).indent(4);
         Map<Path, String> files = new LinkedHashMap<>();
-        boolean needsAdapter = guess.client() == ComposeStarter.Client.ADAPTER;
+        boolean needsAdapter = found.client() == ComposeStarter.Client.ADAPTER;
         if (needsAdapter) {
             cluster += template(language + "/commands.yaml").replaceFirst("start: .*\n", "").indent(2);
             language.files.stream().filter(one -> !one.matches("(?i)store.*"))
                     .forEach(one -> files.put(directory.resolve(one), template(language + "/" + one)));
         }
-        files.put(scenario, template("compose.yaml").replaceAll(guess.members() > 1 ? "^$" : ".*partition.*\n", "")
-                .replace("WORKLOAD", guess.client() == ComposeStarter.Client.DATABASE ? "list-append" : "register")
+        files.put(scenario, template("compose.yaml").replaceAll(found.members() > 1 ? "^$" : ".*partition.*\n", "")
+                .replace("WORKLOAD", found.client() == ComposeStarter.Client.DATABASE ? "list-append" : "register")
                 .replace("NAME", String.valueOf(source.getParent().getFileName()).replaceAll("[^A-Za-z0-9]", "-"))
                 .replace("CLUSTER\n", cluster));
         write(files);
         files.keySet().forEach(written -> terminal().println("wrote " + written));
         terminal().println();
-        terminal().println("Check the services that Minos has guessed in " + scenario
-                + (needsAdapter ? ", and make the adapter call your service" : "") + ". Then:");
+        found.lines().forEach(line -> terminal().println("  " + line));
+        terminal().println();
+        terminal().println((found.hasGuesses() ? "Check each line with a GUESS. " : "")
+                + (needsAdapter ? "Make the adapter call your service. " : "") + "Then:");
         terminal().println("  " + new RunLine("doctor", scenario.toString()));
         terminal().println("  " + new RunLine("run", scenario.toString()));
         return 0;
@@ -162,12 +177,15 @@ public final class InitCommand extends Subcommand {
         return Resources.text(InitCommand.class, TEMPLATES + path);
     }
 
+    private static void requireNew(Path file) {
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new ScenarioException(file + " exists already, so nothing was written; give another name");
+        }
+    }
+
     /** Writes all files or none. */
     private static void write(Map<Path, String> files) {
-        files.keySet().stream().filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS)).findFirst()
-                .ifPresent(file -> {
-                    throw new ScenarioException(file + " exists already, so nothing was written; give another name");
-                });
+        files.keySet().forEach(InitCommand::requireNew);
         List<Path> created = new ArrayList<>();
         try {
             for (Map.Entry<Path, String> file : files.entrySet()) {

@@ -1,0 +1,132 @@
+package io.minos.scenarios.container.internal;
+
+import io.minos.scenarios.container.internal.ServiceFacts.Setting;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The port at which a node listens for clients.
+ *
+ * @param doubt why it may be another one
+ */
+record ClientPort(int number, Optional<String> doubt) {
+    /** The names of the settings with which a server tells clients where to connect. */
+    private static final Pattern ADVERTISING = Pattern.compile(".*(advertis|announce|broadcast|connect_address).*");
+    private static final Pattern OWN_MACHINE =
+            Pattern.compile("(?<![\\w.-])(localhost|127(\\.\\d+){3}|host\\.docker\\.internal)(?![\\w.-])");
+    /** The names of the settings that say where a server listens, and of those that say so for its clients. */
+    private static final Pattern LISTENING = Pattern.compile("(.*_)?(listen(er)?s?|bind|addr(ess)?|port)(_.*)?");
+    private static final Pattern FOR_CLIENTS = Pattern.compile("(.*_)?(client|sql|https?|api|rest)(_.*)?|port");
+    private static final Pattern FOR_OTHERS =
+            Pattern.compile(".*(peer|raft|cluster|gossip|metric|jmx|admin|console|master|primary|server_).*");
+    private static final Pattern PORT = Pattern.compile("(?:^|:)([1-9]\\d{1,4})(?![\\w.])");
+    private static final Pattern CHECKED = Pattern.compile("(?:localhost|127\\.0\\.0\\.1):(\\d{2,5})\\b");
+
+    /** @param peers the nodes, of which this is one */
+    static Optional<ClientPort> of(ServiceFacts node, List<ServiceFacts> peers, List<ServiceFacts> all) {
+        Set<Integer> listening = node.seen.map(TrialStart.Seen::listens).orElse(Set.of());
+        Optional<ClientPort> known = node.known.filter(KnownProgram::hasClients).map(row -> ofKnown(node, row));
+        if (known.isPresent() && listening.isEmpty()) {
+            return known;
+        } else if (known.isPresent() && listening.contains(known.get().number)) {
+            return Optional.of(new ClientPort(known.get().number, Optional.empty()));
+        }
+        Set<Integer> candidates = candidates(node, all);
+        return candidates.stream().max(Comparator.comparing(port -> likelihood(port, node, peers, all))).map(best -> {
+            List<Integer> others = candidates.stream().filter(port -> !port.equals(best)).toList();
+            boolean isShown = !listening.isEmpty() || node.ports().contains(best);
+            return new ClientPort(best, !others.isEmpty() ? Optional.of(node.name() + " also has the ports " + others)
+                    : isShown ? Optional.empty() : Optional.of(node.name() + " does not declare it"));
+        });
+    }
+
+    private static ClientPort ofKnown(ServiceFacts node, KnownProgram program) {
+        int usual = program.ports().get(0);
+        List<Integer> declared = node.service.ports();
+        Optional<Integer> stated = reachableListener(node).or(() -> portsIn(node, name -> isClientSetting(name, program))
+                .findFirst());
+        if (stated.isPresent() || declared.contains(usual)) {
+            return new ClientPort(stated.orElse(usual), Optional.empty());
+        }
+        return declared.stream().filter(port -> !program.ports().contains(port)).findFirst()
+                .map(port -> new ClientPort(port, Optional.of(node.name() + " declares it, but the usual one is " + usual)))
+                .orElse(new ClientPort(usual, node.ports().contains(usual) ? Optional.empty()
+                        : Optional.of("it is the usual one, and " + node.name() + " does not declare it")));
+    }
+
+    /** Examples are {@code port}, {@code clientPort}, {@code PGPORT} and {@code REDIS_PORT_NUMBER}. */
+    private static boolean isClientSetting(String name, KnownProgram program) {
+        String owner = name.replaceFirst("_?(tcp_)?port(_number)?$", "");
+        return !owner.equals(name) ? owner.matches("|pg|(.*_)?client") || program.images().contains(owner)
+                : name.matches("(.*_)?listen_client_urls|sql_addr");
+    }
+
+    /** Of several listeners, as in Kafka, returns one that does not send its clients to their own machine. */
+    private static Optional<Integer> reachableListener(ServiceFacts node) {
+        return node.settings.stream().filter(one -> one.name().matches(".*advertised?_(listeners|kafka_addr)"))
+                .flatMap(one -> Stream.of(one.value().split(",", -1)))
+                .sorted(Comparator.comparing(OWN_MACHINE.asPredicate()::test)).flatMap(ClientPort::ports).findFirst();
+    }
+
+    /** Returns the ports at which it was seen to listen, or else those that anything suggests. */
+    static Set<Integer> candidates(ServiceFacts service, List<ServiceFacts> all) {
+        Set<Integer> ports = new LinkedHashSet<>(new TreeSet<>(service.seen.map(TrialStart.Seen::listens).orElse(Set.of())));
+        if (ports.isEmpty()) {
+            ports.addAll(service.ports());
+            all.forEach(other -> ports.addAll(other.dials(service)));
+            checked(service).forEach(ports::add);
+            ownPorts(service, all, name -> true).forEach(ports::add);
+        }
+        return ports;
+    }
+
+    private static int likelihood(int port, ServiceFacts node, List<ServiceFacts> peers, List<ServiceFacts> all) {
+        List<ServiceFacts> dialers = all.stream().filter(other -> other != node && other.dials(node).contains(port)).toList();
+        int sum = KnownProgram.withClientPort(port).isPresent() ? 3 : 0;
+        sum += dialers.stream().anyMatch(other -> !peers.contains(other) && !other.has(KnownProgram.Role.TOOL)) ? 3 : 0;
+        sum += peers.stream().anyMatch(peer -> peer.service.ports().contains(port)) ? 2 : 0;
+        sum += ownPorts(node, all, FOR_CLIENTS.asMatchPredicate()).anyMatch(own -> own == port) ? 2 : 0;
+        sum += checked(node).anyMatch(own -> own == port) ? 1 : 0;
+        sum -= dialers.stream().anyMatch(peers::contains) ? 2 : 0;
+        return sum - (portsIn(node, FOR_OTHERS.asMatchPredicate()).anyMatch(own -> own == port) ? 3 : 0);
+    }
+
+    /** A variable such as {@code DB_PORT} has the port of another service. */
+    private static Stream<Integer> ownPorts(ServiceFacts service, List<ServiceFacts> all, Predicate<String> name) {
+        List<Integer> ofOthers = all.stream().filter(other -> !other.origin().equals(service.origin()))
+                .flatMap(other -> Stream.concat(service.dials(other).stream(),
+                        other.known.stream().flatMap(row -> row.ports().stream().limit(1)))).toList();
+        return portsIn(service, LISTENING.asMatchPredicate().and(name)).filter(port -> !ofOthers.contains(port));
+    }
+
+    private static Stream<Integer> portsIn(ServiceFacts service, Predicate<String> name) {
+        return service.settings.stream().filter(setting -> name.test(setting.name())).map(Setting::value)
+                .flatMap(ClientPort::ports);
+    }
+
+    private static Stream<Integer> ports(String text) {
+        return valid(PORT.matcher(text).results());
+    }
+
+    private static Stream<Integer> checked(ServiceFacts service) {
+        return valid(CHECKED.matcher(service.healthCheck()).results());
+    }
+
+    private static Stream<Integer> valid(Stream<MatchResult> found) {
+        return found.map(one -> Integer.valueOf(one.group(1))).filter(port -> port <= 0xffff);
+    }
+
+    /** Returns the name of a setting with which it sends clients to their own machine. */
+    static Optional<String> advertisesOwnMachine(ServiceFacts service) {
+        return service.settings.stream().filter(one -> ADVERTISING.matcher(one.name()).matches()
+                && OWN_MACHINE.matcher(one.value()).find()).map(Setting::name).findFirst();
+    }
+}

@@ -1,0 +1,59 @@
+package io.minos.scenarios.container.internal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A row of {@code known-programs.txt}, which explains the components. */
+record KnownProgram(Role role, List<Integer> ports, List<String> images, List<String> signs) {
+    enum Role { STORE, COORDINATOR, PART, PROXY, TOOL }
+
+    private static final List<KnownProgram> ALL = read();
+
+    private static List<KnownProgram> read() {
+        try (InputStream in = Objects.requireNonNull(KnownProgram.class.getResourceAsStream("known-programs.txt"))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> !line.startsWith("#"))
+                    .map(line -> line.split("\\|", -1)).map(cells -> new KnownProgram(
+                            Role.valueOf(cells[0].strip().toUpperCase(Locale.ROOT)),
+                            words(cells[1]).stream().map(Integer::valueOf).toList(), words(cells[2]), words(cells[3])))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<String> words(String cell) {
+        return Stream.of(cell.split(" ", -1)).filter(word -> !word.isEmpty()).toList();
+    }
+
+    static Optional<KnownProgram> withSign(Predicate<String> isShown) {
+        return ALL.stream().filter(row -> row.signs.stream().anyMatch(isShown)).findFirst();
+    }
+
+    static Optional<KnownProgram> withImage(String image) {
+        String repository = "/" + image.replaceFirst("@.*", "").replaceFirst(":[^/]*$", "").replaceFirst("-\\d+$", "");
+        return ALL.stream().filter(row -> row.images.stream().anyMatch(name -> repository.endsWith("/" + name)))
+                .findFirst();
+    }
+
+    /** Returns the most general store that usually has its clients at this port. */
+    static Optional<KnownProgram> withClientPort(int port) {
+        return ALL.stream().filter(row -> row.hasClients() && row.ports.get(0) == port)
+                .filter(row -> row.signs.stream().noneMatch(sign -> sign.startsWith("--"))).findFirst();
+    }
+
+    boolean hasClients() {
+        return role == Role.STORE || role == Role.COORDINATOR;
+    }
+
+    String name() {
+        return images.isEmpty() ? "" : images.get(0);
+    }
+}

@@ -1,0 +1,166 @@
+package io.minos.scenarios.container.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.minos.scenarios.scenario.internal.ConfiguredFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What {@code init} concludes from a Compose file alone. {@code ContainersTest} has its trial start. */
+class ComposeStarterTest {
+    @TempDir
+    Path directory;
+
+    /** Returns the lines without the comments that only explain a field. */
+    private List<String> linesFor(String services) throws IOException {
+        JsonNode root = new YAMLMapper().readTree(("name: p\nservices:\n" + services.indent(2))
+                .replace("DIR", directory.toString()));
+        root.path("services").forEach(service -> resolve((ObjectNode) service));
+        var compose = new ContainerEngine(List.of("false"), List.of("sh", "-c", "printf %s \"$0\"", root.toString()));
+        return new ComposeStarter(ComposeModel.resolve(compose, ComposeSection.of(directory.resolve("compose.yaml"))),
+                (store, variables) -> store.equals("postgres") ? List.of("client: jdbc") : List.of()).write().lines()
+                .stream().map(line -> line.replaceFirst(" # (?!GUESS).*", "")).toList();
+    }
+
+    /** Turns the short forms into those that Compose prints. */
+    private static void resolve(ObjectNode service) {
+        List<String> awaited = ComposeService.texts(service.path("after"));
+        awaited.forEach(other ->
+                service.withObjectProperty("depends_on").putObject(other).put("condition", "service_started"));
+        if (service.path("command").isTextual()) {
+            List<String> words = List.of(service.path("command").asText().split(" ", -1));
+            words.forEach(service.putArray("command")::add);
+        }
+    }
+
+    private ComposeSection parsed(String lines) throws IOException {
+        Files.writeString(directory.resolve("compose.yaml"), "");
+        return ComposeSection.in(ConfiguredFile.parse(Files.writeString(directory.resolve("minos.yaml"),
+                "cluster:\n  compose:\n" + ("file: compose.yaml\n" + lines).indent(4)).toString())).orElseThrow();
+    }
+
+    @Test
+    void a_name_does_not_make_a_job_and_one_declared_port_serves_all_nodes() throws IOException {
+        assertThat(linesFor("""
+                cassandra-seed: {image: cassandra, expose: [7199, 9042]}
+                setup-1: {image: cassandra, after: [cassandra-seed]}
+                admin-ui: {image: cassandra, after: [cassandra-seed]}
+                node3: {image: cassandra, command: cqlsh admin-ui -f /schema, after: [admin-ui]}
+                """)).containsExactly("nodes: [cassandra-seed, setup-1, admin-ui]", "# These run without faults: node3",
+                "port: 9042");
+    }
+
+    @Test
+    void names_that_look_like_numbers_and_the_port_of_each_node_are_read_back() throws IOException {
+        List<String> lines = linesFor("""
+                "01": {image: mongo, command: mongod --port 30001}
+                "1.10": {image: mongo, command: mongod --port=30002}
+                "no": {image: mongo, command: --port 30003}
+                """);
+
+        ComposeSection section = parsed(String.join("\n", lines));
+        assertThat(section.nodes()).containsExactly("01", "1.10", "no");
+        assertThat(section.ports()).containsExactly(30001, 30002, 30003);
+        assertThat(lines).noneMatch(line -> line.contains("GUESS"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[1]", "[1, 2, 3]", "[1, 0]", "[1, two]", "65536"})
+    void a_section_needs_one_valid_port_for_each_node(String port) {
+        assertThatThrownBy(() -> parsed("nodes: [a, b]\nport: " + port)).hasMessageContaining("cluster.compose.port");
+    }
+
+    @Test
+    void no_port_is_invented() throws IOException {
+        List<String> lines = linesFor("{a: {image: mine}, b: {image: mine}, c: {image: mine}}");
+
+        assertThat(lines).hasSize(2).last().asString().startsWith("# port: # GUESS: nothing names a port");
+        assertThat(parsed(String.join("\n", lines)).ports()).isEmpty();
+    }
+
+    @Test
+    void of_several_ports_it_marks_the_one_that_a_proxy_dials_as_a_guess() throws IOException {
+        Files.writeString(directory.resolve("lb.cfg"), "# server a a:7100\nserver a a:7300\nserver b b:7300\n");
+
+        assertThat(linesFor("""
+                a: {image: mine, expose: [7100, 7200, 7300], command: serve --join b:7200}
+                b: {image: mine, expose: [7100, 7200, 7300], command: serve --join a:7200}
+                front: {image: haproxy, expose: [80], volumes: [{type: bind, source: DIR/lb.cfg, target: /lb.cfg}]}
+                """)).containsExactly("nodes: [a, b]", "# These run without faults: front",
+                "port: 7300 # GUESS: a also has the ports [7100, 7200]");
+    }
+
+    @Test
+    void the_etcd_behind_a_database_is_its_backend_even_in_the_same_image() throws IOException {
+        assertThat(linesFor("""
+                x1: {image: all-in-one, command: etcd, expose: [2379]}
+                x2: {image: all-in-one, command: etcd, expose: [2379]}
+                x3: {image: all-in-one, command: etcd, expose: [2379]}
+                y1: {image: all-in-one, environment: {DCS: "x1:2379", PG_LISTEN: "0.0.0.0:5432"}}
+                y2: {image: all-in-one, environment: {DCS: "x1:2379", PG_LISTEN: "0.0.0.0:5432"}}
+                """)).startsWith("nodes: [y1, y2]", "backends: [x1, x2, x3]")
+                .endsWith("port: 5432 # GUESS: y1 does not declare it", "client: jdbc # GUESS: only the port suggests it");
+    }
+
+    @Test
+    void an_application_is_the_node_though_its_database_has_its_name() throws IOException {
+        Files.writeString(directory.resolve("Dockerfile"), "FROM golang AS build\nEXPOSE 1\nFROM scratch\nEXPOSE 3000\n");
+
+        assertThat(linesFor("""
+                db: {image: "postgres:16", expose: [5432], environment: {POSTGRES_DB: shop}}
+                shop: {build: {context: DIR}, environment: {DB_HOST: db, DB_PORT: "5432"}}
+                console: {image: adminer, expose: [8080], after: [db]}
+                """)).containsExactly("nodes: [shop]", "backends: [db]", "without: [console]", "port: 3000");
+    }
+
+    @Test
+    void a_lone_service_in_front_of_a_cluster_is_named_as_a_doubt() throws IOException {
+        assertThat(linesFor("""
+                kv: {image: valkey/valkey, expose: [6379], deploy: {replicas: 3}}
+                web: {image: something, expose: [80], after: [kv]}
+                """)).startsWith("nodes: [kv-1, kv-2, kv-3] # GUESS: clients might reach web instead, or too");
+    }
+
+    @Test
+    void what_a_mounted_script_starts_decides_the_role() throws IOException {
+        Files.writeString(directory.resolve("one.sh"), "sleep 1\nexec redis-server --replicaof a 6379\n");
+        Files.writeString(directory.resolve("two.sh"), "exec redis-server /tmp/conf --sentinel\n");
+        String mount = "volumes: [{type: bind, source: DIR/NAME.sh, target: /NAME.sh}], command: sh /NAME.sh}\n";
+
+        assertThat(linesFor("a: {image: redis, expose: [6379]}\n"
+                + "b: {image: redis, " + mount.replace("NAME", "one") + "c: {image: redis, " + mount.replace("NAME", "two")))
+                .containsExactly("nodes: [a, b]", "backends: [c]", "port: 6379", "client: redis");
+    }
+
+    @Test
+    void a_sidecar_is_left_out_as_a_guess() throws IOException {
+        assertThat(linesFor("{db: {image: redis}, other: {image: redis, network_mode: 'service:db', after: [db]}}"))
+                .anyMatch(line -> line.startsWith("nodes: [db] "))
+                .anyMatch(line -> line.startsWith("without: [other] # GUESS: the stack may need other"));
+    }
+
+    @Test
+    void a_server_that_advertises_localhost_gets_a_warning_and_its_other_listener() throws IOException {
+        List<String> lines = linesFor("""
+                k:
+                  image: apache/kafka
+                  expose: [9092]
+                  environment: {KAFKA_ADVERTISED_LISTENERS: "OUT://localhost:9092,IN://k:19092"}
+                """);
+
+        assertThat(lines).contains("port: 19092").last().asString()
+                .startsWith("# WARNING: kafka_advertised_listeners of k advertises localhost");
+        assertThat(linesFor("k: {image: apache/kafka, environment: {KAFKA_ADVERTISED_LISTENERS: 'IN://k:1909',"
+                + " KAFKA_JMX_HOSTNAME: localhost}}")).noneMatch(line -> line.contains("WARNING"));
+    }
+}
