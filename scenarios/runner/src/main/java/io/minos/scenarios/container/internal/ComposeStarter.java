@@ -69,7 +69,7 @@ public final class ComposeStarter {
             return Optional.empty();
         } catch (IOException | ScenarioException e) {
             inspectImagesAtHand(ImageSource.of(engine).engine());
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(oneLine(String.valueOf(e.getMessage())).replaceFirst("(?<=.{160}).+", "..."));
         }
     }
 
