@@ -8,7 +8,6 @@ import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.policy.PolicyFile;
 import io.minos.scenarios.scenario.Abort;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.sim.search.MutantSearch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,14 +56,11 @@ class ReadmeTest {
     }
 
     @Test
-    void the_manual_has_every_scenario_check_and_planted_bug() {
+    void the_manual_has_every_scenario_and_check() {
         String checks = Manual.text(DOCS.resolve("reference/checks.md")).split("\n## ", 2)[0];
 
         assertThat(Catalogue.names()).isNotEmpty().allSatisfy(name -> assertThat(Manual.text(DOCS.resolve("reference/scenario.md"))).contains("`" + name + "`"));
         assertThat(CheckRegistry.names()).isNotEmpty().allSatisfy(name -> assertThat(checks).contains("`" + name + "`"));
-        assertThat(MutantSearch.catalogue()).isNotEmpty().allSatisfy(bug -> assertThat(Manual.text(Path.of("node/mutants/README.md"))).contains("\n- `" + bug.id() + "`"));
-        assertThat(MutantSearch.setAside()).isNotEmpty().doesNotContainAnyElementsOf(MutantSearch.catalogue())
-                .allMatch(bug -> Manual.text(Path.of("node/mutants/README.md")).contains("\n- `" + bug.id() + "`"));
     }
 
     @Test

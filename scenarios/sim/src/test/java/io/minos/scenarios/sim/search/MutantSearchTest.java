@@ -40,7 +40,8 @@ class MutantSearchTest {
     void every_bug_has_a_name_of_its_own() {
         List<String> ids = MutantSearch.catalogue().stream().map(MutantSearch.KnownBug::id).toList();
 
-        assertThat(Set.copyOf(ids)).hasSameSizeAs(ids);
+        assertThat(Set.copyOf(ids)).isNotEmpty().hasSameSizeAs(ids);
+        assertThat(MutantSearch.setAside()).isNotEmpty().doesNotContainAnyElementsOf(MutantSearch.catalogue());
         assertThat(MutantSearch.catalogue().stream().map(MutantSearch.KnownBug::bug).collect(Collectors.toSet())).hasSameSizeAs(ids);
     }
 
