@@ -4,7 +4,9 @@ import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.store.internal.LeaderRedirect;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,7 @@ final class BlockingConnections<C> implements AutoCloseable {
     private final Set<Class<?>> logged = ConcurrentHashMap.newKeySet();
     private final List<NodePlace> cluster;
     private volatile Map<String, String> flags = Map.of();
+    private volatile boolean resolves;
 
     BlockingConnections(SimpleStore<C> store, List<NodePlace> cluster) {
         this.cluster = cluster;
@@ -59,6 +62,16 @@ final class BlockingConnections<C> implements AutoCloseable {
 
     void useFlags(Map<String, String> ofRun) {
         flags = Map.copyOf(ofRun);
+    }
+
+    /** Makes each new connection look up the address of a node that is known only by its name. */
+    void resolveNames() {
+        resolves = true;
+    }
+
+    private InetSocketAddress current(InetSocketAddress address) throws UnknownHostException {
+        return resolves && address.isUnresolved()
+                ? new InetSocketAddress(InetAddress.getByName(address.getHostString()), address.getPort()) : address;
     }
 
     /** Returns a client that connects when it is first used, and again after it has lost its connection. */
@@ -168,7 +181,7 @@ final class BlockingConnections<C> implements AutoCloseable {
             if (known != null) {
                 return known;
             }
-            var endpoint = new SimpleStore.Endpoint(session.node, session.address, flags, cluster);
+            var endpoint = new SimpleStore.Endpoint(session.node, current(session.address), flags, cluster);
             C connection = Objects.requireNonNull(store.connect(endpoint), "connect returned null");
             if (!keep(connection)) {
                 session.adopt(connection);

@@ -80,6 +80,7 @@ final class SimpleNodes<C> implements StoreNodes, RunKeys.Clients {
     @Override
     public synchronized void confineTo(RunKeys keys) {
         runKeys = Optional.of(keys);
+        connections.resolveNames();
         isSetUp = true;
     }
 

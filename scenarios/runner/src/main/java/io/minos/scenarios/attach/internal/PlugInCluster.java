@@ -67,6 +67,8 @@ public final class PlugInCluster extends GuestCluster {
     /** Beside the load, Minos asks each node for its status and sends it a write and a read. */
     private static final int OWN_CLIENTS_PER_NODE = 3;
     private static final Duration LEFT_WITHIN = Duration.ofSeconds(15);
+    /** A pod that is replaced gets a new address, and its old one may go to any other pod. */
+    private static final boolean IN_POD = System.getenv("KUBERNETES_SERVICE_HOST") != null;
 
     private final Scenario scenario;
     private final Endpoints endpoints;
@@ -99,10 +101,11 @@ public final class PlugInCluster extends GuestCluster {
         Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
         for (String node : nodes()) {
             InetSocketAddress named = entrance(node);
-            addresses.put(node, keys.isEmpty() ? named : new InetSocketAddress(named.getHostString(), named.getPort()));
-            if (keys.isPresent() && addresses.get(node).isUnresolved()) {
+            var resolved = keys.isEmpty() ? named : new InetSocketAddress(named.getHostString(), named.getPort());
+            if (keys.isPresent() && resolved.isUnresolved()) {
                 throw new ScenarioException("the host " + named.getHostString() + " of " + node + " is unknown");
             }
+            addresses.put(node, IN_POD ? named : resolved);
             keys.ifPresent(any -> reached.put(node, List.of(addresses.get(node))));
         }
         for (Hosts.Place place : scenario.cluster().hosts().map(Hosts::places).orElse(List.of())) {

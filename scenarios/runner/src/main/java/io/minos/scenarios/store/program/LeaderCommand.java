@@ -124,8 +124,10 @@ final class LeaderCommand {
                 .flatMap(from -> from.reached().getOrDefault(node.name(), List.of()).stream());
         Stream<InetSocketAddress> own = Stream.concat(Stream.of(node.client()), node.peerPorts().stream());
         Stream<String> ofService = node.peerPorts().stream().map(InetSocketAddress::getHostString);
-        return Stream.of(Stream.of(node.name(), node.client().getAddress().getHostAddress()),
-                Stream.concat(own, proxies).map(NodeValues::text),
-                ofService.filter(any -> !node.client().getAddress().isLoopbackAddress())).flatMap(each -> each);
+        InetSocketAddress now = NodeValues.current(node.client());
+        boolean isLocal = !now.isUnresolved() && now.getAddress().isLoopbackAddress();
+        return Stream.of(Stream.of(node.name(), NodeValues.host(node.client()), NodeValues.host(now)),
+                Stream.of(own, proxies, Stream.of(now)).flatMap(each -> each).map(NodeValues::text),
+                ofService.filter(any -> !isLocal)).flatMap(each -> each);
     }
 }

@@ -91,7 +91,7 @@ final class NodeCommands {
     boolean listens(InetSocketAddress address) {
         return direct.get().during(() -> {
             try (Socket socket = new Socket()) {
-                socket.connect(address, CONNECT_MILLIS);
+                socket.connect(NodeValues.current(address), CONNECT_MILLIS);
                 return true;
             } catch (IOException e) {
                 return false;

@@ -60,7 +60,7 @@ final class NodeValues {
 
     static Map<String, String> identity(NodePlace from, String node, InetSocketAddress address) {
         int id = tier(from, node).indexOf(node) + 1;
-        return Map.of("name", node, "id", Integer.toString(id), "host", address.getAddress().getHostAddress(),
+        return Map.of("name", node, "id", Integer.toString(id), "host", host(address),
                 "port", Integer.toString(address.getPort()));
     }
 
@@ -71,6 +71,16 @@ final class NodeValues {
     }
 
     static String text(InetSocketAddress address) {
-        return address.getAddress().getHostAddress() + ":" + address.getPort();
+        return host(address) + ":" + address.getPort();
+    }
+
+    /** Returns the IP address, or the name of a host whose address may change. */
+    static String host(InetSocketAddress address) {
+        return address.isUnresolved() ? address.getHostString() : address.getAddress().getHostAddress();
+    }
+
+    /** Returns the address that the host has now; it is unresolved if the host has none. */
+    static InetSocketAddress current(InetSocketAddress address) {
+        return address.isUnresolved() ? new InetSocketAddress(address.getHostString(), address.getPort()) : address;
     }
 }
