@@ -9,6 +9,7 @@ import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.container.internal.ComposeStarter;
 import io.minos.scenarios.installation.Version;
+import io.minos.scenarios.kubernetes.internal.ExperimentJob;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,8 @@ import picocli.CommandLine.Parameters;
                     + "never overwritten."
         },
         footer = {"  minos init mystore", "  minos init stores/mystore --language go",
-            "  minos init --compose compose.yaml"})
+            "  minos init --compose compose.yaml",
+            "  minos init --kubernetes experiment.yaml --image registry.example/minos > job.yaml"})
 public final class InitCommand extends Subcommand {
     private static final String TEMPLATES = "/io/minos/scenarios/cli/init/";
     /** The languages that have templates. */
@@ -78,9 +80,23 @@ public final class InitCommand extends Subcommand {
                     + "a private copy of the stack to see what listens.")
     private boolean readsOnly;
 
+    @Option(names = "--kubernetes", paramLabel = "SCENARIO",
+            description = "Print the manifests of a Job that runs this scenario against the pods that its "
+                    + "cluster.attach names.")
+    private @Nullable Path kubernetes;
+
+    @Option(names = "--image", paramLabel = "IMAGE", description = "With --kubernetes: the image of Minos.")
+    private @Nullable String image;
+
     @Override
     public Integer call() {
-        if (compose != null) {
+        if (kubernetes != null || image != null) {
+            if (kubernetes == null || image == null || compose != null || !directory.toString().isEmpty()) {
+                throw new ScenarioException("give both --kubernetes and --image, and neither NAME nor --compose");
+            }
+            ExperimentJob.manifests(kubernetes, image).lines().forEach(terminal()::println);
+            return 0;
+        } else if (compose != null) {
             return forCompose(compose);
         } else if (readsOnly) {
             throw new ScenarioException("--no-start requires --compose FILE");

@@ -1,0 +1,233 @@
+package io.minos.scenarios.kubernetes.internal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.fault.FaultSpec;
+import io.minos.reports.internal.Resources;
+import io.minos.scenarios.console.internal.TimeLine;
+import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Hosts;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The manifests of a Job that runs one scenario against a StatefulSet, with only the rights that its faults need. */
+public final class ExperimentJob {
+    /** Reads a path of the API server. */
+    interface Discovery {
+        String get(String path) throws IOException;
+    }
+
+    private record Right(String apiGroup, String resource, String verbs) {}
+
+    /** A name must leave room for "-report" within a label's 63 characters. */
+    private static final int NAME_CHARACTERS_MAX = 56;
+    private static final int CONFIG_MAP_BYTES_MAX = 1 << 20;
+    private static final String FILE = "\\w[\\w.-]*";
+    private static final Pattern INJECT =
+            Pattern.compile("kube-fault (?:delete|kill|apply (" + FILE + ")) \\{host}");
+    private static final Pattern EXEC = Pattern.compile("kubectl exec (?:-\\w+ )*(?:pods?/)?([a-z0-9-]+) .*");
+    private static final YAMLMapper YAML = YAMLMapper.builder().disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
+            .enable(YAMLGenerator.Feature.LITERAL_BLOCK_STYLE).build();
+    private static final List<String> COMMANDS =
+            List.of("adapter", "teardown", "ready", "leader", "version", "inject", "heal", "evidence");
+    private static final Pattern PLACEHOLDER = Pattern.compile("@([A-Z_]+)@");
+
+    private final Path file;
+    private final Scenario scenario;
+    private final Pods pods;
+    private final String name;
+    private final Discovery discovery;
+    private final Map<Right, Set<String>> rights = new LinkedHashMap<>();
+    private final Map<String, String> files = new LinkedHashMap<>();
+    private final Set<String> chaosFiles = new TreeSet<>();
+
+    ExperimentJob(Path file, Discovery discovery) {
+        this.file = file;
+        this.discovery = discovery;
+        Scenario written = ScenarioFile.read(file);
+        Endpoints endpoints = Endpoints.of(written.cluster().target()).orElseThrow(() -> new ScenarioException(
+                file + " must name the pods in cluster.attach, such as [etcd-0.etcd:2379, etcd-1.etcd:2379]"));
+        pods = Pods.of(endpoints);
+        Plan plan = Plan.of(written, endpoints, false);
+        if (!plan.skippedFaults().isEmpty()) {
+            throw new ScenarioException(file + ": a Job would skip faults. " + String.join(" ", plan.differences())
+                    + " To hit a pod, write a command fault with kube-fault delete {host}.");
+        }
+        scenario = plan.scenario();
+        name = "minos-" + label(scenario.name());
+        if (name.length() > NAME_CHARACTERS_MAX) {
+            throw new ScenarioException("the Job's name " + name + " is longer than " + NAME_CHARACTERS_MAX
+                    + " characters; give the scenario a shorter name");
+        }
+        scenario.allFaults().stream().filter(fault -> fault.kind() == FaultKind.COMMAND).forEach(this::provideFor);
+        scenario.cluster().hosts().map(Hosts::places).orElse(List.of()).forEach(this::provideFor);
+        addFiles();
+    }
+
+    /** @throws ScenarioException if the scenario cannot run as a Job; one line says why */
+    public static String manifests(Path scenario, String image) {
+        return new ExperimentJob(scenario, ChaosResource::askKubectl).manifests(image);
+    }
+
+    private static String label(String text) {
+        return text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
+    }
+
+    private void grant(String apiGroup, String resource, String verbs, String resourceName) {
+        rights.computeIfAbsent(new Right(apiGroup, resource, verbs), any -> new TreeSet<>()).add(resourceName);
+    }
+
+    private void provideFor(Hosts.Place host) {
+        Matcher exec = EXEC.matcher(String.join(" ", host.words()));
+        if (!exec.matches() || !pods.byNode().containsValue(exec.group(1))) {
+            throw new ScenarioException("a Job reaches only hosts such as \"kubectl exec "
+                    + pods.byNode().get("n1") + " -c minos --\", whose pods are in cluster.attach");
+        }
+        grant("", "pods", "get", exec.group(1));
+        grant("", "pods/exec", "get, create", exec.group(1));
+    }
+
+    private void provideFor(FaultSpec fault) {
+        String inject = fault.value("inject", String.class).replaceAll(" +", " ");
+        String heal = fault.value("heal", String.class).replaceAll(" +", " ");
+        List<MatchResult> calls = INJECT.matcher(inject).results().toList();
+        if (calls.size() != inject.split("kube-fault", -1).length - 1 || (fault.runsOnHost() && !calls.isEmpty())) {
+            throw new ScenarioException("inject cannot be \"" + inject + "\"; write kube-fault delete {host},"
+                    + " kube-fault kill {host} or kube-fault apply FILE {host}, without where: host, and put FILE"
+                    + " beside the scenario");
+        }
+        for (MatchResult call : calls) {
+            String undo = "kube-fault " + (call.group(1) == null ? "ready" : "remove " + call.group(1)) + " {host}";
+            if (!heal.contains(undo)) {
+                throw new ScenarioException("a fault with \"" + call.group() + "\" needs heal: " + undo);
+            } else if (call.group(1) == null) {
+                pods.hitBy(fault.target()).forEach(pod -> grant("", "pods", "get, delete", pod));
+            } else {
+                provideChaos(call.group(1), pods.hitBy(fault.target()));
+            }
+        }
+    }
+
+    private void provideChaos(String source, List<String> targets) {
+        var resource = new ChaosResource(file.resolveSibling(source), pods.namespace());
+        String plural = resource.plural(discovery);
+        chaosFiles.add(source);
+        grant("batch", "jobs", "get, patch", name + "-timer");
+        for (String pod : targets) {
+            String own = name + "-" + label(source.replaceFirst("\\.ya?ml$", "")) + "-" + pod;
+            grant(resource.apiGroup(), plural, "get, create, patch, delete", own);
+            files.put(pod + "." + source + ".json", resource.forPod(pod, own, name + "-timer"));
+        }
+    }
+
+    /** Adds the scenario, the scripts, and the files beside the scenario that its commands name, such as an adapter. */
+    private void addFiles() {
+        String text = ScenarioFile.text(file);
+        files.put(scenarioName(), text);
+        files.put("job.sh", Resources.text(ExperimentJob.class, "job.sh"));
+        files.put("kube-fault", Resources.text(ExperimentJob.class, "kube-fault.sh"));
+        for (String word : String.join(" ", commands(text)).split("[^\\w./-]+")) {
+            String beside = word.replaceFirst("^\\./", "");
+            if (beside.matches(FILE) && !chaosFiles.contains(beside)
+                    && Files.isRegularFile(file.resolveSibling(beside))) {
+                files.computeIfAbsent(beside, any -> ScenarioFile.text(file.resolveSibling(beside)));
+            }
+        }
+        if (String.join("", files.values()).getBytes(StandardCharsets.UTF_8).length > CONFIG_MAP_BYTES_MAX) {
+            throw new ScenarioException("the files " + files.keySet() + " exceed the 1 MiB of a ConfigMap; put the"
+                    + " large ones into the image");
+        }
+    }
+
+    private static List<String> commands(String scenario) {
+        try {
+            JsonNode fields = YAML.readTree(scenario);
+            return COMMANDS.stream().flatMap(field -> fields.findValues(field).stream())
+                    .map(value -> value.isTextual() ? value.asText() : value.toString()).toList();
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private String scenarioName() {
+        return label(scenario.name()) + ".scenario.yaml";
+    }
+
+    String manifests(String image) {
+        if (!image.matches("\\w[\\w.:/@-]*")) {
+            throw new ScenarioException("--image must name an image, and not \"" + image + "\"");
+        }
+        String namespace = pods.namespace().isEmpty() ? "" : ", namespace: " + quoted(pods.namespace());
+        Map<String, String> values = new HashMap<>(Map.of("NAME", name, "NAMESPACE", namespace,
+                "METADATA", "{name: " + name + namespace + "}", "IMAGE", quoted(image), "SCENARIO", scenarioName(),
+                "POD_SECURITY", "{runAsNonRoot: true, runAsUser: 65534, runAsGroup: 65534, fsGroup: 65534,"
+                        + " seccompProfile: {type: RuntimeDefault}}",
+                "CONTAINER_SECURITY", "{allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}",
+                "RULES", rules(), "FILES", data()));
+        values.put("TIMER", chaosFiles.isEmpty() ? "" : filled("timer.yaml", values).strip());
+        values.put("TIMER_VARIABLE", chaosFiles.isEmpty() ? "" : ", {name: TIMER, value: " + name + "-timer}");
+        return header() + filled("job.yaml", values);
+    }
+
+    private static String filled(String template, Map<String, String> values) {
+        return PLACEHOLDER.matcher(Resources.text(ExperimentJob.class, template))
+                .replaceAll(found -> Matcher.quoteReplacement(values.get(found.group(1))));
+    }
+
+    private static String quoted(String text) {
+        return TextNode.valueOf(text).toString();
+    }
+
+    /** The Job passes --yes, so this says what the prompt of --attach would. */
+    private String header() {
+        var text = new StringWriter();
+        var out = new PrintWriter(text);
+        out.println("Applying this file starts " + scenario.name() + " on the pods "
+                + String.join(", ", pods.byNode().values()) + ", without another question.");
+        TimeLine.faults(out, scenario);
+        TimeLine.experiment(out, scenario);
+        String kubectl = "kubectl" + (pods.namespace().isEmpty() ? "" : " -n " + pods.namespace());
+        out.println("Its output: " + kubectl + " logs -f job/" + name);
+        out.println("Its report: " + kubectl + " cp " + name + "-report:run report");
+        return text.toString().lines().map(line -> "# " + line + "\n").collect(Collectors.joining());
+    }
+
+    private String rules() {
+        List<String> rules = new ArrayList<>();
+        rights.forEach((right, names) -> rules.add("  - {apiGroups: [" + quoted(right.apiGroup()) + "], resources: ["
+                + right.resource() + "], verbs: [" + right.verbs() + "], resourceNames: [" + String.join(", ", names)
+                + "]}"));
+        return rules.isEmpty() ? "  []" : String.join("\n", rules);
+    }
+
+    private String data() {
+        try {
+            return YAML.writeValueAsString(Map.of("data", files)).replaceFirst("\\n\\z", "");
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
