@@ -1,8 +1,10 @@
-# A campaign on eight pods. They share a volume that holds suite.yaml; then: ./minos merge /campaign/out --out whole
+# A hunt on eight pods, which share a volume. Name your image of Minos in both places. When the Job is complete:
+#   kubectl exec minos-hunt-files -- minos merge /hunt/out --out /hunt/whole
+#   kubectl cp minos-hunt-files:whole whole
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: minos-campaign
+  name: minos-hunt
 spec:
   completionMode: Indexed
   completions: 8          # shards; JOB_COMPLETIONS below says the same
@@ -11,21 +13,38 @@ spec:
   template:
     spec:
       restartPolicy: Never
+      automountServiceAccountToken: false
       containers:
         - name: minos
-          # Build the image with the Dockerfile beside this file, push it to your own registry, and name it here.
-          image: registry.example.com/your-team/minos:0.3.0
+          image: registry.example/minos
           command: [sh, -c]
           # A verdict (0, 1 or 2) ends the shard, whatever it is. If Minos itself failed, the shard is tried again.
-          args: ["minos campaign /campaign/suite.yaml --shard auto --time-limit 2h --out /campaign/out || [ $? -le 2 ]"]
+          args: ["minos hunt --target reference --shard auto --time-limit 2h --out /hunt/out || [ $? -le 2 ]"]
           env:
             - name: JOB_COMPLETIONS
               value: "8"
           resources:
             requests: {cpu: "2", memory: 4Gi}
-          volumeMounts:
-            - {name: campaign, mountPath: /campaign}
-      volumes:
-        - name: campaign
-          persistentVolumeClaim:
-            claimName: campaign    # ReadWriteMany
+          volumeMounts: [{name: hunt, mountPath: /hunt}]
+      volumes: [{name: hunt, persistentVolumeClaim: {claimName: minos-hunt}}]
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: minos-hunt
+spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 50Gi}}}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: minos-hunt-files
+spec:
+  automountServiceAccountToken: false
+  terminationGracePeriodSeconds: 1
+  containers:
+    - name: minos
+      image: registry.example/minos
+      command: [sleep, infinity]
+      workingDir: /hunt
+      volumeMounts: [{name: hunt, mountPath: /hunt}]
+  volumes: [{name: hunt, persistentVolumeClaim: {claimName: minos-hunt}}]

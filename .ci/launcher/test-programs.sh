@@ -29,6 +29,10 @@ install_test_peers() {
   { command -v runc || [ -x /usr/sbin/runc ]; } >/dev/null || missing+=(runc)
   { command -v debootstrap || [ -x /usr/sbin/debootstrap ]; } >/dev/null || missing+=(debootstrap)
   command -v catatonit >/dev/null || missing+=(catatonit)
+  # for Kubernetes
+  command -v containerd >/dev/null || missing+=(containerd)
+  [ -x /usr/lib/cni/bridge ] || missing+=(containernetworking-plugins)
+  command -v openssl >/dev/null || missing+=(openssl)
   # for npm's etcd3, and the lint of the reports' scripts
   command -v node >/dev/null || missing+=(nodejs)
   command -v npm >/dev/null || missing+=(npm)
@@ -66,10 +70,11 @@ install_pip() {
 install_stores() {
   local there="$state/stores" program
   mkdir -p "$there/bin"
-  if ! command -v kube-apiserver >/dev/null || ! command -v valkey-server >/dev/null; then
-    say "installing kube-apiserver and Valkey from conda-forge in target/stores"
-    if micromamba create -y -q -p "$there/conda" --override-channels -c conda-forge kubernetes-server=1.34 valkey-server >"$state/conda.log" 2>&1; then
-      for program in kube-apiserver valkey-server; do ln -sf "../conda/bin/$program" "$there/bin"; done
+  local programs=(kube-{apiserver,controller-manager,scheduler} kubelet kubectl coredns valkey-server)
+  if [ "$(type -P "${programs[@]}" | wc -l)" != ${#programs[@]} ]; then
+    say "installing Kubernetes and Valkey from conda-forge in target/stores"
+    if micromamba create -y -q -p "$there/conda" --override-channels -c conda-forge kubernetes-{server,client}=1.34 coredns valkey-server >"$state/conda.log" 2>&1; then
+      for program in "${programs[@]}"; do ln -sf "../conda/bin/$program" "$there/bin"; done
     else
       say "micromamba is missing or failed, see $state/conda.log: the runs on Kubernetes and Valkey are skipped"
     fi

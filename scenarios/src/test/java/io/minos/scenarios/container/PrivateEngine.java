@@ -9,7 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** A shell beside an engine of the test's own, in namespaces from which no other engine can be reached. */
@@ -24,8 +26,13 @@ final class PrivateEngine implements AutoCloseable {
 
     /** @param engine {@code podman} or {@code docker}, which scripts find in {@code $ENGINE} */
     PrivateEngine(Path directory, String engine) throws IOException {
+        this(directory, List.of(Manual.ROOT.resolve(".ci/containers/engine").toString(), "--" + engine));
+    }
+
+    /** @param beside the command that runs its last argument beside an engine or a cluster */
+    PrivateEngine(Path directory, List<String> beside) throws IOException {
         this.directory = directory;
-        var builder = new ProcessBuilder(Manual.ROOT.resolve(".ci/containers/engine").toString(), "--" + engine, "bash")
+        var builder = new ProcessBuilder(Stream.concat(beside.stream(), Stream.of("bash")).toList())
                 .directory(directory.toFile()).redirectErrorStream(true)
                 .redirectOutput(directory.resolve("engine.out").toFile());
         builder.environment().put("ROOT", Manual.ROOT.toString());
