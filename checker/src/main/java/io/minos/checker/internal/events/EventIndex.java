@@ -81,7 +81,8 @@ public final class EventIndex {
             faults.values().forEach(fault -> fault.observeStart(node));
         } else if (value.path("state").asText().equals("exited")) {
             var exit = new NodeExit(node, event.index(), startsNanos.getOrDefault(node, Long.MIN_VALUE),
-                    event.timeNanos(), ExitFacts.read(value), value.path(NodeExit.LOGGED).asText(""));
+                    event.timeNanos(), ExitFacts.read(value), value.path(NodeExit.LOGGED).asText(""),
+                    RestartFacts.read(value));
             exits.add(exit);
             faults.values().forEach(fault -> fault.observeExit(exit));
         }

@@ -9,8 +9,10 @@ import java.util.Optional;
  * @param startNanos when the process was started; {@link Long#MIN_VALUE} if the history does not say
  * @param facts empty for a simulated node, which has no exit status
  * @param logged the last error in the node's log; may be empty
+ * @param restart is present if the node's restart policy applies to this exit
  */
-public record NodeExit(String node, long index, long startNanos, long nanos, Optional<ExitFacts> facts, String logged) {
+public record NodeExit(String node, long index, long startNanos, long nanos, Optional<ExitFacts> facts, String logged,
+        Optional<RestartFacts> restart) {
 
     /** The field of an unexpected exit that quotes the last error in the node's log. */
     public static final String LOGGED = "logged";

@@ -18,6 +18,7 @@ import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.internal.events.RecordedFault;
+import io.minos.checker.internal.events.RestartFacts;
 import io.minos.checker.internal.excuse.Excuse.Subject;
 import io.minos.checker.internal.excuse.ExcusePeriods.Period;
 import io.minos.checker.internal.facts.LossWindows;
@@ -54,6 +55,9 @@ public final class ExcuseEngine {
     /** How runtimes name an exception that nothing has caught, and how Rust reports a panic. */
     private static final Pattern UNCAUGHT = Pattern.compile(
             "^[\\w.$]*(\\wError|Exception)\\b|\\(\\w+Error\\)$| panicked at ");
+    /** How clients say that they have lost their server, or cannot find it. */
+    private static final Pattern LOST_SERVER = Pattern.compile("(?i)connect|socket|broken pipe|\\bEOF|timed? ?out"
+            + "|no such host|unknownhost|not known|resolv|resolution|unreachable|unavailable|shutting down|starting up");
     /** The faults to which a node may respond by stopping, if it says why. */
     private static final Set<FaultTrait> STOPPING =
             Set.of(FILLS_DISK, FAILS_DISK, WRITE_PROTECTS_DISK, CHANGES_MEMBERS);
@@ -97,6 +101,10 @@ public final class ExcuseEngine {
         faults.stream().filter(fault -> fault.has(DAMAGES_CHOSEN_FILES, LEAVES_DAMAGE) && !isCovered(fault))
                 .forEach(fault -> periods.add(period(fault, GRACE_NANOS, Subject.CRASH,
                         "the store does not guarantee to detect such damage")));
+        if (LOST_SERVER.matcher(line).find()) {
+            events.exits(node).stream().filter(exit -> exit.restart().isPresent()).findFirst()
+                    .ifPresent(exit -> periods.addAll(restartPeriods(exit, Subject.CRASH).all()));
+        }
         return new ExcusePeriods(periods);
     }
 
@@ -112,7 +120,31 @@ public final class ExcuseEngine {
      */
     Optional<Excuse> forExit(NodeExit exit, String what, Supplier<List<String>> lastWords) {
         return exitPeriod(exit, fault -> mayEnd(fault, exit) || explains(fault, exit, lastWords))
+                .or(() -> reliesOnRestart(exit) ? restartPeriods(exit, Subject.EXIT).last(exit.nanos(), exit.nanos())
+                        : Optional.empty())
                 .map(period -> period.grant(exit.node(), what, exit.nanos()));
+    }
+
+    /** A signal of a crash, or an uncaught exception about something else than its server, is a bug all the same. */
+    private static boolean reliesOnRestart(NodeExit exit) {
+        return !isCrash(exit) && (!isUncaught(exit) || LOST_SERVER.matcher(exit.logged()).find());
+    }
+
+    /** Returns the periods in which a node that has a restart policy may miss a service on which it depends. */
+    private ExcusePeriods restartPeriods(NodeExit exit, Subject subject) {
+        List<String> servers = exit.restart().map(RestartFacts::dependsOn).orElse(List.of());
+        return new ExcusePeriods(events.faults().stream()
+                .filter(fault -> fault.targets().stream().anyMatch(servers::contains)
+                        || (!servers.isEmpty() && fault.has(CUTS_LINKS) && fault.targets().contains(exit.node())))
+                .map(fault -> period(fault, GRACE_NANOS, subject, "it depends on " + String.join(", ", servers)
+                        + ", and its restart policy " + exit.restart().orElseThrow().policy() + " starts it again"))
+                .toList());
+    }
+
+    /** Returns whether the process lived through a fault of its server, which an idle client notices only later. */
+    boolean mayHaveLostServer(NodeExit exit) {
+        return reliesOnRestart(exit) && restartPeriods(exit, Subject.EXIT).all().stream().anyMatch(period ->
+                period.fromNanos() <= exit.nanos() && exit.startNanos() < period.toNanos() - GRACE_NANOS);
     }
 
     /** Returns a fault that does not excuse the exit, and yet may be behind it. An abort must have named the fault. */

@@ -101,7 +101,9 @@ public final class UnloggedExits {
 
     /** A failing status is a crash in any language, unless something other than a bug can be behind it. */
     private static boolean isFailureOfStore(NodeExit exit, int status, History history, ExcuseEngine engine) {
-        if (NO_FAILURE.contains(status) || hasOutsideCause(exit, history)) return false;
+        if (NO_FAILURE.contains(status) || hasOutsideCause(exit, history) || engine.mayHaveLostServer(exit)) {
+            return false;
+        }
         // On another host, the status may be that of ssh or kubectl.
         return ExcuseEngine.isUncaught(exit)
                 || !(EventIndex.of(history).header().remote() || engine.mayHaveGivenUp(exit));
@@ -117,7 +119,8 @@ public final class UnloggedExits {
 
     private static void report(NodeExit exit, int status, boolean isFailureOfStore, History history, Ruling ruling,
             Function<String, ? extends NodeLog> logs) {
-        String cause = ", under no fault that can end it";
+        String cause = ", under no fault that can end it" + exit.restart().map(restart -> " (its restart policy "
+                + restart.policy() + " excuses only the loss of a service on which it depends)").orElse("");
         String logged = exit.logged();
         if (ExcuseEngine.isCrash(exit)) {
             List<String> steps = logged.isEmpty() ? List.of() : List.of("Logged before it: " + logged);
