@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
  *
  * @param calls some of {@link #CALLS}, {@code read} of a file, or {@code accept}, {@code receive} and {@code send} on
  *     any socket
- * @param directories only files below one of these are selected; if there is none, all are, and have no names
+ * @param directories only files below one of these are selected; if there is none, all are, and have no names.
+ *     As for rsync, the part after a {@code /./} begins the names of the files.
  * @param file a pattern for the path below the directory, or for its last parts; {@code *} matches any text
  * @param count which of the selected calls is hit, counted from 1 across all threads; 0 hits all
  * @param after whether it is hit when it returns, and not before it is executed

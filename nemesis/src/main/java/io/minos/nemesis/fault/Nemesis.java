@@ -429,6 +429,11 @@ public final class Nemesis {
         return List.copyOf(faults);
     }
 
+    /** Runs a start of the node, such as a supervisor's, unless a fault has it down. Returns whether it has run. */
+    public boolean launchUnlessHeld(String node, Runnable launch) {
+        return holds.launchUnlessHeld(node, launch);
+    }
+
     public boolean isStormy() {
         return unhealed.stream().anyMatch(active -> active.spec().isOfStorm());
     }

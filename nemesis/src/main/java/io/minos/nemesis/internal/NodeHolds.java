@@ -34,6 +34,20 @@ public final class NodeHolds {
         return new Hold(nodes);
     }
 
+    /** Runs a start that is no fault's, unless a fault has the node down. Returns whether it has run. */
+    public boolean launchUnlessHeld(String node, Runnable launch) {
+        starting.add(node);
+        try {
+            synchronized (holds) {
+                if (holds.stream().anyMatch(hold -> hold.nodes.contains(node))) return false;
+            }
+            launch.run();
+            return true;
+        } finally {
+            starting.remove(node);
+        }
+    }
+
     /** The processes as one fault sees them. */
     public final class Hold implements Processes {
         private final List<String> nodes;

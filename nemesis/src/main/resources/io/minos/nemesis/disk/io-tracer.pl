@@ -140,8 +140,11 @@ sub selected_file {
         : mapped_file($thread, $arguments[0]);
     $path =~ s/ \(deleted\)$//;
     for my $directory (@directories) {
-        next unless $path =~ m{^\Q$directory\E(?:/(.*?))?/?$}s;
-        my $file = length $1 ? $1 : '.';
+        my ($top, $part) = split m{/\./}, $directory, 2;
+        my $whole = defined $part ? "$top/$part" : $top;
+        next unless $path =~ m{^\Q$whole\E(?:/(.*?))?/?$}s;
+        my $file = join('/', grep { length } $part, $1);
+        $file = '.' if $file eq '';
         $file =~ tr/\x00-\x1f/?/;
         return $file =~ m{(?:^|/)$pattern$} ? $file : ();
     }

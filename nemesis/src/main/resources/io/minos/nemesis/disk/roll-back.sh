@@ -1,4 +1,6 @@
 # shellcheck shell=sh
 contents() { find . -type f -exec cksum {} + | sort | cksum; }
-cd "$1" && gzip -t "$1.earlier.tar.gz" && was=$(contents) && find . -mindepth 1 -delete && gzip -dc "$1.earlier.tar.gz" | tar -xf - && rm "$1.earlier.tar.gz" || exit 1
+# The mount points of volumes stay.
+empty() { find . ! -type d -delete && { find . -mindepth 1 -delete 2>/dev/null; true; }; }
+cd "$1" && gzip -t "$1.earlier.tar.gz" && was=$(contents) && empty && gzip -dc "$1.earlier.tar.gz" | tar -xf - && rm "$1.earlier.tar.gz" || exit 1
 [ "$was" = "$(contents)" ] || echo "its files are an older copy of themselves"

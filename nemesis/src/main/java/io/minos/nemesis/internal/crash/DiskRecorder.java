@@ -43,13 +43,15 @@ public final class DiskRecorder {
 
     /**
      * @param directory as the node sees it, without symbolic links
+     * @param volumes the directories that are recorded: that one, or some below it
      * @param wrap puts a command where the directory is visible
      * @param events is called by a thread of its own; writes and syncs may come as late as {@link #finish}
      */
-    DiskRecorder(long pid, Path directory, UnaryOperator<List<String>> wrap, Consumer<DiskEvent> events)
-            throws IOException {
-        var builder = new ProcessBuilder(
-                wrap.apply(List.of("perl", "-e", RECORDER, ARCHITECTURE, directory.toString())));
+    DiskRecorder(long pid, Path directory, List<Path> volumes, UnaryOperator<List<String>> wrap,
+            Consumer<DiskEvent> events) throws IOException {
+        var builder = new ProcessBuilder(wrap.apply(Stream.concat(
+                Stream.of("perl", "-e", RECORDER, ARCHITECTURE, directory.toString()),
+                volumes.stream().map(Path::toString)).toList()));
         builder.environment().keySet().removeIf(name -> name.startsWith("PERL"));
         builder.environment().put("LC_ALL", "C");
         recorder = builder.start();
@@ -154,7 +156,7 @@ public final class DiskRecorder {
         Process writer = new ProcessBuilder(command).start();
         try {
             var seen = new CompletableFuture<Boolean>();
-            var trial = new DiskRecorder(writer.pid(), file, UnaryOperator.identity(), event -> {
+            var trial = new DiskRecorder(writer.pid(), file, List.of(file), UnaryOperator.identity(), event -> {
                 if (event.kind() == DiskEvent.Kind.WRITE) {
                     seen.complete(true);
                 }

@@ -45,7 +45,8 @@ public final class RecordedDisk {
         this.disks = disks;
         this.node = node;
         this.bytesMax = bytesMax;
-        outside = new OutsideFiles(paths.data(node).resolveSibling(""), file -> paths.fromHere(node, file), run);
+        outside = new OutsideFiles(paths.volumes(node).get(0).resolveSibling(""), file -> paths.fromHere(node, file),
+                run);
     }
 
     public OutsideFiles outside() {
@@ -90,7 +91,7 @@ public final class RecordedDisk {
 
     public synchronized void started(long pid) throws IOException {
         if (recording) {
-            recorder = new DiskRecorder(pid, paths.data(node), disks::wrap, this::accept);
+            recorder = new DiskRecorder(pid, paths.data(node), paths.volumes(node), disks::wrap, this::accept);
         }
     }
 

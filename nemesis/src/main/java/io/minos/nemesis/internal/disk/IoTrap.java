@@ -73,8 +73,11 @@ final class IoTrap {
             powerCut = new PowerCut(injection, List.of(node));
         }
         Path data = injection.disks().dataDir(node);
-        Path real = cluster.find(NodePaths.class).orElse(NodePaths.onThisMachine(injection.disks())).data(node);
-        IoRule rule = spec.rule(Stream.of(data, real).distinct().toList(), injection.random().nextDouble());
+        NodePaths paths = cluster.find(NodePaths.class).orElse(NodePaths.onThisMachine(injection.disks()));
+        Path top = paths.data(node);
+        Stream<Path> real = paths.volumes(node).stream()
+                .map(volume -> volume.equals(top) ? top : top.resolve(".").resolve(top.relativize(volume)));
+        IoRule rule = spec.rule(Stream.concat(Stream.of(data), real).distinct().toList(), injection.random().nextDouble());
         Path output = cluster.nodes().commandOutputs().resolve(IoPoints.traceName(injection.id(), node, spec.activity()));
         if (spec.activity() == IoActivity.START) {
             traceStart(rule, output, seen);

@@ -2,12 +2,15 @@
 # It executes writes, renames and removals on behalf of the process (seccomp_unotify(2)), one at a time, so it knows
 # their order and their results. Unlike a tracer, it leaves ptrace(2) free for other faults.
 #
-# Arguments: the architecture and the directory; without a directory it prints the calls to filter.
+# Arguments: the architecture, the directory, and its parts to report, which may be itself. Without a directory it
+# prints the calls to filter.
 # Input: a line with the pid, and another line when the power fails. It ends with its input.
 # DiskEvent.java describes the output.
 use strict;
 
-my ($architecture, $root) = @ARGV;
+my ($architecture, $root, @volumes) = @ARGV;
+$root = '' if $root eq '/';
+my $INSIDE = join '|', map { quotemeta } @volumes;
 my $intel = $architecture eq 'amd64';
 my ($IOCTL, $PPOLL, $CLOCK_GETTIME, $VM_READV, $PWRITEV2, $RENAMEAT2, $UNLINKAT, $FALLOCATE, $FTRUNCATE, $FCNTL,
     $LSEEK, $CLOSE) = $intel ? (16, 271, 228, 310, 328, 316, 263, 285, 77, 72, 8, 3)
@@ -119,7 +122,7 @@ sub report_outside {
 }
 
 sub int32 { unpack 'l', pack 'q', $_[0] }
-sub is_inside { index("$_[0]/", "$root/") == 0 }
+sub is_inside { $_[0] =~ m{^(?:$INSIDE)(?:/|\z)}o }
 sub result { $_[0] < 0 ? -(0 + $!) : $_[0] }
 
 sub memory {
@@ -173,7 +176,7 @@ sub file_of {
     my ($fd, $kind_outside, $executes) = @_;
     my $link = "$PROC/$thread/fd/" . ($fd & 0xffffffff);
     my $path = readlink $link;
-    return $kind_outside ? report_outside($kind_outside, $path) : () if index "$path/", "$root/";
+    return $kind_outside ? report_outside($kind_outside, $path) : () unless is_inside($path);
     report_creations() if %expected;
     return unless $executes || is_open($link);
     my ($inode, $names) = (stat $link)[1, 3];
@@ -445,13 +448,13 @@ sub on_sync {
 
 sub on_syncfs {
     my $link = "$PROC/$thread/fd/" . int32($_[0]);
-    return is_open($link) && (stat $link)[0] == (stat $root)[0] ? on_sync_all() : ();
+    return is_open($link) && (stat $link)[0] == (stat $volumes[0])[0] ? on_sync_all() : ();
 }
 
 sub on_sync_all {
     report_creations();
     report_content($_, 0, $WHOLE) for keys %indirect;
-    push @syncs, ['SYNC_ALL', 0, $root];
+    push @syncs, ['SYNC_ALL', 0, $volumes[0]];
     return;
 }
 
