@@ -6,6 +6,8 @@ import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.scenarios.container.internal.ComposeProject;
 import io.minos.scenarios.container.internal.ContainerDisks;
+import io.minos.scenarios.container.internal.HealthMonitor;
+import io.minos.scenarios.container.internal.RestartPolicy;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.TiedProcess;
@@ -15,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +46,9 @@ final class ContainerNode extends NodeProcess {
     private final Host machine;
     private final BooleanSupplier joins;
     private final Set<String> startTimes = new HashSet<>();
+    private final RestartPolicy policy;
+    private volatile Optional<HealthMonitor> health = Optional.empty();
+    private volatile long startedNanos;
     private volatile String container = "";
     private volatile long pid;
     private volatile boolean hasListened;
@@ -58,6 +64,7 @@ final class ContainerNode extends NodeProcess {
         this.node = node;
         this.machine = machine;
         this.joins = joins;
+        policy = new RestartPolicy(project.service(service));
     }
 
     @Override
@@ -83,14 +90,21 @@ final class ContainerNode extends NodeProcess {
         // Podman refuses to start a container while it cleans up after the last exit. That is no exit of the node.
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Pause.millis(500L * attempt);
+            project.names().add(List.of(service));
+            health = project.healthMonitor(service);
+            startedNanos = System.nanoTime();
             TiedProcess attached = TiedProcess.start(builder);
-            ended = CompletableFuture.runAsync(() -> copyOutput(attached.root()), task -> Daemons.start("log", task));
+            ended = CompletableFuture.runAsync(() -> {
+                copyOutput(attached.root());
+                project.names().remove(service);
+            }, task -> Daemons.start("log", task));
             boolean started = false;
             try {
                 if (awaitStart(attached.root())) {
                     if (disks.isPresent()) {
                         disks.get().started(node.orElseThrow(), container, pid);
                     }
+                    health.ifPresent(monitor -> project.watch(monitor, container, attached.root()));
                     started = true;
                     return attached;
                 }
@@ -169,6 +183,20 @@ final class ContainerNode extends NodeProcess {
         return isAlive() && ProcFs.alive(pid) ? OptionalLong.of(pid) : OptionalLong.empty();
     }
 
+    /** Returns the monitor of the last start; empty before that, or if the service has no health check. */
+    Optional<HealthMonitor> health() {
+        return health;
+    }
+
+    Duration sinceStart() {
+        return Duration.ofNanos(System.nanoTime() - startedNanos);
+    }
+
+    /** Call this once for each exit that nobody asked for. */
+    Optional<Placement.Restart> restartAfter(int status) {
+        return policy.afterExit(status, sinceStart()).map(delay -> new Placement.Restart(policy.name(), delay));
+    }
+
     boolean listens() {
         boolean listens = project.listeners(service).stream().anyMatch(at -> !at.getAddress().isLoopbackAddress());
         if (listens) {
@@ -208,7 +236,7 @@ final class ContainerNode extends NodeProcess {
     void stop(int seconds) throws IOException {
         if (pid().isPresent()) {
             TiedProcess victim = victim();
-            project.engine().run("stop", "-t", Integer.toString(seconds), container);
+            project.stop(service, container, seconds);
             statusOf(victim);
         }
         awaitOutput();

@@ -1,10 +1,13 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.container.internal.ComposeProject;
 import io.minos.scenarios.container.internal.ComposeSection;
 import io.minos.scenarios.container.internal.ComposeService;
+import io.minos.scenarios.container.internal.HealthMonitor;
+import io.minos.scenarios.container.internal.HealthMonitor.Status;
 import io.minos.scenarios.container.internal.TrialStart;
 import io.minos.scenarios.process.Pause;
 import java.io.Closeable;
@@ -16,34 +19,39 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Brings a project up as Compose would: by {@code depends_on}, health checks and restart policies. Afterwards none of
- * these applies, so that only faults stop and start the nodes.
+ * Brings a project up as {@code compose up --wait} would: by {@code depends_on}, health checks and restart policies.
+ * Afterwards it keeps up the services that no fault hits, and the exits of the others go into the history.
  */
 final class ContainerStart {
+    private static final Logger logger = LoggerFactory.getLogger(ContainerStart.class);
     private static final Duration WITHIN = Duration.ofMinutes(5);
     private static final Duration LISTENS_WITHIN = Duration.ofSeconds(90);
     private static final Duration EXPLAINED_AFTER = Duration.ofSeconds(15);
     private static final Duration BACKEND_WITHIN = Duration.ofSeconds(15);
-    private static final int STARTS_MAX = 8;
+    /** A health check that no service awaits may form the cluster, so the load waits for its probes of this age. */
+    private static final Duration PROBES_AWAITED = Duration.ofSeconds(45);
+    private static final int FAILURES_MAX = 10;
 
     private final ComposeProject project;
     private final ComposeSection section;
     private final Map<String, ContainerNode> containers;
     /** The exit status of each service that has ended. */
     private final Map<String, Integer> exits = new HashMap<>();
-    private final Map<String, Integer> starts = new LinkedHashMap<>();
-    private final Map<String, Long> startedNanos = new HashMap<>();
+    private final Map<String, Integer> failures = new HashMap<>();
+    private final List<String> started = new ArrayList<>();
     private final Set<String> healthy = new HashSet<>();
     private final Set<String> completed = new HashSet<>();
+    private volatile Optional<IOException> failedRestart = Optional.empty();
     private boolean isOver;
 
     ContainerStart(ComposeProject project, ComposeSection section, Map<String, ContainerNode> containers) {
@@ -90,77 +98,139 @@ final class ContainerStart {
         return isOver;
     }
 
-    /** Returns when all services have been started, and the nodes listen. */
+    /** Returns when all services have been started, the nodes listen, and the health checks have a result. */
     void perform(Consumer<String> delays) throws IOException {
         long began = System.nanoTime();
         while (true) {
+            startDue();
             List<String> awaited = new ArrayList<>();
             for (ComposeService service : project.services()) {
-                advance(service).ifPresent(awaited::add);
+                Optional<Integer> exit = nextExit(service.name());
+                if (exit.isPresent()) {
+                    handleExit(service, exit.get());
+                }
+                awaitedOf(service).ifPresent(awaited::add);
             }
-            if (awaited.isEmpty() && finish()) {
+            if (failedRestart.isPresent()) {
+                throw failedRestart.get();
+            } else if (awaited.isEmpty() && finish()) {
                 return;
             } else if (System.nanoTime() - began > WITHIN.toNanos()) {
                 throw project.refusal("after " + WITHIN.toMinutes() + " minutes, " + String.join(", and ", awaited));
             } else if (System.nanoTime() - began > EXPLAINED_AFTER.toNanos() && !awaited.isEmpty()) {
                 delays.accept(awaited.get(0));
             }
-            Pause.millis(200);
+            Pause.millis(100);
         }
     }
 
-    /** Starts the service if it is due, and returns what it still waits for. */
-    private Optional<String> advance(ComposeService service) throws IOException {
+    /** Compose starts these services faster than Minos does, so their names resolve before the first one runs. */
+    private void startDue() throws IOException {
+        int first = started.size();
+        for (int before = -1; before < started.size(); ) {
+            before = started.size();
+            for (ComposeService service : project.services()) {
+                if (!started.contains(service.name()) && unmet(service).isEmpty()) {
+                    started.add(service.name());
+                }
+            }
+        }
+        List<String> due = started.subList(first, started.size());
+        project.names().add(due);
+        for (String service : due) {
+            containers.get(service).start();
+        }
+    }
+
+    private void handleExit(ComposeService service, int status) throws IOException {
         String name = service.name();
         ContainerNode container = containers.get(name);
-        Optional<Integer> exit = nextExit(name);
-        if (exit.equals(Optional.of(0)) && !section.members().containsValue(name)) {
+        Optional<Placement.Restart> restart = container.restartAfter(status);
+        if (status == 0 && !section.members().containsValue(name)) {
             completed.add(name);
-        } else if (exit.isPresent() && (!service.hasRestartPolicy() || starts.get(name) == STARTS_MAX)) {
+            if (isJob(service)) {
+                return;
+            }
+        } else if (restart.isEmpty() || failures.merge(name, 1, Integer::sum) == FAILURES_MAX) {
             throw project.refusal(name + " ended while the cluster started, with " + container.lastWords()
-                    + (exit.get() == 0 ? "; a service that is meant to end cannot be a node or a backend" : ""));
-        } else if (exit.isPresent()) {
+                    + (status == 0 ? "; a service that is meant to end cannot be a node or a backend" : ""));
+        } else {
             // The checks of logs would take a failed start for a crash.
             Files.move(container.log(), container.log().resolveSibling(name + ".failed-start.out"),
                     StandardCopyOption.REPLACE_EXISTING);
-            Pause.millis(200L << starts.get(name));
-            start(name);
-        } else if (!starts.containsKey(name)) {
-            for (ComposeService other : project.services()) {
-                if (!meets(other, service.awaits(other))) {
-                    return Optional.of(name + " waits for " + other.name() + " (" + service.awaits(other) + ")");
-                }
-            }
-            start(name);
         }
-        if (container.listens() || !section.nodes().contains(name)) {
-            return Optional.empty();
-        } else if (System.nanoTime() - startedNanos.get(name) > LISTENS_WITHIN.toNanos()) {
-            throw project.refusal(name + " listens on no address that others can reach; " + container.lastWords());
-        }
-        return Optional.of(name + " does not listen yet, or only on loopback");
+        restart.ifPresent(due -> startAfter(due.delay(), container));
     }
 
-    private void start(String service) throws IOException {
-        starts.merge(service, 1, Integer::sum);
-        startedNanos.put(service, System.nanoTime());
-        containers.get(service).start();
+    private boolean isJob(ComposeService service) {
+        return project.services().stream().anyMatch(other -> other.awaits(service).equals(ComposeService.COMPLETED));
+    }
+
+    /** Takes an exit after the start, of a service that is neither a node nor a backend. */
+    void restartUnlisted(String service, int status) {
+        Optional<Placement.Restart> restart = containers.get(service).restartAfter(status);
+        if (status != 0) {
+            logger.warn("{} has ended with status {} and {}; list it under cluster.compose.backends to have its exits"
+                    + " judged", service, status, restart.isPresent() ? "starts again" : "stays down");
+        }
+        restart.ifPresent(due -> startAfter(due.delay(), containers.get(service)));
+    }
+
+    private void startAfter(Duration delay, ContainerNode container) {
+        Daemons.start("restart", () -> {
+            try {
+                if (Deadline.pause(delay.toMillis())) {
+                    container.start();
+                }
+            } catch (IOException e) {
+                failedRestart = Optional.of(e);
+            }
+        });
+    }
+
+    Optional<IOException> failedRestart() {
+        return failedRestart;
+    }
+
+    /** Returns what the start still waits for, of this service. */
+    private Optional<String> awaitedOf(ComposeService service) {
+        String name = service.name();
+        ContainerNode container = containers.get(name);
+        if (!started.contains(name)) {
+            return Optional.of(name + " waits" + unmet(service).map(other -> " for " + other.name() + " ("
+                    + service.awaits(other) + healthOf(other).map(health -> ": " + health.reason()).orElse("") + ")")
+                    .orElse(""));
+        } else if (!container.isAlive()) {
+            return section.members().containsValue(name) ? Optional.of(name + " has ended") : Optional.empty();
+        } else if (!container.listens() && section.nodes().contains(name)) {
+            if (container.sinceStart().compareTo(LISTENS_WITHIN) > 0) {
+                throw project.refusal(name + " listens on no address that others can reach; " + container.lastWords());
+            }
+            return Optional.of(name + " does not listen yet, or only on loopback");
+        }
+        return healthOf(service).filter(health -> health.status() == Status.STARTING
+                        && health.nextProbeAge().compareTo(PROBES_AWAITED) <= 0)
+                .map(health -> name + " is not healthy yet: " + health.reason());
+    }
+
+    private Optional<HealthMonitor> healthOf(ComposeService service) {
+        return containers.get(service.name()).health();
     }
 
     /** Returns the service's position in the first start. */
     int rank(String service) {
-        return List.copyOf(starts.keySet()).indexOf(service);
+        return started.indexOf(service);
     }
 
     /** Waits until each service that this one depends on is up again, has ended, or takes too long. */
     void awaitDependencies(String service) {
-        ComposeService waiting = project.services().stream().filter(one -> one.name().equals(service)).findAny()
-                .orElseThrow();
+        ComposeService waiting = project.service(service);
         for (ComposeService other : project.services()) {
             String condition = waiting.awaits(other);
             ContainerNode container = containers.get(other.name());
             if (condition.equals(ComposeService.HEALTHY)) {
-                Deadline.await(LISTENS_WITHIN, () -> !container.isAlive() || project.isHealthy(other));
+                Deadline.await(LISTENS_WITHIN, () -> !container.isAlive()
+                        || container.health().filter(health -> health.status() == Status.STARTING).isEmpty());
             } else if (!condition.isEmpty() && section.backends().contains(other.name())) {
                 // Only backends count, because a peer may not listen until this service runs.
                 Deadline.await(BACKEND_WITHIN, () -> !container.isAlive() || container.isUp());
@@ -171,14 +241,33 @@ final class ContainerStart {
         }
     }
 
-    private boolean meets(ComposeService service, String condition) {
+    /** Returns the first service whose condition in {@code depends_on} keeps this one from starting. */
+    private Optional<ComposeService> unmet(ComposeService service) {
+        return project.services().stream().filter(other -> !meets(other, service)).findFirst();
+    }
+
+    private boolean becomesHealthy(ComposeService service, ComposeService waiting) {
+        if (!containers.get(service.name()).isAlive()) {
+            return false;
+        }
+        Status status = healthOf(service).map(HealthMonitor::status).orElse(Status.HEALTHY);
+        if (status == Status.UNHEALTHY && waiting.requires(service)) {
+            throw project.refusal(waiting.name() + " cannot start, because " + service.name() + " is unhealthy: "
+                    + healthOf(service).orElseThrow().reason() + "; correct the check, or give it a start_period");
+        } else if (status == Status.HEALTHY) {
+            healthy.add(service.name());
+        }
+        return status != Status.STARTING;
+    }
+
+    private boolean meets(ComposeService service, ComposeService waiting) {
         String name = service.name();
-        return switch (condition) {
+        return switch (waiting.awaits(service)) {
             case "" -> true;
             case ComposeService.COMPLETED -> completed.contains(name);
             case ComposeService.HEALTHY -> healthy.contains(name) || completed.contains(name)
-                    || (containers.get(name).isAlive() && project.isHealthy(service) && healthy.add(name));
-            default -> starts.containsKey(name);
+                    || becomesHealthy(service, waiting);
+            default -> started.contains(name);
         };
     }
 }

@@ -6,8 +6,6 @@ import io.minos.checker.internal.events.RunHeader;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Packets;
 import io.minos.nemesis.disk.StoppedFiles;
-import io.minos.nemesis.internal.Deadline;
-import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.HostedNode;
@@ -20,7 +18,6 @@ import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.InetSocket;
 import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.container.internal.ComposeProject;
-import io.minos.scenarios.container.internal.ComposeService;
 import io.minos.scenarios.container.internal.ContainerDisks;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.Journal;
@@ -48,22 +45,18 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Nodes in the containers of a Compose project. As root, Minos routes the traffic between them through its own switch
  * and proxies, as in namespaces. Without root, each sandbox is a host whose packet filter makes the faults.
  */
 final class InContainers implements Placement {
-    private static final Logger logger = LoggerFactory.getLogger(InContainers.class);
-    private static final long RESTART_MILLIS = 500;
-
     private final ClusterSpec spec;
     private final ComposeProgram program;
     private final ComposeProject project;
     /** The service of each node. */
     private final Map<String, String> services;
+    private final Map<String, List<String>> dependencies = new LinkedHashMap<>();
     private final Map<String, ContainerNode> containers = new ConcurrentHashMap<>();
     private final Map<String, NodePlace> places = new LinkedHashMap<>();
     private final ContainerStart start;
@@ -71,12 +64,12 @@ final class InContainers implements Placement {
     private final Deque<Runnable> opened = new ArrayDeque<>();
     private final Fabric fabric;
     private final UnaryOperator<Capabilities> withNetwork;
-    private volatile Optional<IOException> failedRestart = Optional.empty();
 
     InContainers(ClusterSpec spec, ComposeProgram program) throws IOException {
         this.spec = spec;
         this.program = program;
         services = program.section().members();
+        services.forEach((node, service) -> dependencies.put(node, program.dependencies(service)));
         project = new ComposeProject(program, !spec.hasDisks() ? Optional.empty() : Optional.of(
                 new ContainerDisks.Request(spec.cluster().diskBytes(), spec.hasRecordedDisks(), spec.directory())));
         start = new ContainerStart(project, program.section(), containers);
@@ -181,30 +174,28 @@ final class InContainers implements Placement {
         project.services().forEach(other -> containers.computeIfAbsent(other.name(), service -> new ContainerNode(
                 project, service, Optional.empty(), Host.HERE, () -> false, spec.directory().resolve(service + ".out"),
                 (status, wanted) -> {
-                    if (!start.takesExit(service, status) && !wanted && status != 0) {
-                        Daemons.start("restart", () -> restartUnlisted(other, status));
+                    if (!wanted && !start.takesExit(service, status)) {
+                        start.restartUnlisted(service, status);
                     }
                 })));
         start.perform(delays);
         return true;
     }
 
-    /** No fault restarts such a service, so its restart policy still applies. */
-    private void restartUnlisted(ComposeService service, int status) {
-        logger.warn("{} has ended with status {} and {}; list it under cluster.compose.backends to have its exits"
-                + " judged", service.name(), status, service.hasRestartPolicy() ? "starts again" : "stays down");
-        try {
-            if (service.hasRestartPolicy() && Deadline.pause(RESTART_MILLIS)) {
-                containers.get(service.name()).start();
-            }
-        } catch (IOException e) {
-            failedRestart = Optional.of(e);
-        }
+    @Override
+    public void awaitDependencies(String node) throws IOException {
+        project.names().add(services.values()); // Compose would start them all at once.
+        start.awaitDependencies(services.get(node));
     }
 
     @Override
-    public void awaitDependencies(String node) {
-        start.awaitDependencies(services.get(node));
+    public List<String> dependencies(String node) {
+        return dependencies.get(node);
+    }
+
+    @Override
+    public Optional<Restart> restartAfter(String node, int status) {
+        return containers.get(services.get(node)).restartAfter(status);
     }
 
     @Override
@@ -220,8 +211,9 @@ final class InContainers implements Placement {
                         + " have missed a crash; check the engine, and repeat the run");
             }
         }
-        if (failedRestart.isPresent()) {
-            throw failedRestart.get();
+        Optional<IOException> failure = start.failedRestart().or(project.names()::failure);
+        if (failure.isPresent()) {
+            throw failure.get();
         }
     }
 
@@ -252,7 +244,7 @@ final class InContainers implements Placement {
 
     @Override
     public StoppedFiles files(String node, String log) {
-        return new StoppedFiles(project.withData(services.get(node)), ComposeProject.DATA, log);
+        return project.files(services.get(node), log);
     }
 
     @Override

@@ -80,6 +80,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -248,6 +249,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         Nemesis nemesis = new Nemesis(capabilities, recorder, random);
         processes.mayBeIsolatedWhile(nemesis::maySeparateNodes);
         processes.stormyWhile(nemesis::isStormy);
+        processes.restartThrough(nemesis::launchUnlessHeld);
         return nemesis;
     }
 
@@ -428,6 +430,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
 
     @Override
     public void recover() throws IOException {
+        processes.policyRestarts().awaitRepair();
         restartDeadNodes();
         if (!store.full().isEmpty()) {
             store.makeRoom(BALLAST);
@@ -449,10 +452,18 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
 
     /** Kills every node, with whatever its process has left behind. */
     public void killAll() throws IOException {
+        Optional<IOException> failedRestart = processes.policyRestarts().end();
         for (Member member : roster.all().stream().sorted(startOrder().reversed()).toList()) {
             member.process().end();
         }
+        requireIntact(failedRestart);
+    }
+
+    private void requireIntact(Optional<IOException> failedRestart) throws IOException {
         placement.requireIntact();
+        if (failedRestart.isPresent()) {
+            throw failedRestart.get();
+        }
     }
 
     /** Starts each node that is not running. */
@@ -493,13 +504,18 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     public void stop() throws IOException {
         Optional<String> leader = capabilities.leader();
         store.hangUp();
+        Optional<IOException> failedRestart = processes.policyRestarts().end();
+        // A client depends on more nodes than any of its servers does.
+        roster.alive().filter(member -> !placement.dependencies(member.name()).isEmpty())
+                .collect(Collectors.groupingBy(member -> -placement.dependencies(member.name()).size(), TreeMap::new,
+                        Collectors.toList())).values().forEach(clients -> Roster.stop(clients.stream()));
         if (!spec.backends().isEmpty()) {
             Roster.stop(roster.alive().filter(member -> !Backends.includes(member.name())));
         }
         placement.refusePeers(true); // etcd would wait a second for a peer's connection that is open and unused
         Roster.stop(roster.alive().filter(member -> !leader.equals(Optional.of(member.name()))));
         Roster.stop(roster.alive());
-        placement.requireIntact();
+        requireIntact(failedRestart);
     }
 
     @Override

@@ -7,14 +7,17 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.events.ExitFacts;
 import io.minos.checker.internal.events.NodeExit;
+import io.minos.checker.internal.events.RestartFacts;
 import io.minos.nemesis.cluster.Processes;
 import io.minos.nemesis.internal.members.StuckMembers;
+import io.minos.scenarios.cluster.internal.PolicyRestarts;
 import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreNodes;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -49,6 +53,11 @@ final class NodeLifecycle implements Processes {
     private final BuildObserver build;
     private final Map<String, List<Long>> crashesNanos = new ConcurrentHashMap<>();
     private final StuckMembers stuckMembers = new StuckMembers();
+    private final PolicyRestarts policyRestarts = new PolicyRestarts(this, this::launchUnlessHeld);
+    private volatile BiPredicate<String, Runnable> unlessHeld = (node, launch) -> {
+        launch.run();
+        return true;
+    };
     private volatile @Nullable Recorder recorder;
     private volatile Consumer<String> delays = cause -> {};
     private volatile BooleanSupplier mayBeIsolated = () -> false;
@@ -164,6 +173,25 @@ final class NodeLifecycle implements Processes {
         isStormy = storm;
     }
 
+    /** Sets what keeps a restart policy from starting a node that a fault has down. */
+    void restartThrough(BiPredicate<String, Runnable> launchUnlessHeld) {
+        unlessHeld = launchUnlessHeld;
+    }
+
+    PolicyRestarts policyRestarts() {
+        return policyRestarts;
+    }
+
+    private boolean launchUnlessHeld(String node) {
+        return unlessHeld.test(node, () -> {
+            try {
+                launch(roster.member(node));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
     void launch(Member member) throws IOException {
         if (member.process().start()) {
             build.verify();
@@ -205,10 +233,16 @@ final class NodeLifecycle implements Processes {
     void exited(String node, int status, boolean wanted) {
         ObjectNode value = ExitFacts.of(wanted, status).writeTo(JsonNodeFactory.instance.objectNode().put("node", node));
         String logged = wanted ? "" : Passwords.masked(roster.member(node).process().lastError());
+        Optional<Placement.Restart> restart = wanted ? Optional.empty() : placement.restartAfter(node, status);
+        restart.ifPresent(due -> new RestartFacts(due.policy(), placement.dependencies(node)).writeTo(value));
         Event exit = record(logged.isEmpty() ? value : value.put(NodeExit.LOGGED, logged));
         if (exit != null && !wanted) {
             crashesNanos.merge(node, List.of(exit.timeNanos()),
                     (earlier, last) -> Stream.concat(earlier.stream(), last.stream()).toList());
+        }
+        // Any other node stays down until the heal, since faults take its exit for their evidence.
+        if (restart.isPresent() && !placement.dependencies(node).isEmpty()) {
+            policyRestarts.schedule(node, restart.get().delay());
         }
     }
 

@@ -12,6 +12,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +56,20 @@ interface Placement extends Closeable {
     }
 
     /** Waits for a while until the nodes on which this one depends are up, when all of them start again. */
-    default void awaitDependencies(String node) {}
+    default void awaitDependencies(String node) throws IOException {}
+
+    /** Returns the nodes of which this one is a client. It may exit when they fail, and it is stopped before them. */
+    default List<String> dependencies(String node) {
+        return List.of();
+    }
+
+    /** What a node's restart policy does after an exit. */
+    record Restart(String policy, Duration delay) {}
+
+    /** Takes an exit that nobody asked for, and returns the restart if the node has a policy that applies to it. */
+    default Optional<Restart> restartAfter(String node, int status) {
+        return Optional.empty();
+    }
 
     /** @throws IOException if Minos may have missed a crash, or has failed to keep up what the nodes depend on */
     default void requireIntact() throws IOException {}

@@ -39,12 +39,13 @@ record ComposeModel(ComposeSection section, JsonNode root, Map<String, ComposeSe
         return new ComposeModel(section, root, services);
     }
 
-    static String config(ContainerEngine engine, ComposeSection section, String option) {
+    static String config(ContainerEngine engine, ComposeSection section, String... options) {
         List<String> words = new ArrayList<>(engine.compose());
         section.files().forEach(file -> words.add("--file=" + file));
         section.profiles().forEach(profile -> words.add("--profile=" + profile));
+        words.add("config");
         try {
-            return ContainerEngine.complete("compose config", ContainerEngine.joined(words, "config", option),
+            return ContainerEngine.complete("compose config", ContainerEngine.joined(words, options),
                     section.variables(), "", ContainerEngine.WITHIN);
         } catch (IOException e) {
             throw section.refusal(String.valueOf(e.getMessage()));

@@ -130,9 +130,9 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
 
     /** Returns the container with which a service starts after its data is lost; empty if it cannot lose it. */
     Optional<ObjectNode> joining(ComposeService service, ObjectNode container) {
-        return stack.mounts.data(service.name()).flatMap(data -> builtIn
-                .filter(any -> section().nodes().contains(service.name()))
-                .map(store -> store.joining(container, data.target())).orElse(Optional.of(container)));
+        Optional<ImageClients> store = builtIn.filter(any -> section().nodes().contains(service.name()));
+        return stack.mounts.data(service.name()).stream().flatMap(data -> store
+                .map(own -> own.joining(container, data.target())).orElse(Optional.of(container)).stream()).findFirst();
     }
 
     /** Returns why faults cannot change the nodes' files, as {@code needs …}. */
@@ -141,7 +141,7 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
                 .map(stack.model.services()::get)
                 .filter(service -> joining(service, service.definition().deepCopy()).isEmpty()).findFirst()
                 .map(service -> stack.mounts.data(service.name()).isEmpty()
-                        ? "needs one volume with all data of " + service.name() + "; cluster.compose.data can name it"
+                        ? "needs the volumes with all data of " + service.name() + "; cluster.compose.data can name them"
                         : "needs the data directory and the peers of " + service.name() + " in its command or variables");
     }
 
@@ -153,6 +153,11 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
         }
         return section().members().values().stream().flatMap(service -> stack.mounts
                 .missingForDisk(service, isStateless() && section().nodes().contains(service)).stream()).findFirst();
+    }
+
+    /** Returns the nodes and backends of which the service is a client. */
+    public List<String> dependencies(String service) {
+        return new Dependencies(stack.model).of(service);
     }
 
     /** Returns a service that no fault hits, and that may run on after the start. */
@@ -167,7 +172,9 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
         return Stream.concat(Stream.of(section().members().entrySet().stream()
                 .map(member -> member.getKey() + " is " + member.getValue()).collect(Collectors.joining(", ",
                         "In containers, ", others.isEmpty() ? "." : "; no fault hits " + String.join(", ", others) + "."))),
-                stack.mounts.remarks().stream()).toList();
+                Stream.concat(section().files().stream().skip(1).map(file -> "Compose merges " + file.getFileName()
+                        + " into " + section().files().get(0).getFileName() + "."), stack.mounts.remarks().stream()))
+                .toList();
     }
 
     @Override

@@ -2,14 +2,15 @@ package io.minos.scenarios.container.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.nemesis.disk.StoppedFiles;
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.InetSocket;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.scenarios.files.Sha256;
-import io.minos.scenarios.process.Question;
 import io.minos.scenarios.process.internal.ShutdownHook;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.Closeable;
@@ -27,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -40,9 +42,10 @@ import java.util.stream.Stream;
  * script removes all of it if Minos is killed, and the next project does so if that script is killed too.
  */
 public final class ComposeProject implements Closeable {
-    /** Where commands on {@link #withData} see a node's volume. */
-    public static final Path DATA = Path.of("/minos/data");
+    /** Where commands on {@link #files} see a node's volumes. */
+    private static final Path DATA = Path.of("/minos/data");
     private static final String REMOVE = ShellScripts.read(ComposeProject.class, "remove-project.sh");
+    private static final int STOP_SECONDS = 10;
     /** An engine has each subnet once, so projects with static addresses take turns. */
     private static final Semaphore FIXED_SUBNET = new Semaphore(1, true);
 
@@ -54,6 +57,7 @@ public final class ComposeProject implements Closeable {
     private final Held guard;
     private final ShutdownHook atShutdown;
     private final Map<String, Sandbox> sandboxes = new ConcurrentHashMap<>();
+    private final ServiceNames names;
     private ObjectNode model = ContainerEngine.JSON.createObjectNode();
     private Optional<ContainerDisks> disks = Optional.empty();
     private boolean hasTurn;
@@ -62,6 +66,7 @@ public final class ComposeProject implements Closeable {
     /** @param request is present if a fault needs the nodes' volumes on disks of Minos's */
     public ComposeProject(ComposeProgram program, Optional<ContainerDisks.Request> request) throws IOException {
         stack = program.stack();
+        names = new ServiceNames(stack.model, service -> sandbox(service).host());
         name = prefix(ProcessHandle.current().pid()) + UUID.randomUUID().toString().substring(0, 6);
         // The pause lets the engine finish what a killed Compose has asked for.
         guard = Held.on(new Host(List.of("setsid"), false), "true", "sleep 2\n" + REMOVE, removal(name));
@@ -112,12 +117,21 @@ public final class ComposeProject implements Closeable {
         }
         Path copies = Files.createDirectory(copies(name),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        model = new ProjectModel(program, name, copies).write();
+        var writer = new ProjectModel(program, name, copies);
+        model = writer.write();
         if (request.isPresent()) {
             disks = Optional.of(new ContainerDisks(stack, copies, request.get()));
             disks.get().addTo(model);
         }
         engine().apply(model, ContainerEngine.WITHIN, "create");
+        for (ComposeService service : services()) {
+            for (InlineFile file : writer.inlineFiles(service)) {
+                for (String container : new TreeSet<>(
+                        List.of(container(service.name()), joiningContainer(service.name())))) {
+                    file.copyInto(engine(), container);
+                }
+            }
+        }
         // The engine might give a static address to a container that starts earlier.
         for (ComposeService service : services().stream()
                 .sorted(Comparator.comparing(one -> one.staticAddresses().isEmpty())).toList()) {
@@ -172,6 +186,14 @@ public final class ComposeProject implements Closeable {
         return stack.model.services().values();
     }
 
+    public ComposeService service(String service) {
+        return stack.model.services().get(service);
+    }
+
+    public ServiceNames names() {
+        return names;
+    }
+
     public Sandbox sandbox(String service) {
         return sandboxes.get(service);
     }
@@ -202,38 +224,46 @@ public final class ComposeProject implements Closeable {
         }).map(InetSocket::local).filter(local -> !local.getAddress().getHostAddress().equals("127.0.0.11")).toList();
     }
 
-    /** Runs the health check of the file or the image once. A service without one is healthy. */
-    public boolean isHealthy(ComposeService service) {
-        JsonNode own = service.definition().path("healthcheck");
-        List<String> test = own.has("test") ? ComposeService.texts(own.path("test")) : ComposeService
-                .elements(stack.image(service).findPath("Healthcheck").path("Test")).map(JsonNode::asText).toList();
-        if (test.size() < 2 || own.path("disable").asBoolean()) {
-            return true;
-        }
-        List<String> words = new ArrayList<>(engine().words("exec", container(service.name())));
-        words.addAll(test.get(0).equals("CMD-SHELL") ? List.of("/bin/sh", "-c") : List.of());
-        words.addAll(test.subList(1, test.size()));
-        return Question.ask(words, 30).succeeded();
+    /** Returns a new monitor, if the file or the image gives the service a health check. */
+    public Optional<HealthMonitor> healthMonitor(String service) {
+        return HealthCheck.of(service(service).definition(), stack.image(service(service))).map(HealthMonitor::new);
+    }
+
+    /** Probes the container in the background until this process, which is attached to it, ends. */
+    public void watch(HealthMonitor monitor, String container, Process attached) {
+        Daemons.start("health", () -> monitor.watch(attached, engine().words("exec", container), this::masked));
+    }
+
+    /** Stops a container within its {@code stop_grace_period}, or else within these seconds or Compose's default. */
+    public void stop(String service, String container, int seconds) throws IOException {
+        JsonNode stated = service(service).definition().path("stop_grace_period");
+        long grace = stated.isTextual() ? ComposeService.duration(stated).toSeconds() : Math.min(seconds, STOP_SECONDS);
+        ContainerEngine.complete("the stop of " + service, engine().words("stop", "-t", Long.toString(grace), container),
+                Map.of(), "", ContainerEngine.WITHIN.plusSeconds(grace));
     }
 
     /** Returns where the engine keeps the service's data; a path that does not exist if no one volume has it. */
     public Path dataOnMachine(String service) throws IOException {
-        return dataVolume(service).isEmpty() ? copies(name).resolve("no-data")
-                : Path.of(engine().inspect("volume", dataVolume(service).orElseThrow()).path("Mountpoint").asText());
+        List<IsolatedMounts.Mount> data = stack.mounts.data(service);
+        return data.size() != 1 ? copies(name).resolve("no-data")
+                : Path.of(engine().inspect("volume", name + "_" + data.get(0).source()).path("Mountpoint").asText());
     }
 
-    private Optional<String> dataVolume(String service) {
-        return stack.mounts.data(service).map(mount -> name + "_" + mount.source());
-    }
-
-    /** Returns a host that sees no files but the service's {@link #DATA}, whatever links are among them. */
-    public Host withData(String service) {
-        String volume = dataVolume(service).orElseThrow();
-        Path beside = copies(name).resolve(volume);
+    /**
+     * Returns the files of a stopped service, on a host that sees no others, whatever links are among them.
+     *
+     * @param log a pattern for the files of its log, below one of its volumes
+     */
+    public StoppedFiles files(String service, String log) {
+        List<IsolatedMounts.Mount> data = stack.mounts.data(service);
+        Path beside = copies(name).resolve(data.get(0).source());
         beside.resolve(DATA.getFileName()).toFile().mkdirs(); // If this fails, the engine says so.
-        return new Host(engine().words("run", "--rm", "--network=none", "--label=" + ProjectModel.LABEL + "=" + name,
-                "--volume=" + beside + ":" + DATA.getParent(), "--volume=" + volume + ":" + DATA + ":nocopy",
-                stack.tools), false);
+        List<String> words = new ArrayList<>(engine().words("run", "--rm", "--network=none",
+                "--label=" + ProjectModel.LABEL + "=" + name, "--volume=" + beside + ":" + DATA.getParent()));
+        data.forEach(volume -> words.add("--volume=" + name + "_" + volume.source() + ":"
+                + stack.mounts.within(DATA, service, volume) + ":nocopy"));
+        words.add(stack.tools);
+        return new StoppedFiles(new Host(words, false), DATA, data.size() == 1 ? log : "*/" + log);
     }
 
     /** Returns a directory that is removed with the project. */
@@ -266,6 +296,7 @@ public final class ComposeProject implements Closeable {
             return;
         }
         closed = true;
+        names.close();
         try {
             remove(name);
             guard.revoke();

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What a scenario says under {@code cluster.compose}.
@@ -34,6 +35,11 @@ public record ComposeSection(List<Path> files, List<String> nodes, List<String> 
         List<Integer> ports, String user, String passwordVariable, Map<String, String> variables,
         List<String> profiles, List<String> without, List<String> data, List<String> copied, boolean outbound,
         List<NetworkFence.Reachable> reachable) {
+    /** The files that Compose takes if none is named, of each list the first that exists. */
+    private static final List<String> DEFAULT_FILES =
+            List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
+    private static final List<String> OVERRIDE_FILES = List.of("compose.override.yml", "compose.override.yaml",
+            "docker-compose.override.yml", "docker-compose.override.yaml");
 
     /** Returns the section of a scenario file, if it has one. */
     public static Optional<ComposeSection> in(ConfiguredFile source) {
@@ -43,8 +49,16 @@ public record ComposeSection(List<Path> files, List<String> nodes, List<String> 
 
     /** Returns a section that names nothing but the file. */
     static ComposeSection of(Path file) {
-        return new ComposeSection(List.of(file.toAbsolutePath()), List.of(), List.of(), "", List.of(), "", "", Map.of(),
-                List.of(), List.of(), List.of(), List.of(), false, List.of());
+        return new ComposeSection(withOverride(file.toAbsolutePath()), List.of(), List.of(), "", List.of(), "", "",
+                Map.of(), List.of(), List.of(), List.of(), List.of(), false, List.of());
+    }
+
+    /** Returns the files that a plain {@code compose up} beside this file would merge, if it would take this one. */
+    private static List<Path> withOverride(Path file) {
+        Function<List<String>, Stream<Path>> first =
+                names -> names.stream().map(file::resolveSibling).filter(Files::isRegularFile).limit(1);
+        return first.apply(DEFAULT_FILES).noneMatch(file::equals) ? List.of(file)
+                : Stream.concat(Stream.of(file), first.apply(OVERRIDE_FILES)).toList();
     }
 
     private static ComposeSection read(Fields fields, Path directory) {
@@ -65,7 +79,8 @@ public record ComposeSection(List<Path> files, List<String> nodes, List<String> 
         if (!fields.texts("variables").keySet().stream().allMatch(name -> name.matches("[A-Za-z_]\\w*"))) {
             throw fields.complaint(fields.pathOf("variables"), "must have names of letters, digits and underscores");
         }
-        var section = new ComposeSection(files.stream().map(file -> directory.resolve(file).normalize()).toList(),
+        List<Path> paths = files.stream().map(file -> directory.resolve(file).normalize()).toList();
+        var section = new ComposeSection(fields.isList("file") ? paths : withOverride(paths.get(0)),
                 list.apply("nodes"), list.apply("backends"), client, ports, fields.text("user", ""),
                 fields.text("passwordVariable", ""), fields.texts("variables"), list.apply("profiles"),
                 list.apply("without"), list.apply("data"), list.apply("copied"), fields.truth("outbound", false),

@@ -2,10 +2,12 @@ package io.minos.scenarios.container.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.File;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -19,6 +21,9 @@ import java.util.stream.StreamSupport;
 public record ComposeService(String name, String declared, int number, JsonNode definition) {
     public static final String COMPLETED = "service_completed_successfully";
     public static final String HEALTHY = "service_healthy";
+    private static final Pattern DURATION_PART = Pattern.compile("(\\d+(?:\\.\\d+)?)([nuµm]?s|m|h)");
+    private static final Map<String, Double> UNIT_NANOS =
+            Map.of("ns", 1.0, "us", 1e3, "µs", 1e3, "ms", 1e6, "s", 1e9, "m", 60e9, "h", 3600e9);
     /** The fields that reach beyond a container, each with the values that do so. */
     private static final Map<String, String> UNISOLATED = new TreeMap<>(Map.ofEntries(
             Map.entry("network_mode", "(?!bridge$|default$|none$).+"), Map.entry("pid", ".+"), Map.entry("uts", ".+"),
@@ -87,9 +92,14 @@ public record ComposeService(String name, String declared, int number, JsonNode 
         return definition.path("depends_on").path(other.declared).path("condition").asText("");
     }
 
-    public boolean hasRestartPolicy() {
-        JsonNode policy = definition.at("/deploy/restart_policy");
-        return policy.isObject() ? !policy.path("condition").asText().equals("none")
-                : !definition.path("restart").asText("no").equals("no");
+    /** Returns whether it cannot start without the other, which it awaits. */
+    public boolean requires(ComposeService other) {
+        return definition.path("depends_on").path(other.declared).path("required").asBoolean(true);
+    }
+
+    /** Reads a duration as Go prints it, such as {@code 1m30s}. A missing one is zero. */
+    static Duration duration(JsonNode text) {
+        return Duration.ofNanos(DURATION_PART.matcher(text.asText("")).results().mapToLong(part ->
+                Math.round(Double.parseDouble(part.group(1)) * UNIT_NANOS.get(part.group(2)))).sum());
     }
 }

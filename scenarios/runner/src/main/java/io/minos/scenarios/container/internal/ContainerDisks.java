@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-/** Puts the data volume of each node and backend on a disk of Minos's own, which can fill up and lose power. */
+/** Puts the data volumes of each node and backend on a disk of Minos's own, which can fill up and lose power. */
 public final class ContainerDisks implements NodePaths, AutoCloseable {
     /** A stateless node has its disk here, where it stays empty. */
     private static final String UNUSED = RecordedEntrypoint.DIRECTORY.resolve("data").toString();
@@ -58,17 +58,20 @@ public final class ContainerDisks implements NodePaths, AutoCloseable {
     /** Changes the run's model. A volume that is bound to a disk still gets the image's files and their owner. */
     void addTo(ObjectNode model) throws IOException {
         for (Map.Entry<String, String> member : services.entrySet()) {
-            String source = disks.dataDir(member.getKey()).toString();
-            Optional<IsolatedMounts.Mount> volume = stack.mounts.data(member.getValue());
-            volume.ifPresent(data -> model.withObjectProperty("volumes").withObjectProperty(data.source())
-                    .putObject("driver_opts").put("type", "none").put("o", "bind")
-                    .put("device", source.replace("$", "$$")));
+            Path source = disks.dataDir(member.getKey());
+            List<IsolatedMounts.Mount> volumes = stack.mounts.data(member.getValue());
+            for (IsolatedMounts.Mount volume : volumes) {
+                Path device = Files.createDirectories(stack.mounts.within(source, member.getValue(), volume));
+                model.withObjectProperty("volumes").withObjectProperty(volume.source()).putObject("driver_opts")
+                        .put("type", "none").put("o", "bind").put("device", device.toString().replace("$", "$$"));
+            }
             Path starter = Files.setPosixFilePermissions(Files.createFile(starter(member.getKey())),
                     PosixFilePermissions.fromString("rw-r--r--"));
             for (String name : List.of(member.getValue(), member.getValue() + ProjectModel.JOINING)) {
                 if (model.path("services").path(name) instanceof ObjectNode container) {
-                    if (volume.isEmpty()) {
-                        container.withArrayProperty("volumes").add(ProjectModel.mount("bind", source, UNUSED, true));
+                    if (volumes.isEmpty()) {
+                        container.withArrayProperty("volumes")
+                                .add(ProjectModel.mount("bind", source.toString(), UNUSED, true));
                     } else {
                         raiseMemoryLimits(container, disks.bytesEach());
                     }
@@ -124,10 +127,12 @@ public final class ContainerDisks implements NodePaths, AutoCloseable {
 
     private Map<Path, Path> findWritableMounts(String node, String container, long pid) throws IOException {
         String table = new String(Files.readAllBytes(Path.of("/proc/" + pid + "/mountinfo")), StandardCharsets.UTF_8);
-        String point = " " + data(node).toString().replace(" ", "\\040") + " ";
-        if (table.lines().noneMatch(line -> line.contains(point) && line.contains(" - tmpfs minos-disk "))) {
-            throw new IOException(services.get(node) + " does not have Minos's disk at " + data(node)
-                    + "; mount its volume at a path without symbolic links");
+        for (Path volume : volumes(node)) {
+            String point = " " + volume.toString().replace(" ", "\\040") + " ";
+            if (table.lines().noneMatch(line -> line.contains(point) && line.contains(" - tmpfs minos-disk "))) {
+                throw new IOException(services.get(node) + " does not have Minos's disk at " + volume
+                        + "; mount its volume at a path without symbolic links");
+            }
         }
         Map<Path, Path> sources = new HashMap<>();
         UPPER_LAYER.matcher(table).results().forEach(layer -> sources.put(Path.of("/"), Path.of(layer.group(1))));
@@ -145,7 +150,13 @@ public final class ContainerDisks implements NodePaths, AutoCloseable {
 
     @Override
     public Path data(String node) {
-        return Path.of(stack.mounts.data(services.get(node)).map(IsolatedMounts.Mount::target).orElse(UNUSED));
+        return volumes(node).size() == 1 ? volumes(node).get(0) : Path.of("/");
+    }
+
+    @Override
+    public List<Path> volumes(String node) {
+        List<IsolatedMounts.Mount> data = stack.mounts.data(services.get(node));
+        return data.isEmpty() ? List.of(Path.of(UNUSED)) : data.stream().map(mount -> Path.of(mount.target())).toList();
     }
 
     /** Returns a path that does not exist for a file that ends with its container, or that the node cannot change. */

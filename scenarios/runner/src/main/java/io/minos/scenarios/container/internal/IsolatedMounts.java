@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
@@ -39,6 +40,7 @@ final class IsolatedMounts {
     private static final int SOCKET_DEPTH_MAX = 3;
 
     private final ComposeModel model;
+    private final Function<ComposeService, List<String>> imageVolumes;
     private final Map<String, List<Mount>> byService = new LinkedHashMap<>();
     /** Services that share a directory also share what replaces it. */
     private final Map<String, Kind> writableSources = new TreeMap<>();
@@ -46,6 +48,7 @@ final class IsolatedMounts {
     /** @param imageVolumes returns the paths that a service's image declares as volumes */
     IsolatedMounts(ComposeModel model, Function<ComposeService, List<String>> imageVolumes) {
         this.model = model;
+        this.imageVolumes = imageVolumes;
         model.services().values().forEach(service -> service.bindMounts()
                 .filter(mount -> !mount.path("read_only").asBoolean())
                 .forEach(mount -> writableSources.merge(ComposeService.text(mount.path("source")),
@@ -138,30 +141,53 @@ final class IsolatedMounts {
         return byService.get(service);
     }
 
-    /** Returns the one volume with the service's data. No guarantee covers wiping one of several. */
-    Optional<Mount> data(String service) {
+    /**
+     * Returns the volumes with the service's data: those that the scenario names, or else its only one, or else its
+     * several if the image declares them all. No guarantee covers a fault that hits only some of them.
+     */
+    List<Mount> data(String service) {
         List<Mount> own = of(service).stream().filter(mount -> mount.kind() == Kind.EMPTY_VOLUME && mount.isWritable()
                 && model.section().members().values().stream().flatMap(member -> of(member).stream())
                         .filter(other -> other.source().equals(mount.source())).count() == 1).toList();
-        List<Mount> named = own.stream().filter(mount -> model.section().data().contains(mount.target())).toList();
-        boolean isNamed = of(service).stream().map(Mount::target).anyMatch(model.section().data()::contains);
-        return Optional.of(isNamed ? named : own).filter(found -> found.size() == 1).map(found -> found.get(0));
+        List<Mount> named = of(service).stream().filter(mount -> model.section().data().contains(mount.target()))
+                .toList();
+        if (!named.isEmpty()) {
+            // A directory that nodes share is listed there only to be emptied, but one in memory is their data.
+            return named.stream().allMatch(mount -> mount.kind() == Kind.EMPTY_VOLUME)
+                    ? named.stream().filter(own::contains).toList() : List.of();
+        }
+        Set<Path> ofImage = imageVolumes.apply(model.services().get(service)).stream().map(Path::of)
+                .collect(Collectors.toSet());
+        return own.size() == 1 || own.stream().map(mount -> Path.of(mount.target())).collect(Collectors.toSet())
+                .equals(ofImage) ? own : List.of();
+    }
+
+    /**
+     * Returns where a data volume is below the node's data directory. The only one is that directory, and several have
+     * the paths that they have in the container.
+     */
+    Path within(Path directory, String service, Mount volume) {
+        return data(service).size() == 1 ? directory
+                : directory.resolve(Path.of("/").relativize(Path.of(volume.target())));
     }
 
     /** Returns why no disk of Minos's can hold the service's data, as {@code needs …}. */
     Optional<String> missingForDisk(String service, boolean isStateless) {
-        Optional<Mount> data = data(service);
-        if (data.isEmpty()) {
-            return isStateless ? Optional.empty()
-                    : Optional.of("needs one volume, not in memory, with all data of " + service
-                            + "; cluster.compose.data can name it");
-        } else if (data.get().declared().path("volume").has("subpath")) {
+        if (data(service).isEmpty() && !isStateless) {
+            return Optional.of("needs the volumes, not in memory, with all data of " + service
+                    + "; cluster.compose.data can name them");
+        }
+        return data(service).stream().flatMap(volume -> missingForDisk(service, volume).stream()).findFirst();
+    }
+
+    private Optional<String> missingForDisk(String service, Mount data) {
+        if (data.declared().path("volume").has("subpath")) {
             return Optional.of("needs the whole volume of " + service + ", and not a subpath");
         }
-        return of(service).stream().filter(mount -> mount.isWithin(data.get())).findFirst().map(mount ->
+        return of(service).stream().filter(mount -> mount.isWithin(data)).findFirst().map(mount ->
                 "needs a volume without further mounts inside, and " + service + " has one at " + mount.target())
                 .or(() -> model.unlistedServers().filter(other -> of(other).stream()
-                                .anyMatch(mount -> mount.isWritable() && mount.source().equals(data.get().source())))
+                                .anyMatch(mount -> mount.isWritable() && mount.source().equals(data.source())))
                         .findFirst().map(other -> "needs a volume that only " + service + " writes to; list " + other
                                 + " under cluster.compose.without"));
     }

@@ -10,13 +10,14 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Writes the Compose model of one run. As in a pod of Kubernetes, each service joins the network of a sandbox, which
- * is a container that only sleeps. So a killed node keeps its address, its name and the faults of its links.
+ * is a container that only sleeps. So a killed node keeps its address and the faults of its links.
  */
 final class ProjectModel {
     static final String LABEL = "io.minos.run";
@@ -35,6 +36,7 @@ final class ProjectModel {
     private final String project;
     private final Path copies;
     private final ObjectNode root = ContainerEngine.JSON.createObjectNode();
+    private final Map<String, List<InlineFile>> inlineFiles = new HashMap<>();
 
     /** @param copies an empty directory for the private copies of files */
     ProjectModel(ComposeProgram program, String project, Path copies) {
@@ -101,20 +103,35 @@ final class ProjectModel {
         return container;
     }
 
-    /** Compose would copy some of them in when it starts the container, and here Minos starts it. */
-    private void mountFiles(ComposeService service, String kind, Path directory, ArrayNode mounts) throws IOException {
+    private void mountFiles(ComposeService service, String kind, Path directory, ArrayNode mounts) {
         for (JsonNode use : service.definition().path(kind)) {
             String name = use.path("source").asText();
             JsonNode definition = stack.model.root().path(kind).path(name);
             String file = ComposeService.text(definition.path("file"));
+            String target = directory.resolve(use.has("target") ? ComposeService.text(use.path("target")) : name)
+                    .toString();
             if (definition.path("external").asBoolean() || (!file.isEmpty() && !new File(file).exists())) {
                 throw stack.model.section().refusal(kind + "." + name + " has no file on this machine; give it one");
-            } else if (file.isEmpty()) {
-                file = Files.setPosixFilePermissions(Files.writeString(copies.resolve(Sha256.ofText(kind + name)),
-                        stack.secrets.content(definition)), PosixFilePermissions.fromString("rwxr-xr-x")).toString();
+            } else if (!file.isEmpty()) {
+                mounts.add(mount("bind", file, target, false));
+                continue;
             }
-            mounts.add(mount("bind", file, directory.resolve(use.path("target").asText(name)).toString(), false));
+            String content = stack.secrets.content(kind, name).orElseThrow(() -> stack.model.section().refusal(kind
+                    + "." + name + " needs the variable " + definition.path("environment").asText()
+                    + "; set it, for example under cluster.compose.variables"));
+            if (service.definition().path("read_only").asBoolean()) {
+                throw stack.model.section().refusal(kind + "." + name + " cannot be copied into the read-only service "
+                        + service.declared() + "; give it a file");
+            } else if (!content.isEmpty()) { // Compose leaves an empty one out.
+                inlineFiles.computeIfAbsent(service.name(), any -> new ArrayList<>())
+                        .add(new InlineFile(target, content, use));
+            }
         }
+    }
+
+    /** Returns what has to be copied into the service's containers, once the model is written. */
+    List<InlineFile> inlineFiles(ComposeService service) {
+        return inlineFiles.getOrDefault(service.name(), List.of());
     }
 
     static ObjectNode mount(String type, String source, String target, boolean writable) {

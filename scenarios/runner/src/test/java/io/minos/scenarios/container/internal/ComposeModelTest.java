@@ -95,7 +95,7 @@ class ComposeModelTest {
 
         assertThat(isolated.of("a")).extracting(mount -> mount.kind().name())
                 .containsExactly("EMPTY_VOLUME", "EMPTY_VOLUME", "EMPTY_VOLUME", "COPY", "COPY", "READ_ONLY");
-        assertThat(isolated.data("a")).map(IsolatedMounts.Mount::target).contains("/named");
+        assertThat(isolated.data("a")).map(IsolatedMounts.Mount::target).containsExactly("/named");
     }
 
     @Test
@@ -115,7 +115,7 @@ class ComposeModelTest {
         assertThatThrownBy(() -> new IsolatedMounts(model("nodes: [a]", resolved), any -> List.of()))
                 .hasMessageContaining("could reach beyond the run through " + socket);
         assertThat(new IsolatedMounts(model("nodes: [a], data: [/sockets]", resolved), any -> List.of()).data("a"))
-                .isPresent();
+                .hasSize(1);
     }
 
     @Test

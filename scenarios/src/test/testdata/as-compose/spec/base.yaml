@@ -1,0 +1,1 @@
+services: {base: {environment: {FROM_BASE: base}}}
