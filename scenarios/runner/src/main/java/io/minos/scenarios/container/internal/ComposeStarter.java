@@ -15,12 +15,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes the section {@code cluster.compose} for a Compose file, and marks what it could only guess. */
 public final class ComposeStarter {
     public enum Client { BUILT_IN, DATABASE, ADAPTER }
+
+    private static final Pattern JETSTREAM = Pattern.compile("(?i)jetstream|-js\\b");
 
     private final ComposeModel model;
     private final BiFunction<String, JsonNode, List<String>> databases;
@@ -89,7 +92,7 @@ public final class ComposeStarter {
     /** A store opens its port for clients last. Of any other service, the trial waits for a first port or its end. */
     private static boolean isReady(ServiceFacts service, Set<Integer> listens, List<ServiceFacts> all) {
         if (service.program().isEmpty() && service.known.filter(KnownProgram::hasClients).isPresent()) {
-            return listens.contains(ClientPort.of(service, List.of(), all).orElseThrow().number());
+            return listens.contains(ServicePort.of(service, List.of(), all).orElseThrow().number());
         }
         return !listens.isEmpty();
     }
@@ -104,29 +107,33 @@ public final class ComposeStarter {
         List<ServiceFacts> all = facts();
         var roles = new ServiceRoles(all);
         if (roles.nodes().isEmpty()) {
-            throw model.section().refusal("every active service ends, so none is a server; write cluster.compose by hand");
+            throw model.section().refusal(
+                    "every active service ends, so none is a server; write cluster.compose by hand");
         }
-        List<ServiceFacts> nodes = listed("nodes", roles.nodes(), roles.doubtOfNodes(), "clients reach these: n1, n2, ...");
+        List<ServiceFacts> nodes =
+                listed("nodes", roles.nodes(), roles.doubtOfNodes(), "clients reach these: n1, n2, ...");
         List<ServiceFacts> backends = listed("backends", roles.backends(), roles.doubtOfBackends(),
                 "these get faults and no clients: b1, b2, ...");
         List<ServiceFacts> hit = Stream.concat(nodes.stream(), backends.stream()).toList();
         members = hit.size();
-        addOthers(all.stream().filter(one -> !hit.contains(one)).toList());
+        List<ServiceFacts> omitted = addOthers(all.stream().filter(one -> !hit.contains(one)).toList());
         addClient(nodes, addPort(nodes, all));
-        addData(hit);
+        addData(all.stream().filter(one -> !omitted.contains(one)).toList());
         for (ServiceFacts one : hit) {
             one.service.unisolated().ifPresent(what -> note("WARNING: " + one.name() + " has " + what
                     + ", which Minos cannot isolate; override that in a second file."));
         }
-        hit.stream().filter(one -> ClientPort.advertisesOwnMachine(one).isPresent())
-                .collect(Collectors.groupingBy(one -> ClientPort.advertisesOwnMachine(one).orElseThrow(),
+        hit.stream().filter(one -> ServicePort.advertisesOwnMachine(one).isPresent())
+                .collect(Collectors.groupingBy(one -> ServicePort.advertisesOwnMachine(one).orElseThrow(),
                         TreeMap::new, Collectors.mapping(ServiceFacts::name, Collectors.joining(", "))))
-                .forEach((setting, names) -> note("WARNING: " + setting + " of " + names + " advertises localhost. A client"
-                        + " that follows it reaches your own stack, so advertise the service's name in a second file."));
+                .forEach((setting, names) -> note("WARNING: " + setting + " of " + names + " advertises localhost."
+                        + " A client that follows it reaches your own stack, so advertise the service's name in a"
+                        + " second file."));
         return this;
     }
 
-    private List<ServiceFacts> listed(String field, List<ServiceFacts> services, Optional<String> doubt, String meaning) {
+    private List<ServiceFacts> listed(String field, List<ServiceFacts> services, Optional<String> doubt,
+            String meaning) {
         List<ServiceFacts> kept = services.stream().limit(Scenario.NODES_MAX).toList();
         if (!kept.isEmpty()) {
             add(field + ": " + list(kept.stream().map(ServiceFacts::name)), kept.size() == services.size() ? doubt
@@ -136,12 +143,14 @@ public final class ComposeStarter {
         return kept;
     }
 
-    private void addOthers(List<ServiceFacts> others) {
+    /** Returns those that do not run. */
+    private List<ServiceFacts> addOthers(List<ServiceFacts> others) {
         List<ServiceFacts> unisolated = others.stream().filter(one -> one.service.unisolated().isPresent()).toList();
-        List<ServiceFacts> omitted = others.stream()
-                .filter(one -> unisolated.contains(one) || (one.has(KnownProgram.Role.TOOL) && model.services().values()
-                        .stream().allMatch(other -> other.awaits(one.service).isEmpty() || others.stream()
-                                .anyMatch(tool -> tool.service == other && tool.has(KnownProgram.Role.TOOL))))).toList();
+        List<ServiceFacts> tools = others.stream().filter(one -> one.has(KnownProgram.Role.TOOL)).toList();
+        List<ComposeService> needed = model.services().values().stream()
+                .filter(service -> tools.stream().noneMatch(tool -> tool.service.equals(service))).toList();
+        List<ServiceFacts> omitted = others.stream().filter(one -> unisolated.contains(one) || (tools.contains(one)
+                && needed.stream().allMatch(service -> service.awaits(one.service).isEmpty()))).toList();
         if (!omitted.isEmpty()) {
             add("without: " + list(omitted.stream().map(one -> one.service.declared()).distinct()),
                     unisolated.stream().filter(one -> !one.has(KnownProgram.Role.TOOL)).findFirst()
@@ -152,19 +161,21 @@ public final class ComposeStarter {
             lines.add("# These run without faults: " + others.stream().filter(one -> !omitted.contains(one))
                     .map(ServiceFacts::name).collect(Collectors.joining(", ")));
         }
+        return omitted;
     }
 
     /** Returns the first node's port. */
     private Optional<Integer> addPort(List<ServiceFacts> nodes, List<ServiceFacts> all) {
-        List<Optional<ClientPort>> found = nodes.stream().map(node -> ClientPort.of(node, nodes, all)).toList();
-        Optional<ClientPort> any = found.stream().flatMap(Optional::stream).findFirst();
+        List<Optional<ServicePort>> found = nodes.stream().map(node -> ServicePort.of(node, nodes, all)).toList();
+        Optional<ServicePort> any = found.stream().flatMap(Optional::stream).findFirst();
         if (any.isEmpty()) {
-            add("# port:", Optional.of("nothing names a port, so add the one for clients, as it is in the container"), "");
+            add("# port:", Optional.of("nothing names a port, so add the one for clients, as it is in the container"),
+                    "");
             return Optional.empty();
         }
-        List<ClientPort> ports = found.stream().map(port -> port.orElse(
-                new ClientPort(any.get().number(), Optional.of("not all nodes name a port")))).toList();
-        List<Integer> numbers = ports.stream().map(ClientPort::number).toList();
+        List<ServicePort> ports = found.stream().map(port -> port.orElse(
+                new ServicePort(any.get().number(), Optional.of("not all nodes name a port")))).toList();
+        List<Integer> numbers = ports.stream().map(ServicePort::number).toList();
         boolean areEqual = Set.copyOf(numbers).size() == 1;
         // Files often publish the port of only one node.
         boolean isShownByOne = areEqual && nodes.get(0).known.isPresent()
@@ -176,15 +187,13 @@ public final class ComposeStarter {
 
     private void addClient(List<ServiceFacts> nodes, Optional<Integer> port) {
         ServiceFacts first = nodes.get(0);
-        String store = first.known.or(() -> port.flatMap(KnownProgram::withClientPort)).map(KnownProgram::name).orElse("");
+        String store = first.known.or(() -> port.flatMap(KnownProgram::withClientPort)).map(KnownProgram::name)
+                .orElse("");
         Optional<String> byPort = first.known.isPresent() ? Optional.empty() : Optional.of("only the port suggests it");
         List<String> ofDatabase = databases.apply(store, first.service.definition().path("environment"));
         if (ComposeProgram.builtIn().containsKey(store)) {
             client = Client.BUILT_IN;
-            add("client: " + store, byPort.or(() -> first.settings.stream()
-                    .filter(one -> one.name().matches("(.*_)?(requirepass|password|cert_file|tls_port)"))
-                    .map(one -> "it sends no password and uses no TLS, but " + first.name() + " has " + one.name())
-                    .findFirst()), "it sends no password, and uses no TLS");
+            add("client: " + store, byPort.or(() -> obstacle(store, first)), "it sends no password, and uses no TLS");
         } else if (!ofDatabase.isEmpty()) {
             client = Client.DATABASE;
             add(ofDatabase.get(0), byPort, "");
@@ -192,13 +201,24 @@ public final class ComposeStarter {
         }
     }
 
-    private void addData(List<ServiceFacts> hit) {
-        List<String> data = dataPaths(hit.stream().map(one -> one.service));
+    /** Returns why the built-in client may not suit this server. */
+    private static Optional<String> obstacle(String store, ServiceFacts node) {
+        if (store.equals("nats") && !node.mentions(JETSTREAM)) {
+            return Optional.of("it needs JetStream, and nothing shows that " + node.name() + " has it");
+        }
+        return node.settings.stream().map(ServiceFacts.Setting::name)
+                .filter(name -> name.matches("(.*_)?(requirepass|password|cert_file|tls_port)")).findFirst()
+                .map(name -> "it sends no password and uses no TLS, but " + node.name() + " has " + name);
+    }
+
+    private void addData(List<ServiceFacts> running) {
+        List<String> data = dataPaths(running.stream().map(one -> one.service));
         if (!data.isEmpty()) {
-            add("data: " + list(data.stream()), hit.stream().flatMap(one -> one.service.bindMounts())
+            add("data: " + list(data.stream()), running.stream().flatMap(one -> one.service.bindMounts())
                     .filter(mount -> data.contains(mount.path("target").asText()))
                     .map(mount -> new File(mount.path("source").asText()))
-                    .filter(source -> Stream.ofNullable(source.list()).anyMatch(entries -> entries.length > 0)).findFirst()
+                    .filter(source -> Stream.ofNullable(source.list()).anyMatch(entries -> entries.length > 0))
+                    .findFirst()
                     .map(source -> "a run starts without the files in " + source.getName()),
                     "empty volumes replace these bind mounts");
         }

@@ -62,7 +62,7 @@ final class ServiceFacts {
         image = inspected.isMissingNode() ? recipe : inspected.path("Config");
         address = Pattern.compile(Stream.concat(model.aliases(service).stream(),
                 service.staticAddresses().values().stream()).map(Pattern::quote).collect(Collectors.joining("|",
-                        "(?<![\\w.-])(?<!(?<!/)/)(?:", ")(?![\\w-]|\\.\\w|://)(?::(\\d{2,5})\\b)?")));
+                        "(?<![\\w.-])(?<!(?<!/)/)(?:", ")(?![\\w-]|\\.\\w|://)(?::(\\d{2,5})(?!\\.?\\d))?")));
         List<List<File>> mounted = mountedFiles(model);
         command = withScripts(Stream.of("entrypoint", "command").map(definition::path), mounted);
         for (Map.Entry<String, JsonNode> variable : definition.path("environment").properties()) {
@@ -81,12 +81,16 @@ final class ServiceFacts {
             addFile(config.has("file") ? content(new File(config.path("file").asText()))
                     : ComposeService.text(config.path("content")), true);
         }
-        String started = !command.isBlank() ? command : withScripts(Stream.of("Entrypoint", "Cmd").map(image::path), mounted);
+        String started = !command.isBlank() ? command
+                : withScripts(Stream.of("Entrypoint", "Cmd").map(image::path), mounted);
         known = KnownProgram.withSign(sign -> !isProgram(sign) && shows(sign, started))
                 .or(() -> KnownProgram.withSign(sign -> shows(sign, command)))
                 .or(() -> KnownProgram.withImage(definition.path("image").asText("")))
                 .or(() -> KnownProgram.withImage(recipe.path("From").asText("")))
-                .or(() -> KnownProgram.withSign(sign -> shows(sign, started)));
+                .or(() -> KnownProgram.withSign(sign -> shows(sign, started)))
+                // Most images have the name of their server.
+                .or(() -> statements(started).stream().flatMap(words -> KnownProgram.withImage(words.get(0)).stream())
+                        .filter(row -> row.signs().isEmpty()).findFirst());
     }
 
     /** Returns what a Dockerfile says of its image, in the engine's words. */
@@ -95,7 +99,8 @@ final class ServiceFacts {
         String name = build.path("dockerfile").asText("Dockerfile");
         String text = build.has("dockerfile_inline") ? ComposeService.text(build.path("dockerfile_inline"))
                 : !build.has("context") ? ""
-                : content(new File(name).isAbsolute() ? new File(name) : new File(build.path("context").asText(), name));
+                : content(new File(name).isAbsolute() ? new File(name)
+                        : new File(build.path("context").asText(), name));
         for (String line : text.replace("\\\n", " ").lines().toList()) {
             List<String> words = Stream.of(line.strip().split("[\\s\\[\\]\",]+", -1))
                     .filter(word -> !word.isEmpty() && !word.startsWith("--platform")).toList();
@@ -117,7 +122,8 @@ final class ServiceFacts {
                 // A directory with the Compose file is the whole project, and names every service.
                 .filter(source -> !model.section().files().get(0).normalize().startsWith(source.toPath()))
                 .map(source -> source.isFile() ? List.of(source) : Stream.ofNullable(source.listFiles())
-                        .flatMap(Arrays::stream).filter(file -> SETTINGS_FILE.matcher(file.getName()).matches()).sorted()
+                        .flatMap(Arrays::stream).filter(file -> SETTINGS_FILE.matcher(file.getName()).matches())
+                        .sorted()
                         .limit(FILES_MAX).toList()).toList();
     }
 
@@ -215,6 +221,11 @@ final class ServiceFacts {
         return service.definition().path("restart").asText().matches("always|unless-stopped");
     }
 
+    /** Returns whether its command, its variables or its mounted settings have this pattern. */
+    boolean mentions(Pattern pattern) {
+        return pattern.matcher(texts).find() || settings.stream().anyMatch(one -> pattern.matcher(one.name).find());
+    }
+
     String healthCheck() {
         return String.join(" ", ComposeService.texts(service.definition().at("/healthcheck/test")));
     }
@@ -230,14 +241,17 @@ final class ServiceFacts {
     /** Returns the mounts that it can write to, by their targets, with their sources. */
     Map<String, String> storage() {
         return ComposeService.elements(service.definition().path("volumes"))
-                .filter(mount -> !mount.path("read_only").asBoolean() && !new File(mount.path("source").asText()).isFile())
-                .collect(Collectors.toMap(mount -> mount.path("target").asText(), mount -> mount.path("source").asText(),
+                .filter(mount -> !mount.path("read_only").asBoolean()
+                        && !new File(mount.path("source").asText()).isFile())
+                .collect(Collectors.toMap(mount -> mount.path("target").asText(),
+                        mount -> mount.path("source").asText(),
                         (first, later) -> later));
     }
 
     /** Returns whether it waits for the other, names it, or was seen to connect to it. */
     boolean uses(ServiceFacts other) {
-        return !service.awaits(other.service).isEmpty() || other.address.matcher(texts).find() || !dials(other).isEmpty();
+        return !service.awaits(other.service).isEmpty() || other.address.matcher(texts).find()
+                || !dials(other).isEmpty();
     }
 
     /** Returns the other's ports that it names, or was seen to connect to. */

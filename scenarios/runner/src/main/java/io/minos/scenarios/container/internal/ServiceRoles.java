@@ -47,6 +47,7 @@ final class ServiceRoles {
 
     private final List<ServiceFacts> all;
     private final List<Group> groups = new ArrayList<>();
+    private final List<ServiceFacts> setUps = new ArrayList<>();
     /** What each group uses, also through others. */
     private final Map<Group, Set<Group>> used = new HashMap<>();
     private final List<Group> servers;
@@ -56,6 +57,7 @@ final class ServiceRoles {
     ServiceRoles(List<ServiceFacts> all) {
         this.all = all;
         all.forEach(this::join);
+        List.copyOf(groups).forEach(this::separateSetUp);
         for (Group group : groups) {
             used.put(group, groups.stream().filter(other -> !other.equals(group) && group.usesDirectly(other))
                     .collect(Collectors.toCollection(LinkedHashSet::new)));
@@ -75,6 +77,21 @@ final class ServiceRoles {
         groups.removeAll(alike);
         groups.add(new Group(all.stream().filter(one -> one == service
                 || alike.stream().anyMatch(group -> group.members.contains(one))).toList()));
+    }
+
+    /** Some images form a cluster in one more container, which waits for all others and alone keeps no data. */
+    private void separateSetUp(Group group) {
+        for (ServiceFacts one : group.members) {
+            List<ServiceFacts> others = group.members.stream().filter(other -> other != one).toList();
+            if (others.size() > 1 && one.storage().isEmpty() && portsOf(one).isEmpty()
+                    && others.stream().allMatch(other -> !other.storage().isEmpty() && !other.uses(one)
+                            && !one.service.awaits(other.service).isEmpty())) {
+                groups.set(groups.indexOf(group), new Group(others));
+                groups.add(new Group(List.of(one)));
+                setUps.add(one);
+                return;
+            }
+        }
     }
 
     /** A replica often starts with a script of its own, and then has the ports or the data directory of its primary. */
@@ -99,15 +116,16 @@ final class ServiceRoles {
 
     private boolean ends(ServiceFacts service) {
         return service.seen.filter(TrialStart.Seen::hasCompleted).isPresent()
-                || all.stream().anyMatch(other -> other.service.awaits(service.service).equals(ComposeService.COMPLETED));
+                || all.stream().anyMatch(
+                        other -> other.service.awaits(service.service).equals(ComposeService.COMPLETED));
     }
 
     /** It has a command of its own, nothing to listen at, and either stands alone or runs a store's client. */
     private boolean looksLikeJob(Group group) {
         boolean hasServerOfItsImage = groups.stream().anyMatch(other -> other.first().origin()
                 .equals(group.first().origin()) && other.members.size() > group.members.size());
-        return group.members.stream().allMatch(one -> !one.program().isEmpty() && portsOf(one).isEmpty()
-                        && all.stream().allMatch(other -> other.dials(one).isEmpty()))
+        return group.members.stream().allMatch(one -> (!one.program().isEmpty() || setUps.contains(one))
+                        && portsOf(one).isEmpty() && all.stream().allMatch(other -> other.dials(one).isEmpty()))
                 && !used.get(group).isEmpty() && (group.members.size() == 1 || hasServerOfItsImage);
     }
 
@@ -122,7 +140,7 @@ final class ServiceRoles {
         } else if (group.members.size() == 1 && servers.stream().anyMatch(this::isCluster)) {
             return false;
         }
-        return group.any(one -> !ClientPort.candidates(one, all).isEmpty()) || (group.any(one -> one.seen.isEmpty())
+        return group.any(one -> !ServicePort.candidates(one, all).isEmpty()) || (group.any(one -> one.seen.isEmpty())
                 && (group.members.size() == 1 ? group.isBuilt()
                         : used.get(group).stream().noneMatch(other -> other.first().has(Role.STORE))));
     }
@@ -130,19 +148,29 @@ final class ServiceRoles {
     /** Two servers that know nothing of each other are two databases. */
     private boolean isCluster(Group group) {
         return !isAccessory(group) && (group.members.size() > 2 || (group.members.size() == 2
-                && (group.usesDirectly(group) || group.first().service.declared().equals(group.members.get(1).service.declared())
+                && (group.usesDirectly(group)
+                        || group.first().service.declared().equals(group.members.get(1).service.declared())
                         || groups.stream().allMatch(other -> other.first().known.isPresent() || other.equals(group)))));
     }
 
     private Optional<Group> top(List<Group> candidates) {
-        List<Group> inOrder = candidates.stream().sorted(Comparator.comparing(group -> all.indexOf(group.first()))).toList();
-        return inOrder.stream().max(Comparator
-                .comparing((Group group) -> candidates.stream().noneMatch(other -> isInFront(other, group)))
+        List<Group> inOrder = candidates.stream().sorted(Comparator.comparing(group -> all.indexOf(group.first())))
+                .toList();
+        return inOrder.stream().max(Comparator.comparing(this::isBehindProxy)
+                .thenComparing(group -> candidates.stream().noneMatch(other -> isInFront(other, group)))
                 .thenComparing(group -> group.members.size() > 1)
                 .thenComparing(group -> !group.first().has(Role.COORDINATOR))
                 .thenComparing(group -> group.members.size())
                 .thenComparing(Group::isBuilt)
                 .thenComparing(group -> used.get(group).size()));
+    }
+
+    /** A proxy shows where the stack's own clients go, unless a server is its client. */
+    private boolean isBehindProxy(Group group) {
+        return group.members.size() > 1 && !group.first().has(Role.COORDINATOR) && groups.stream()
+                .filter(proxy -> proxy.first().has(Role.PROXY) && proxy.any(one -> !one.dials(group.first()).isEmpty()))
+                .anyMatch(proxy -> servers.stream().noneMatch(other -> other.members.size() > 1
+                        && !other.equals(proxy) && other.usesDirectly(proxy)));
     }
 
     private boolean isInFront(Group one, Group other) {
@@ -153,8 +181,9 @@ final class ServiceRoles {
     private boolean supports(Group group, Group front) {
         return !group.first().has(Role.TOOL) && (used.get(front).contains(group) || group.first().has(Role.PART)
                 || (group.mayBeStore() && !used.get(group).contains(front) && !front.first().has(Role.STORE))
-                || (group.first().has(Role.COORDINATOR) && group.members.size() > 1)
-                || (group.first().origin().equals(front.first().origin()) && group.members.size() > 1));
+                || (group.members.size() > 1 && (group.first().has(Role.COORDINATOR)
+                        || group.first().origin().equals(front.first().origin())
+                        || (isBehindProxy(front) && takesClients(group) && group.usesDirectly(front)))));
     }
 
     List<ServiceFacts> nodes() {
@@ -177,8 +206,9 @@ final class ServiceRoles {
         } else if (front.members.size() > 1 && !isCluster(front)) {
             return Optional.of("nothing shows that these form one cluster");
         }
-        return front.members.stream().map(one -> one.seen.isPresent() ? portsOf(one) : one.program()).distinct().count() > 1
-                && front.members.stream().map(ServiceFacts::program).distinct().count() > 1
+        boolean listenAlike = front.members.stream().allMatch(one -> one.seen.isPresent()
+                && portsOf(one).equals(portsOf(front.first())));
+        return !listenAlike && front.members.stream().map(ServiceFacts::program).distinct().count() > 1
                 ? Optional.of("these have different commands, so they might have different roles") : Optional.empty();
     }
 

@@ -79,7 +79,8 @@ public final class TrialStart {
                 }
             }
             boolean areReady = seen.entrySet().stream()
-                    .allMatch(one -> exits.containsKey(one.getKey()) || isReady.test(one.getKey(), one.getValue().listens));
+                    .allMatch(one -> exits.containsKey(one.getKey())
+                            || isReady.test(one.getKey(), one.getValue().listens));
             if (System.nanoTime() - changed > (areReady ? SETTLED : GIVEN_UP).toNanos()) {
                 return;
             }

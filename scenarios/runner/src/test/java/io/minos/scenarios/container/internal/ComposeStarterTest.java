@@ -109,12 +109,14 @@ class ComposeStarterTest {
                 y1: {image: all-in-one, environment: {DCS: "x1:2379", PG_LISTEN: "0.0.0.0:5432"}}
                 y2: {image: all-in-one, environment: {DCS: "x1:2379", PG_LISTEN: "0.0.0.0:5432"}}
                 """)).startsWith("nodes: [y1, y2]", "backends: [x1, x2, x3]")
-                .endsWith("port: 5432 # GUESS: y1 does not declare it", "client: jdbc # GUESS: only the port suggests it");
+                .endsWith("port: 5432 # GUESS: y1 does not declare it",
+                        "client: jdbc # GUESS: only the port suggests it");
     }
 
     @Test
     void an_application_is_the_node_though_its_database_has_its_name() throws IOException {
-        Files.writeString(directory.resolve("Dockerfile"), "FROM golang AS build\nEXPOSE 1\nFROM scratch\nEXPOSE 3000\n");
+        Files.writeString(directory.resolve("Dockerfile"),
+                "FROM golang AS build\nEXPOSE 1\nFROM scratch\nEXPOSE 3000\n");
 
         assertThat(linesFor("""
                 db: {image: "postgres:16", expose: [5432], environment: {POSTGRES_DB: shop}}
@@ -138,8 +140,43 @@ class ComposeStarterTest {
         String mount = "volumes: [{type: bind, source: DIR/NAME.sh, target: /NAME.sh}], command: sh /NAME.sh}\n";
 
         assertThat(linesFor("a: {image: redis, expose: [6379]}\n"
-                + "b: {image: redis, " + mount.replace("NAME", "one") + "c: {image: redis, " + mount.replace("NAME", "two")))
+                + "b: {image: redis, " + mount.replace("NAME", "one") + "c: {image: redis, "
+                + mount.replace("NAME", "two")))
                 .containsExactly("nodes: [a, b]", "backends: [c]", "port: 6379", "client: redis");
+    }
+
+    @Test
+    void the_container_that_forms_a_cluster_is_no_node_though_it_has_the_same_command() throws IOException {
+        assertThat(linesFor("""
+                a: {image: redis-cluster, expose: [6379], volumes: [{type: volume, source: a, target: /d}]}
+                b: {image: redis-cluster, expose: [6379], volumes: [{type: volume, source: b, target: /d}]}
+                c: {image: redis-cluster, after: [a, b]}
+                """)).anyMatch(line -> line.startsWith("nodes: [a, b]")).noneMatch(line -> line.startsWith("client"));
+    }
+
+    @Test
+    void clients_go_where_the_proxy_goes_and_servers_that_join_there_are_backends() throws IOException {
+        assertThat(linesFor("""
+                f: {image: front, deploy: {replicas: 2}}
+                s: {image: storage, deploy: {replicas: 3}, expose: [7050], command: --join f}
+                lb: {image: haproxy, environment: {SERVERS: "f-1:7030 f-2:7030"}}
+                """)).anyMatch(line -> line.startsWith("nodes: [f-1, f-2] # GUESS"))
+                .anyMatch(line -> line.startsWith("backends: [s-1, s-2, s-3]"))
+                .anyMatch(line -> line.startsWith("port: 7030"));
+    }
+
+    @Test
+    void a_server_is_known_by_its_command_in_any_image() throws IOException {
+        assertThat(linesFor("a: {image: company/edition, command: /bin/consul agent}"))
+                .anyMatch(line -> line.startsWith("port: 8500 # GUESS: it is the usual one"));
+    }
+
+    @Test
+    void a_built_in_client_is_a_guess_if_the_server_may_refuse_it() throws IOException {
+        assertThat(linesFor("a: {image: nats, command: -js}")).contains("client: nats");
+        assertThat(linesFor("a: {image: nats}")).anyMatch(line -> line.startsWith("client: nats # GUESS"));
+        assertThat(linesFor("a: {image: redis, command: --requirepass hush}"))
+                .anyMatch(line -> line.startsWith("client: redis # GUESS")).noneMatch(line -> line.contains("hush"));
     }
 
     @Test

@@ -92,7 +92,8 @@ public final class DoctorCommand extends StoreCommand {
         terminal().println();
         terminal().println(isComplete ? "The kernel has all that faults use."
                 : "Faults that need none of the missing features still work."
-                        + (NamespacePrivileges.areHeld() ? "" : " Try it as root, or in a container with --privileged."));
+                        + (NamespacePrivileges.areHeld() ? ""
+                                : " Try it as root, or in a container with --privileged."));
         terminal().println("To try your store, give its scenario FILE, or --target.");
         return isComplete ? 0 : Verdict.UNKNOWN.exitCode();
     }

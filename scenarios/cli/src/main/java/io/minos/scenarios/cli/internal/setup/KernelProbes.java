@@ -66,7 +66,8 @@ final class KernelProbes {
         Diagnosis namespaces = new Probe("namespaces", SWITCH, NamespacePrivileges::missing).perform();
         return Stream.concat(Stream.of(namespaces), namespaces.status() == Diagnosis.Status.OK
                 ? OF_NETWORKS.stream().map(Probe::perform)
-                : Stream.of(new Diagnosis(Diagnosis.Status.SKIPPED, "nftables", "it can be tried only in a namespace")));
+                : Stream.of(new Diagnosis(Diagnosis.Status.SKIPPED, "nftables",
+                        "it can be tried only in a namespace")));
     }
 
     private static Probe rule(String feature, String users, String option, String hook, String rule) {
@@ -82,7 +83,8 @@ final class KernelProbes {
         List<String> prefix = NamespacePrivileges.areHeld() ? List.of("unshare", "--net")
                 : NamespacePrivileges.granting(List.of());
         try {
-            String refusal = new Host(prefix, false).run(WITH_SBIN + "said=$(" + script + " 2>&1) || echo \"${said:-failed}\"");
+            String refusal = new Host(prefix, false)
+                    .run(WITH_SBIN + "said=$(" + script + " 2>&1) || echo \"${said:-failed}\"");
             return refusal.lines().findFirst().map(said -> "needs a kernel with " + option + " (" + said.strip() + ")");
         } catch (IOException e) {
             return Optional.of("needs commands that fail here: " + e.getMessage());

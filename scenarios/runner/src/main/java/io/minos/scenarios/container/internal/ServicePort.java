@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param doubt why it may be another one
  */
-record ClientPort(int number, Optional<String> doubt) {
+record ServicePort(int number, Optional<String> doubt) {
     /** The names of the settings with which a server tells clients where to connect. */
     private static final Pattern ADVERTISING = Pattern.compile(".*(advertis|announce|broadcast|connect_address).*");
     private static final Pattern OWN_MACHINE =
@@ -31,34 +31,35 @@ record ClientPort(int number, Optional<String> doubt) {
     private static final Pattern CHECKED = Pattern.compile("(?:localhost|127\\.0\\.0\\.1):(\\d{2,5})\\b");
 
     /** @param peers the nodes, of which this is one */
-    static Optional<ClientPort> of(ServiceFacts node, List<ServiceFacts> peers, List<ServiceFacts> all) {
+    static Optional<ServicePort> of(ServiceFacts node, List<ServiceFacts> peers, List<ServiceFacts> all) {
         Set<Integer> listening = node.seen.map(TrialStart.Seen::listens).orElse(Set.of());
-        Optional<ClientPort> known = node.known.filter(KnownProgram::hasClients).map(row -> ofKnown(node, row));
+        Optional<ServicePort> known = node.known.filter(KnownProgram::hasClients).map(row -> ofKnown(node, row));
         if (known.isPresent() && listening.isEmpty()) {
             return known;
         } else if (known.isPresent() && listening.contains(known.get().number)) {
-            return Optional.of(new ClientPort(known.get().number, Optional.empty()));
+            return Optional.of(new ServicePort(known.get().number, Optional.empty()));
         }
         Set<Integer> candidates = candidates(node, all);
         return candidates.stream().max(Comparator.comparing(port -> likelihood(port, node, peers, all))).map(best -> {
             List<Integer> others = candidates.stream().filter(port -> !port.equals(best)).toList();
             boolean isShown = !listening.isEmpty() || node.ports().contains(best);
-            return new ClientPort(best, !others.isEmpty() ? Optional.of(node.name() + " also has the ports " + others)
+            return new ServicePort(best, !others.isEmpty() ? Optional.of(node.name() + " also has the ports " + others)
                     : isShown ? Optional.empty() : Optional.of(node.name() + " does not declare it"));
         });
     }
 
-    private static ClientPort ofKnown(ServiceFacts node, KnownProgram program) {
+    private static ServicePort ofKnown(ServiceFacts node, KnownProgram program) {
         int usual = program.ports().get(0);
         List<Integer> declared = node.service.ports();
-        Optional<Integer> stated = reachableListener(node).or(() -> portsIn(node, name -> isClientSetting(name, program))
-                .findFirst());
+        Optional<Integer> stated = reachableListener(node)
+                .or(() -> portsIn(node, name -> isClientSetting(name, program)).findFirst());
         if (stated.isPresent() || declared.contains(usual)) {
-            return new ClientPort(stated.orElse(usual), Optional.empty());
+            return new ServicePort(stated.orElse(usual), Optional.empty());
         }
         return declared.stream().filter(port -> !program.ports().contains(port)).findFirst()
-                .map(port -> new ClientPort(port, Optional.of(node.name() + " declares it, but the usual one is " + usual)))
-                .orElse(new ClientPort(usual, node.ports().contains(usual) ? Optional.empty()
+                .map(port -> new ServicePort(port,
+                        Optional.of(node.name() + " declares it, but the usual one is " + usual)))
+                .orElse(new ServicePort(usual, node.ports().contains(usual) ? Optional.empty()
                         : Optional.of("it is the usual one, and " + node.name() + " does not declare it")));
     }
 
@@ -73,12 +74,13 @@ record ClientPort(int number, Optional<String> doubt) {
     private static Optional<Integer> reachableListener(ServiceFacts node) {
         return node.settings.stream().filter(one -> one.name().matches(".*advertised?_(listeners|kafka_addr)"))
                 .flatMap(one -> Stream.of(one.value().split(",", -1)))
-                .sorted(Comparator.comparing(OWN_MACHINE.asPredicate()::test)).flatMap(ClientPort::ports).findFirst();
+                .sorted(Comparator.comparing(OWN_MACHINE.asPredicate()::test)).flatMap(ServicePort::ports).findFirst();
     }
 
     /** Returns the ports at which it was seen to listen, or else those that anything suggests. */
     static Set<Integer> candidates(ServiceFacts service, List<ServiceFacts> all) {
-        Set<Integer> ports = new LinkedHashSet<>(new TreeSet<>(service.seen.map(TrialStart.Seen::listens).orElse(Set.of())));
+        Set<Integer> ports =
+                new LinkedHashSet<>(new TreeSet<>(service.seen.map(TrialStart.Seen::listens).orElse(Set.of())));
         if (ports.isEmpty()) {
             ports.addAll(service.ports());
             all.forEach(other -> ports.addAll(other.dials(service)));
@@ -89,7 +91,8 @@ record ClientPort(int number, Optional<String> doubt) {
     }
 
     private static int likelihood(int port, ServiceFacts node, List<ServiceFacts> peers, List<ServiceFacts> all) {
-        List<ServiceFacts> dialers = all.stream().filter(other -> other != node && other.dials(node).contains(port)).toList();
+        List<ServiceFacts> dialers = all.stream().filter(other -> other != node && other.dials(node).contains(port))
+                .toList();
         int sum = KnownProgram.withClientPort(port).isPresent() ? 3 : 0;
         sum += dialers.stream().anyMatch(other -> !peers.contains(other) && !other.has(KnownProgram.Role.TOOL)) ? 3 : 0;
         sum += peers.stream().anyMatch(peer -> peer.service.ports().contains(port)) ? 2 : 0;
@@ -101,15 +104,17 @@ record ClientPort(int number, Optional<String> doubt) {
 
     /** A variable such as {@code DB_PORT} has the port of another service. */
     private static Stream<Integer> ownPorts(ServiceFacts service, List<ServiceFacts> all, Predicate<String> name) {
-        List<Integer> ofOthers = all.stream().filter(other -> !other.origin().equals(service.origin()))
+        List<Integer> ofOthers = all.stream()
+                .filter(other -> !other.origin().equals(service.origin()) || !other.program().equals(service.program()))
                 .flatMap(other -> Stream.concat(service.dials(other).stream(),
-                        other.known.stream().flatMap(row -> row.ports().stream().limit(1)))).toList();
+                        other.known.stream().filter(row -> !row.equals(service.origin()))
+                                .flatMap(row -> row.ports().stream().limit(1)))).toList();
         return portsIn(service, LISTENING.asMatchPredicate().and(name)).filter(port -> !ofOthers.contains(port));
     }
 
     private static Stream<Integer> portsIn(ServiceFacts service, Predicate<String> name) {
         return service.settings.stream().filter(setting -> name.test(setting.name())).map(Setting::value)
-                .flatMap(ClientPort::ports);
+                .flatMap(ServicePort::ports);
     }
 
     private static Stream<Integer> ports(String text) {
