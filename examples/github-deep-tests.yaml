@@ -17,7 +17,12 @@ jobs:
       - run: |
           apt-get update
           apt-get install --yes --no-install-recommends ca-certificates git openjdk-17-jdk-headless maven \
-            python3 perl etcd-server e2fsprogs xfsprogs debootstrap podman runc netavark aardvark-dns iptables iproute2
+            python3 perl etcd-server e2fsprogs xfsprogs debootstrap podman runc netavark aardvark-dns iptables iproute2 \
+            docker.io nftables busybox catatonit postgresql redis-server zookeeper
+      - uses: mamba-org/setup-micromamba@v2
+      - run: |                               # Debian 12 has only Compose 1.
+          micromamba create -y -p /opt/compose --override-channels -c conda-forge docker-compose
+          echo /opt/compose/bin >>"$GITHUB_PATH"
       - uses: actions/checkout@v7
       - run: ./minos test --deep
       - uses: actions/upload-artifact@v7

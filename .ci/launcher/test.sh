@@ -57,6 +57,7 @@ run_deep_tests() {
   if [[ ! $seed =~ ^[1-9][0-9]{0,9}$ ]] || ((seed > 2000000000)); then fail "minos.seed must be a number from 1 to 2000000000" 254; fi
   again+=" -Dminos.seed=$seed"
   echo "The seed is $seed; $again repeats this run."
+  export PATH="$state/stores/bin:$PATH"   # for the Compose that --all has installed
   begin_tests
   bypass_python_shim
   # One module's failure must not keep the later ones from their turn.

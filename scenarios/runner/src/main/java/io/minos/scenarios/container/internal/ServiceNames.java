@@ -31,7 +31,10 @@ public final class ServiceNames {
     /** The question follows the headers of UDP and DNS. */
     private static final int QUESTION_BYTE = 8 + 12;
     private static final int COMPARED_BYTES_MAX = 8;
-    /** The chain {@code unknown} sets the response's flags and code, and its counts of records (RFC 1035 §4.1.1). */
+    /**
+     * The chain {@code unknown} sets the response's flags and code, and its counts of records (RFC 1035 §4.1.1). Then
+     * it turns the checksum of UDP off.
+     */
     private static final String RULES = """
             table ip minos-names
             delete table ip minos-names
@@ -40,7 +43,7 @@ public final class ServiceNames {
                 @th,80,16 set 0x8183
                 @th,112,16 set 0
                 @th,128,32 set 0
-                udp checksum set 0
+                @th,48,16 set 0
               }
               chain input {
                 type filter hook input priority filter;
