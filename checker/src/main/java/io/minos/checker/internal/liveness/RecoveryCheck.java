@@ -150,8 +150,7 @@ public final class RecoveryCheck implements Check {
             String what = (node.isEmpty() ? "The cluster accepted no write" : node + " answered no request") + " for "
                     + outage.nanos() / 1_000_000_000 + " s " + when;
             String cause = looping.contains(node) ? ": it exited whenever it was started"
-                    : majorityLoops ? ": " + (2 * looping.size() > events.header().nodes().size() ? "a majority" : "half")
-                            + " of the nodes exited whenever they were started" : "";
+                    : majorityLoops ? lostQuorum(looping.size(), events.header().nodes().size()) : "";
             if ((outage.nanos() >= BOUND.toNanos() || !cause.isEmpty()) && unhealed.isEmpty()) {
                 down.add(node);
                 List<String> blamed = majorityLoops && !looping.contains(node) ? looping.stream().sorted().toList()
@@ -327,6 +326,10 @@ public final class RecoveryCheck implements Check {
     /** Returns whether so many dead nodes leave no majority. One of two nodes may be a primary that serves alone. */
     public static boolean leaveNoQuorum(long dead, int nodes) {
         return nodes == 2 ? dead == 2 : dead > 0 && 2 * dead >= nodes;
+    }
+
+    private static String lostQuorum(int dead, int nodes) {
+        return ": " + (2 * dead > nodes ? "a majority" : "half") + " of the nodes exited whenever they were started";
     }
 
     /** Returns the nodes that have been in a crash loop since the heal and since their last success. */
