@@ -101,7 +101,8 @@ class AsComposeTest {
 
     static Stream<Arguments> verdicts() {
         if (!DEEP) {
-            return Stream.of(Arguments.of("docker", "two-volumes", "", 0, "var/datalog/log"));
+            // The writes are lost only if the recorder has seen the second volume.
+            return Stream.of(Arguments.of("docker", "two-volumes", "--set order=never-sync", 1, "INVALID  set"));
         }
         return ENGINES.stream().flatMap(engine -> Stream.of(
                 Arguments.of(engine, "two-volumes", "", 0, "var/datalog/log"),
