@@ -52,12 +52,13 @@ class KubernetesJobsTest {
         cluster.run(0, """
                 cp "$ROOT"/scenarios/src/test/resources/io/minos/scenarios/container/kubernetes/* .
                 cp "$ROOT"/examples/{http-store/*.py,statefulset/*} .
+                cp "$ROOT"/scenarios/runner/src/main/resources/io/minos/scenarios/kubernetes/internal/kube-fault.sh .
                 sed -i '/^    do_PUT = /r delete.txt' store.py
                 kubectl create -f freezes.yaml
                 "$ROOT/.ci/containers/cluster-images" etcd minos
                 bash freezer.sh >freezer.out 2>&1 &
                 kubectl create -f etcd.yaml
-                for namespace in default durable volatile killed; do
+                for namespace in default durable volatile killed crashing; do
                   [ $namespace = default ] || kubectl create namespace $namespace
                   kubectl -n $namespace create configmap kv --from-file store.py
                   if [ $namespace = volatile ]; then grep -v volumeClaimTemplates kv.yaml; else cat kv.yaml; fi |
@@ -179,14 +180,28 @@ class KubernetesJobsTest {
     void a_pod_that_would_not_come_back_is_not_deleted_and_yields_no_evidence() throws IOException {
         assertThat(cluster.run(0, """
                 for verb in kill gone; do
-                  sh "$ROOT"/scenarios/runner/src/main/resources/io/minos/scenarios/kubernetes/internal/kube-fault.sh \\
-                    $verb minos-leader-pod-report.kv || echo failed
+                  sh kube-fault.sh $verb minos-leader-pod-report.kv || echo failed
                 done
                 """)).isEqualTo("""
                 the pod minos-leader-pod-report is not that of a StatefulSet at minos-leader-pod-report.kv, so it was not deleted
                 failed
                 the pod minos-leader-pod-report was not deleted
                 failed
+                """);
+    }
+
+    @Test
+    void a_successor_that_crashes_ends_the_fault_and_prevents_the_next() throws IOException {
+        assertThat(cluster.run(1, """
+                kubectl create configmap kv --from-literal 'store.py=exit(1)' -n crashing --dry-run=client -o yaml |
+                  kubectl replace -f -
+                cp "$KUBECONFIG" crashing.config
+                export KUBECONFIG=$PWD/crashing.config TMPDIR=$PWD
+                kubectl config set-context --current --namespace crashing
+                for verb in kill ready kill; do timeout 180 sh kube-fault.sh $verb kv-0.kv; done
+                """)).endsWith("""
+                it has started, and crashed
+                the pod kv-0 has not recovered from an earlier fault, so kv-0 was not hit
                 """);
     }
 

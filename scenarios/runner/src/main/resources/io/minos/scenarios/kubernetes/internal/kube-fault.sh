@@ -12,14 +12,24 @@ fail() { echo "$*" >&2; exit 1; }
 # look RESOURCE TEMPLATE: prints nothing if there is no such resource, and fails if the API server does not say
 look() { kubectl get "$1" --ignore-not-found --output "jsonpath=$2"; }
 ready='{.status.conditions[?(@.type=="Ready")].status}{.metadata.deletionTimestamp}'
-deleted=/tmp/deleted-$pod
+marks=${TMPDIR:-/tmp}
+deleted=$marks/deleted-$pod
 
 has_gone() {
   now=$(look "pod/$pod" '{.metadata.uid}') && [ "$now" != "$(cat "$deleted")" ]
 }
 
+# A member that has not come back from one fault counts towards the blast radius of the next.
+require_recovery() {
+  for file in "$marks"/crashed-*; do
+    [ ! -e "$file" ] || [ "$(look "pod/${file##*/crashed-}" "$ready")" = True ] ||
+      fail "the pod ${file##*/crashed-} has not recovered from an earlier fault, so $pod was not hit"
+  done
+}
+
 case $verb in
   delete | kill)
+    require_recovery
     seen=$(look "pod/$pod" "{.metadata.uid} {.metadata.ownerReferences[?(@.controller==true)].kind} {.spec.subdomain} $ready")
     uid=${seen%% *}
     case ${seen#* } in
@@ -42,15 +52,22 @@ case $verb in
   ready)
     [ -e "$deleted" ] || exit 0
     echo "waiting for a new pod $pod"
-    until has_gone && [ "$(look "pod/$pod" "$ready")" = True ]; do sleep 1; done
+    until has_gone; do sleep 1; done
+    while sleep 1; do
+      case $(look "pod/$pod" "$ready/{.status.containerStatuses[*].restartCount}") in
+        True/*) echo "it is ready"; break ;;
+        # The fault is over, and it is for the checks to say whether the store recovers.
+        */*[1-9]*) echo "it has started, and crashed"; touch "$marks/crashed-$pod"; break ;;
+      esac
+    done
     rm "$deleted"
-    echo "it is ready"
     ;;
   apply | remove)
     manifest=/experiment/$pod.$2.json
-    state=/tmp/applied-$pod.$2
+    state=$marks/applied-$pod.$2
     present() { kubectl get --filename "$manifest" --ignore-not-found --output 'jsonpath=present{.metadata.deletionTimestamp}'; }
     if [ "$verb" = apply ]; then
+      require_recovery
       seen=$(present)
       [ -z "$seen" ] || fail "the resource of $2 exists already, so it was not applied"
       echo applying >"$state"
