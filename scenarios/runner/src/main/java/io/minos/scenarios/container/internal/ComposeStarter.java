@@ -196,7 +196,9 @@ public final class ComposeStarter {
             add("client: " + store, byPort.or(() -> obstacle(store, first)), "it sends no password, and uses no TLS");
         } else if (!ofDatabase.isEmpty()) {
             client = Client.DATABASE;
-            add(ofDatabase.get(0), byPort, "");
+            boolean hasPassword = ofDatabase.stream().anyMatch(line -> line.startsWith("passwordVariable:"));
+            add(ofDatabase.get(0), byPort.or(() -> hasPassword ? Optional.empty() : Optional.of("no variable of "
+                    + first.name() + " has the password, so check the user, and set MINOS_PASSWORD")), "");
             lines.addAll(ofDatabase.subList(1, ofDatabase.size()));
         }
     }
@@ -208,7 +210,10 @@ public final class ComposeStarter {
         }
         return node.settings.stream().map(ServiceFacts.Setting::name)
                 .filter(name -> name.matches("(.*_)?(requirepass|password|cert_file|tls_port)")).findFirst()
-                .map(name -> "it sends no password and uses no TLS, but " + node.name() + " has " + name);
+                .map(name -> "it sends no password and uses no TLS, but " + node.name() + " has " + name)
+                .or(() -> node.seen.isEmpty() && node.service.definition().has("build")
+                        ? Optional.of("the build of " + node.name() + " may add a password, TLS or another mode")
+                        : Optional.empty());
     }
 
     private void addData(List<ServiceFacts> running) {

@@ -226,6 +226,10 @@ final class ServiceFacts {
         return pattern.matcher(texts).find() || settings.stream().anyMatch(one -> pattern.matcher(one.name).find());
     }
 
+    List<String> values(String setting) {
+        return settings.stream().filter(one -> one.name.equals(setting)).map(Setting::value).toList();
+    }
+
     String healthCheck() {
         return String.join(" ", ComposeService.texts(service.definition().at("/healthcheck/test")));
     }

@@ -1,6 +1,7 @@
 package io.minos.scenarios.container.internal;
 
 import io.minos.scenarios.container.internal.KnownProgram.Role;
+import io.minos.scenarios.container.internal.ServiceFacts.Setting;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -25,6 +28,10 @@ final class ServiceRoles {
 
         boolean any(Predicate<ServiceFacts> holds) {
             return members.stream().anyMatch(holds);
+        }
+
+        boolean differsIn(Function<ServiceFacts, ?> trait) {
+            return members.stream().map(trait).distinct().count() > 1;
         }
 
         boolean isStore() {
@@ -44,6 +51,8 @@ final class ServiceRoles {
             return any(client -> other.any(server -> client != server && client.uses(server)));
         }
     }
+
+    private static final Pattern ROLE = Pattern.compile("(.*_)?(roles?|mode|type|target)");
 
     private final List<ServiceFacts> all;
     private final List<Group> groups = new ArrayList<>();
@@ -98,6 +107,9 @@ final class ServiceRoles {
     private boolean arePeers(ServiceFacts one, ServiceFacts other) {
         if (!one.origin().equals(other.origin()) || ends(one) != ends(other) || one.isSidecar() != other.isSidecar()) {
             return false;
+        } else if (one.has(Role.PROXY)) {
+            // Proxies of one image are alike only if they lead to the same servers.
+            return all.stream().allMatch(server -> server.has(Role.PROXY) || one.uses(server) == other.uses(server));
         } else if (one.program().equals(other.program())
                 || (one.known.isPresent() && one.alwaysRestarts() && other.alwaysRestarts())) {
             return true;
@@ -208,8 +220,17 @@ final class ServiceRoles {
         }
         boolean listenAlike = front.members.stream().allMatch(one -> one.seen.isPresent()
                 && portsOf(one).equals(portsOf(front.first())));
-        return !listenAlike && front.members.stream().map(ServiceFacts::program).distinct().count() > 1
-                ? Optional.of("these have different commands, so they might have different roles") : Optional.empty();
+        return (!listenAlike && front.differsIn(ServiceFacts::program) ? Optional.of("these have different commands")
+                : difference(front)).map(sign -> sign + ", so they might have different roles");
+    }
+
+    /** An arbiter or a witness runs the server of its peers, and listens at their ports. */
+    private static Optional<String> difference(Group group) {
+        return group.members.stream().flatMap(one -> one.settings.stream()).map(Setting::name)
+                .filter(ROLE.asMatchPredicate()).filter(name -> group.differsIn(one -> one.values(name))).findFirst()
+                .map("these differ in "::concat)
+                .or(() -> group.differsIn(one -> one.storage().isEmpty())
+                        ? Optional.of("only some of these keep data") : Optional.empty());
     }
 
     private boolean isSureBackend(Group group) {

@@ -200,4 +200,34 @@ class ComposeStarterTest {
         assertThat(linesFor("k: {image: apache/kafka, environment: {KAFKA_ADVERTISED_LISTENERS: 'IN://k:1909',"
                 + " KAFKA_JMX_HOSTNAME: localhost}}")).noneMatch(line -> line.contains("WARNING"));
     }
+
+    @Test
+    void members_that_may_have_different_roles_are_a_guess() throws IOException {
+        String member = "{image: mongo, expose: [27017], volumes: [{type: volume, target: /d}]}";
+        String pair = "a: " + member + "\nb: " + member + "\nc: ";
+
+        assertThat(linesFor(pair + member)).startsWith("nodes: [a, b, c]");
+        assertThat(linesFor(pair + "{image: mongo, expose: [27017]}").get(0))
+                .startsWith("nodes: [a, b, c] # GUESS: only some of these keep data");
+        assertThat(linesFor(pair + member.replace("expose", "environment: {NODE_TYPE: witness}, expose")).get(0))
+                .startsWith("nodes: [a, b, c] # GUESS: these differ in node_type");
+    }
+
+    @Test
+    void the_proxy_behind_the_nodes_does_not_make_a_backend_of_the_one_in_front() throws IOException {
+        assertThat(linesFor("""
+                outer: {image: haproxy, after: [a]}
+                a: {image: mine, expose: [80], deploy: {replicas: 3}, after: [inner]}
+                inner: {image: haproxy, after: [db]}
+                db: {image: postgres}
+                """)).contains("backends: [inner, db]", "# These run without faults: outer");
+    }
+
+    @Test
+    void a_client_is_a_guess_if_the_file_does_not_show_how_to_log_in() throws IOException {
+        assertThat(linesFor("a: {image: postgres}"))
+                .anyMatch(line -> line.startsWith("client: jdbc # GUESS: no variable of a has the password"));
+        assertThat(linesFor("a: {build: {dockerfile_inline: FROM redis}}"))
+                .anyMatch(line -> line.startsWith("client: redis # GUESS: the build of a"));
+    }
 }
