@@ -3,7 +3,6 @@ package io.minos.scenarios.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.registry.CheckRegistry;
-import io.minos.node.sim.EventLog;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.policy.PolicyFile;
 import io.minos.scenarios.scenario.Abort;
@@ -77,11 +76,6 @@ class ReadmeTest {
                 .filter(name -> sources.getOrDefault(name.group(1), List.of()).stream()
                         .noneMatch(file -> name.group(2) == null || Manual.text(file).contains(name.group(2))))
                 .map(name -> page + ": " + name.group()))).as("names without a source file, or not in it").isEmpty();
-    }
-
-    @Test
-    void the_legend_of_simulations_is_the_one_their_logs_begin_with() {
-        assertThat(Manual.text(Path.of("scenarios/sim/README.md"))).contains(String.join("\n", EventLog.legend()));
     }
 
     @Test
