@@ -35,7 +35,7 @@ public final class ComposeStarter {
     private int members;
 
     /** @param databases returns the lines for the clients of a known database, by its name and its variables */
-    ComposeStarter(ComposeModel model, BiFunction<String, JsonNode, List<String>> databases) {
+    private ComposeStarter(ComposeModel model, BiFunction<String, JsonNode, List<String>> databases) {
         this.model = model;
         this.databases = databases;
     }
@@ -43,10 +43,13 @@ public final class ComposeStarter {
     /** @param starter is present if the engine may be asked, and the stack be started */
     public static ComposeStarter of(Path file, BiFunction<String, JsonNode, List<String>> databases,
             Optional<TrialStart.Starter> starter) throws IOException {
-        ContainerEngine engine = ContainerEngine.find();
+        return of(ContainerEngine.find(), file, databases, starter);
+    }
+
+    static ComposeStarter of(ContainerEngine engine, Path file, BiFunction<String, JsonNode, List<String>> databases,
+            Optional<TrialStart.Starter> starter) throws IOException {
         var result = new ComposeStarter(ComposeModel.resolve(engine, ComposeSection.of(file)), databases);
-        if (result.isolated().findAny().isEmpty()) {
-            result.model.requireIsolation();
+        if (result.model.services().isEmpty()) {
             throw result.model.section().refusal("no service is active; write cluster.compose by hand");
         }
         Optional<String> untried = starter.isEmpty() ? Optional.of("--no-start") : result.look(engine, starter.get());
@@ -60,6 +63,9 @@ public final class ComposeStarter {
 
     /** Asks the engine about the images, and starts the stack. Returns why that has failed. */
     private Optional<String> look(ContainerEngine engine, TrialStart.Starter starter) {
+        if (isolated().findAny().isEmpty()) {
+            return Optional.of("it can isolate none of the services");
+        }
         ComposeSection section = model.section().forTrial(isolated().findFirst().orElseThrow().name(),
                 model.services().values().stream().filter(service -> service.unisolated().isPresent())
                         .map(ComposeService::declared).distinct().toList(), dataPaths(isolated()));
@@ -103,7 +109,7 @@ public final class ComposeStarter {
                 Optional.ofNullable(seen.get(service.name())))).toList();
     }
 
-    ComposeStarter write() {
+    private ComposeStarter write() {
         List<ServiceFacts> all = facts();
         var roles = new ServiceRoles(all);
         if (roles.nodes().isEmpty()) {
@@ -178,7 +184,8 @@ public final class ComposeStarter {
         List<Integer> numbers = ports.stream().map(ServicePort::number).toList();
         boolean areEqual = Set.copyOf(numbers).size() == 1;
         // Files often publish the port of only one node.
-        boolean isShownByOne = areEqual && nodes.get(0).known.isPresent()
+        boolean isShownByOne = areEqual && nodes.get(0).known.isPresent() && nodes.stream()
+                .map(node -> node.service.ports()).allMatch(own -> own.isEmpty() || own.contains(numbers.get(0)))
                 && ports.stream().anyMatch(port -> port.doubt().isEmpty());
         add("port: " + (areEqual ? numbers.get(0) : numbers), isShownByOne ? Optional.empty()
                 : ports.stream().flatMap(port -> port.doubt().stream()).findFirst(), "for clients, in the container");

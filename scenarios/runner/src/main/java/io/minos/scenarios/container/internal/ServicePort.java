@@ -33,7 +33,8 @@ record ServicePort(int number, Optional<String> doubt) {
     /** @param peers the nodes, of which this is one */
     static Optional<ServicePort> of(ServiceFacts node, List<ServiceFacts> peers, List<ServiceFacts> all) {
         Set<Integer> listening = node.seen.map(TrialStart.Seen::listens).orElse(Set.of());
-        Optional<ServicePort> known = node.known.filter(KnownProgram::hasClients).map(row -> ofKnown(node, row));
+        Optional<ServicePort> known = node.known.filter(KnownProgram::hasClients)
+                .map(row -> ofKnown(node, row, peers));
         if (known.isPresent() && listening.isEmpty()) {
             return known;
         } else if (known.isPresent() && listening.contains(known.get().number)) {
@@ -48,7 +49,7 @@ record ServicePort(int number, Optional<String> doubt) {
         });
     }
 
-    private static ServicePort ofKnown(ServiceFacts node, KnownProgram program) {
+    private static ServicePort ofKnown(ServiceFacts node, KnownProgram program, List<ServiceFacts> peers) {
         int usual = program.ports().get(0);
         List<Integer> declared = node.service.ports();
         Optional<Integer> stated = reachableListener(node)
@@ -56,7 +57,10 @@ record ServicePort(int number, Optional<String> doubt) {
         if (stated.isPresent() || declared.contains(usual)) {
             return new ServicePort(stated.orElse(usual), Optional.empty());
         }
-        return declared.stream().filter(port -> !program.ports().contains(port)).findFirst()
+        // Publishing a port does not move a server there, so it is likely to listen where its peers do.
+        boolean hasUsualPeer = peers.stream().anyMatch(peer -> peer.service.ports().contains(usual));
+        return declared.stream().filter(port -> !program.ports().contains(port))
+                .filter(port -> !hasUsualPeer || node.mentions(Pattern.compile("\\b" + port + "\\b"))).findFirst()
                 .map(port -> new ServicePort(port,
                         Optional.of(node.name() + " declares it, but the usual one is " + usual)))
                 .orElse(new ServicePort(usual, node.ports().contains(usual) ? Optional.empty()

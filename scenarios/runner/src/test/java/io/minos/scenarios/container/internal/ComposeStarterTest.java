@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,9 +28,10 @@ class ComposeStarterTest {
                 .replace("DIR", directory.toString()));
         root.path("services").forEach(service -> resolve((ObjectNode) service));
         var compose = new ContainerEngine(List.of("false"), List.of("sh", "-c", "printf %s \"$0\"", root.toString()));
-        return new ComposeStarter(ComposeModel.resolve(compose, ComposeSection.of(directory.resolve("compose.yaml"))),
-                (store, variables) -> store.equals("postgres") ? List.of("client: jdbc") : List.of()).write().lines()
-                .stream().map(line -> line.replaceFirst(" # (?!GUESS).*", "")).toList();
+        return ComposeStarter.of(compose, directory.resolve("compose.yaml"),
+                (store, variables) -> store.equals("postgres") ? List.of("client: jdbc") : List.of(), Optional.empty())
+                .lines().stream().filter(line -> !line.contains("has not seen"))
+                .map(line -> line.replaceFirst(" # (?!GUESS).*", "")).toList();
     }
 
     /** Turns the short forms into those that Compose prints. */
@@ -229,5 +231,21 @@ class ComposeStarterTest {
                 .anyMatch(line -> line.startsWith("client: jdbc # GUESS: no variable of a has the password"));
         assertThat(linesFor("a: {build: {dockerfile_inline: FROM redis}}"))
                 .anyMatch(line -> line.startsWith("client: redis # GUESS: the build of a"));
+    }
+
+    @Test
+    void servers_that_cannot_be_isolated_are_still_described() throws IOException {
+        assertThat(linesFor("a: {image: redis, privileged: true}")).startsWith("nodes: [a]").last().asString()
+                .startsWith("# WARNING: a has privileged: true");
+    }
+
+    @Test
+    void a_port_that_a_node_only_declares_does_not_outweigh_that_of_its_peers() throws IOException {
+        String first = "a: {image: mongo, expose: [27017]}\n";
+
+        assertThat(linesFor(first + "b: {image: mongo, expose: [27020]}"))
+                .anyMatch(line -> line.startsWith("port: 27017 # GUESS"));
+        assertThat(linesFor(first + "b: {image: mongo, expose: [27020], environment: {AT: '27020'}}"))
+                .anyMatch(line -> line.startsWith("port: [27017, 27020] # GUESS"));
     }
 }
