@@ -254,7 +254,9 @@ final class ServiceFacts {
 
     /** Returns whether it waits for the other, names it, or was seen to connect to it. */
     boolean uses(ServiceFacts other) {
-        return !service.awaits(other.service).isEmpty() || other.address.matcher(texts).find()
+        // A proxy's settings name its own program, after which another proxy may be called.
+        boolean areProxies = has(KnownProgram.Role.PROXY) && other.has(KnownProgram.Role.PROXY);
+        return !service.awaits(other.service).isEmpty() || (!areProxies && other.address.matcher(texts).find())
                 || !dials(other).isEmpty();
     }
 

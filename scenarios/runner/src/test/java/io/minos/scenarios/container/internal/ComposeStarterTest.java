@@ -220,7 +220,7 @@ class ComposeStarterTest {
         assertThat(linesFor("""
                 outer: {image: haproxy, after: [a]}
                 a: {image: mine, expose: [80], deploy: {replicas: 3}, after: [inner]}
-                inner: {image: haproxy, after: [db]}
+                inner: {image: haproxy, after: [db], environment: {RUN_AS: outer}}
                 db: {image: postgres}
                 """)).contains("backends: [inner, db]", "# These run without faults: outer");
     }
