@@ -126,7 +126,8 @@ public final class AttachOptions implements RunRequest.ClusterAttachment {
                     + commands.directory() + " run as written; only their keys under $MINOS_PREFIX are removed"));
             run.cluster().hosts().ifPresent(hosts ->
                     terminal.println("  its hosts are reached through: " + String.join(", ", hosts.places().stream().map(Hosts.Place::run).map(Passwords::masked).toList())));
-            if (run.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.COMMAND && !fault.runsOnHost())) {
+            if (run.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.COMMAND && !fault.runsOnHost()
+                    && !fault.value("heal", String.class).startsWith("kube-fault "))) {
                 terminal.println("  heal runs on this machine: if it loses the network, the fault stays;"
                         + " with parameters: {where: host} and --hosts, the host heals itself");
             }

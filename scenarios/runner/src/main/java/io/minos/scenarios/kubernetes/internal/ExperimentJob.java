@@ -32,6 +32,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The manifests of a Job that runs one scenario against a StatefulSet, with only the rights that its faults need. */
 public final class ExperimentJob {
@@ -53,6 +54,7 @@ public final class ExperimentJob {
             .enable(YAMLGenerator.Feature.LITERAL_BLOCK_STYLE).build();
     private static final List<String> COMMANDS =
             List.of("adapter", "teardown", "ready", "leader", "version", "inject", "heal", "evidence");
+    private static final Pattern IMPORT = Pattern.compile("^\\s*(import|from|source|\\.) |\\brequire");
     private static final Pattern PLACEHOLDER = Pattern.compile("@([A-Z_]+)@");
 
     private final Path file;
@@ -63,6 +65,7 @@ public final class ExperimentJob {
     private final Map<Right, Set<String>> rights = new LinkedHashMap<>();
     private final Map<String, String> files = new LinkedHashMap<>();
     private final Set<String> chaosFiles = new TreeSet<>();
+    private final Set<String> usersFiles = new TreeSet<>();
 
     ExperimentJob(Path file, Discovery discovery) {
         this.file = file;
@@ -151,15 +154,24 @@ public final class ExperimentJob {
         files.put("kube-fault", Resources.text(ExperimentJob.class, "kube-fault.sh"));
         for (String word : String.join(" ", commands(text)).split("[^\\w./-]+")) {
             String beside = word.replaceFirst("^\\./", "");
-            if (beside.matches(FILE) && !chaosFiles.contains(beside)
-                    && Files.isRegularFile(file.resolveSibling(beside))) {
-                files.computeIfAbsent(beside, any -> ScenarioFile.text(file.resolveSibling(beside)));
-            }
+            if (beside.matches(FILE) && !chaosFiles.contains(beside)) addWithImports(beside);
         }
         if (String.join("", files.values()).getBytes(StandardCharsets.UTF_8).length > CONFIG_MAP_BYTES_MAX) {
             throw new ScenarioException("the files " + files.keySet() + " exceed the 1 MiB of a ConfigMap; put the"
                     + " large ones into the image");
         }
+    }
+
+    /** Adds a file if it exists, and the files of its language that its imports name. */
+    private void addWithImports(String beside) {
+        if (files.containsKey(beside) || !Files.isRegularFile(file.resolveSibling(beside))) return;
+        String text = ScenarioFile.text(file.resolveSibling(beside));
+        files.put(beside, text);
+        usersFiles.add(beside);
+        String extension = beside.replaceFirst("^.*?(\\.\\w+)?$", "$1");
+        if (extension.isEmpty()) return;
+        text.lines().filter(IMPORT.asPredicate()).flatMap(line -> Stream.of(line.split("[^\\w-]+")))
+                .map(word -> word + extension).filter(module -> module.matches(FILE)).forEach(this::addWithImports);
     }
 
     private static List<String> commands(String scenario) {
@@ -210,8 +222,13 @@ public final class ExperimentJob {
         TimeLine.faults(out, scenario);
         TimeLine.experiment(out, scenario);
         String kubectl = "kubectl" + (pods.namespace().isEmpty() ? "" : " -n " + pods.namespace());
+        if (pods.namespace().isEmpty()) {
+            out.println("The pods must be in kubectl's current namespace; otherwise write POD.SERVICE.NAMESPACE.");
+        }
+        if (!usersFiles.isEmpty()) out.println("It has copies of " + String.join(", ", usersFiles) + ".");
         out.println("Its output: " + kubectl + " logs -f job/" + name);
         out.println("Its report: " + kubectl + " cp " + name + "-report:run report");
+        out.println("A Job runs once. Before you apply it again, delete it and its report: kubectl delete -f FILE");
         return text.toString().lines().map(line -> "# " + line + "\n").collect(Collectors.joining());
     }
 

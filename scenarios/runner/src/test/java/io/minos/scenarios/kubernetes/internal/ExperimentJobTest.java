@@ -106,6 +106,20 @@ class ExperimentJobTest {
         assertThat(data.path("adapter.py").asText()).isEqualTo(adapter);
     }
 
+    @Test
+    void the_modules_that_an_adapter_imports_come_along_and_the_header_lists_them() throws IOException {
+        Files.writeString(directory.resolve("adapter.py"), "import json, carts\nprint('other')\n");
+        Files.writeString(directory.resolve("carts.py"), "from wire import send\nimport adapter\n");
+        for (String name : List.of("wire.py", "other.py", "json")) Files.writeString(directory.resolve(name), "");
+        String scenario = SCENARIO.replace("cluster:",
+                "cluster:\n  adapter: python3 adapter.py {host} {port}\n  teardown: clean {prefix}");
+
+        assertThat(manifest(scenario, "ConfigMap").path("data").fieldNames()).toIterable()
+                .endsWith("kube-fault", "adapter.py", "carts.py", "wire.py");
+        assertThat(ExperimentJob.manifests(directory.resolve("s.yaml"), "m:1"))
+                .contains("# It has copies of adapter.py, carts.py, wire.py.\n", "kubectl's current namespace");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             attach: .*                | nodes: 3                    | must name the pods in cluster.attach
