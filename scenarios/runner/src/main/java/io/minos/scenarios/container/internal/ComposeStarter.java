@@ -24,6 +24,10 @@ public final class ComposeStarter {
     public enum Client { BUILT_IN, DATABASE, ADAPTER }
 
     private static final Pattern JETSTREAM = Pattern.compile("(?i)jetstream|-js\\b");
+    private static final Pattern LOGIN =
+            Pattern.compile("(.*_)?(requirepass|(?<!empty_)password|(?<!peer_)cert_file|tls_port)");
+    private static final Pattern SUPERUSER_PASSWORD =
+            Pattern.compile("(?i)(?!.*(empty|random))(\\w*_)?(su|superuser|root|admin)_?(pass(word)?|pwd?)");
 
     private final ComposeModel model;
     private final BiFunction<String, JsonNode, List<String>> databases;
@@ -123,7 +127,7 @@ public final class ComposeStarter {
         List<ServiceFacts> hit = Stream.concat(nodes.stream(), backends.stream()).toList();
         members = hit.size();
         List<ServiceFacts> omitted = addOthers(all.stream().filter(one -> !hit.contains(one)).toList());
-        addClient(nodes, addPort(nodes, all));
+        addClient(nodes.get(0), addPort(nodes, all), roles.doubtOfNodes().isPresent());
         addData(all.stream().filter(one -> !omitted.contains(one)).toList());
         for (ServiceFacts one : hit) {
             one.service.unisolated().ifPresent(what -> note("WARNING: " + one.name() + " has " + what
@@ -192,35 +196,50 @@ public final class ComposeStarter {
         return Optional.of(numbers.get(0));
     }
 
-    private void addClient(List<ServiceFacts> nodes, Optional<Integer> port) {
-        ServiceFacts first = nodes.get(0);
+    private void addClient(ServiceFacts first, Optional<Integer> port, boolean areNodesGuessed) {
         String store = first.known.or(() -> port.flatMap(KnownProgram::withClientPort)).map(KnownProgram::name)
                 .orElse("");
-        Optional<String> byPort = first.known.isPresent() ? Optional.empty() : Optional.of("only the port suggests it");
-        List<String> ofDatabase = databases.apply(store, first.service.definition().path("environment"));
+        Optional<String> doubt = first.known.isEmpty() ? Optional.of("only the port suggests it")
+                : areNodesGuessed ? Optional.of("it depends on the nodes") : Optional.empty();
+        JsonNode variables = first.service.definition().path("environment");
+        List<String> ofDatabase = databases.apply(store, variables);
         if (ComposeProgram.builtIn().containsKey(store)) {
-            client = Client.BUILT_IN;
-            add("client: " + store, byPort.or(() -> obstacle(store, first)), "it sends no password, and uses no TLS");
+            addBuiltIn(store, first, doubt);
         } else if (!ofDatabase.isEmpty()) {
             client = Client.DATABASE;
             boolean hasPassword = ofDatabase.stream().anyMatch(line -> line.startsWith("passwordVariable:"));
-            add(ofDatabase.get(0), byPort.or(() -> hasPassword ? Optional.empty() : Optional.of("no variable of "
-                    + first.name() + " has the password, so check the user, and set MINOS_PASSWORD")), "");
+            Optional<String> likely = variables.properties().stream().map(Map.Entry::getKey)
+                    .filter(name -> !hasPassword && SUPERUSER_PASSWORD.matcher(name).matches()).findFirst();
+            add(ofDatabase.get(0), hasPassword || likely.isPresent() || first.known.isEmpty() ? doubt
+                    : Optional.of("no variable of " + first.name()
+                            + " has the password, so check the user, and set MINOS_PASSWORD"), "");
             lines.addAll(ofDatabase.subList(1, ofDatabase.size()));
+            likely.ifPresent(name ->
+                    add("passwordVariable: " + name, Optional.of("only its name suggests it; check the user too"), ""));
         }
     }
 
-    /** Returns why the built-in client may not suit this server. */
+    /** A client that the server would refuse is only a comment, so that the scenario gets an adapter. */
+    private void addBuiltIn(String store, ServiceFacts node, Optional<String> doubt) {
+        Optional<String> obstacle = obstacle(store, node);
+        if (obstacle.isPresent()) {
+            add("# client: " + store, obstacle, "");
+            return;
+        }
+        client = Client.BUILT_IN;
+        add("client: " + store, doubt.or(() -> node.seen.isEmpty() && node.service.definition().has("build")
+                ? Optional.of("the build of " + node.name() + " may add a password, TLS or another mode")
+                : Optional.empty()), "it sends no password, and uses no TLS");
+    }
+
+    /** Returns why the built-in client does not seem to suit this server. */
     private static Optional<String> obstacle(String store, ServiceFacts node) {
         if (store.equals("nats") && !node.mentions(JETSTREAM)) {
             return Optional.of("it needs JetStream, and nothing shows that " + node.name() + " has it");
         }
-        return node.settings.stream().map(ServiceFacts.Setting::name)
-                .filter(name -> name.matches("(.*_)?(requirepass|password|cert_file|tls_port)")).findFirst()
-                .map(name -> "it sends no password and uses no TLS, but " + node.name() + " has " + name)
-                .or(() -> node.seen.isEmpty() && node.service.definition().has("build")
-                        ? Optional.of("the build of " + node.name() + " may add a password, TLS or another mode")
-                        : Optional.empty());
+        return node.settings.stream().filter(one -> !one.value().isEmpty()).map(ServiceFacts.Setting::name)
+                .filter(LOGIN.asMatchPredicate()).findFirst()
+                .map(name -> "it sends no password and uses no TLS, but " + node.name() + " has " + name);
     }
 
     private void addData(List<ServiceFacts> running) {

@@ -242,6 +242,12 @@ final class ServiceFacts {
         return ports;
     }
 
+    /** Returns the ports that the file publishes at a fixed port of the host. */
+    List<Integer> published() {
+        return ComposeService.elements(service.definition().path("ports")).filter(port -> port.has("published"))
+                .map(port -> port.path("target").asInt()).distinct().toList();
+    }
+
     /** Returns the mounts that it can write to, by their targets, with their sources. */
     Map<String, String> storage() {
         return ComposeService.elements(service.definition().path("volumes"))

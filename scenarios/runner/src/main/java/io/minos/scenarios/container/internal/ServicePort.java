@@ -46,7 +46,15 @@ record ServicePort(int number, Optional<String> doubt) {
             boolean isShown = !listening.isEmpty() || node.ports().contains(best);
             return new ServicePort(best, !others.isEmpty() ? Optional.of(node.name() + " also has the ports " + others)
                     : isShown ? Optional.empty() : Optional.of(node.name() + " does not declare it"));
-        });
+        }).or(() -> ofImageName(node));
+    }
+
+    /** An image that is made from a store's often has the store in its name, but so has many a tool. */
+    private static Optional<ServicePort> ofImageName(ServiceFacts node) {
+        String name = node.service.definition().path("image").asText("").replaceFirst(".*/", "");
+        return Stream.of(name.split("[-_:]", -1)).flatMap(word -> KnownProgram.withImage(word).stream())
+                .filter(KnownProgram::hasClients).findFirst()
+                .map(row -> new ServicePort(row.ports().get(0), Optional.of("only the name of the image suggests it")));
     }
 
     private static ServicePort ofKnown(ServiceFacts node, KnownProgram program, List<ServiceFacts> peers) {

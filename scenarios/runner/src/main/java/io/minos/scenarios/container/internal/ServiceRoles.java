@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the nodes and the backends of a stack. Services that run the same server form a group. The nodes are the
@@ -75,7 +76,8 @@ final class ServiceRoles {
                 .forEach(group -> used.get(group).addAll(List.copyOf(used.get(through)))));
         servers = groups.stream().filter(group -> !group.any(this::ends) && !group.any(ServiceFacts::isSidecar)
                 && !looksLikeJob(group)).toList();
-        nodes = top(servers.stream().filter(this::takesClients).toList()).or(() -> top(servers))
+        nodes = top(servers.stream().filter(group -> takesClients(group) && !isFrontend(group)).toList())
+                .or(() -> top(servers))
                 .or(() -> top(groups.stream().filter(group -> !group.any(this::ends)).toList()));
         backends = nodes.stream().flatMap(front -> servers.stream()
                 .filter(group -> !group.equals(front) && supports(group, front))).toList();
@@ -157,6 +159,24 @@ final class ServiceRoles {
                         : used.get(group).stream().noneMatch(other -> other.first().has(Role.STORE))));
     }
 
+    /** It reaches a store only through an application, whose answers say more about the data. */
+    private boolean isFrontend(Group group) {
+        return group.first().known.isEmpty() && !usesStore(group) && servers.stream().anyMatch(other ->
+                other.isBuilt() && other.first().known.isEmpty() && isInFront(group, other) && usesStore(other)
+                        && takesClients(other));
+    }
+
+    private boolean usesStore(Group group) {
+        return servers.stream().anyMatch(other -> other.first().has(Role.STORE) && group.usesDirectly(other));
+    }
+
+    /** It is a store's image as it comes, which nothing refers to. */
+    private boolean isStray(Group group) {
+        return group.isStore() && !group.isBuilt() && used.get(group).isEmpty()
+                && groups.stream().noneMatch(other -> other.usesDirectly(group))
+                && !group.any(one -> !one.service.ports().isEmpty() || !one.settings.isEmpty());
+    }
+
     /** Two servers that know nothing of each other are two databases. */
     private boolean isCluster(Group group) {
         return !isAccessory(group) && (group.members.size() > 2 || (group.members.size() == 2
@@ -169,6 +189,7 @@ final class ServiceRoles {
         List<Group> inOrder = candidates.stream().sorted(Comparator.comparing(group -> all.indexOf(group.first())))
                 .toList();
         return inOrder.stream().max(Comparator.comparing(this::isBehindProxy)
+                .thenComparing(group -> !isStray(group))
                 .thenComparing(group -> candidates.stream().noneMatch(other -> isInFront(other, group)))
                 .thenComparing(group -> group.members.size() > 1)
                 .thenComparing(group -> !group.first().has(Role.COORDINATOR))
@@ -192,18 +213,32 @@ final class ServiceRoles {
     /** An application may have its stores' addresses in its code, where Minos does not see them. */
     private boolean supports(Group group, Group front) {
         return !group.first().has(Role.TOOL) && (used.get(front).contains(group) || group.first().has(Role.PART)
-                || (group.mayBeStore() && !used.get(group).contains(front) && !front.first().has(Role.STORE))
+                || (group.mayBeStore() && !used.get(group).contains(front) && !front.isStore())
                 || (group.members.size() > 1 && (group.first().has(Role.COORDINATOR)
                         || group.first().origin().equals(front.first().origin())
                         || (isBehindProxy(front) && takesClients(group) && group.usesDirectly(front)))));
     }
 
     List<ServiceFacts> nodes() {
-        return nodes.map(Group::members).orElse(List.of());
+        return nodes.map(ServiceRoles::withClients).orElse(List.of());
+    }
+
+    /** Of the roles of an unknown program, clients reach those that publish the port which most members publish. */
+    private static List<ServiceFacts> withClients(Group group) {
+        Optional<String> role = roleSetting(group).filter(name -> group.first().known.isEmpty());
+        List<Integer> published = group.members.stream().flatMap(one -> one.published().stream()).toList();
+        if (role.isEmpty() || published.isEmpty()) {
+            return group.members;
+        }
+        Integer port = Collections.max(published, Comparator.comparing(one -> Collections.frequency(published, one)));
+        return group.members.stream().filter(one -> group.any(other -> other.published().contains(port)
+                && other.values(role.get()).equals(one.values(role.get())))).toList();
     }
 
     List<ServiceFacts> backends() {
-        return all.stream().filter(one -> backends.stream().anyMatch(group -> group.members.contains(one))).toList();
+        List<ServiceFacts> withClients = nodes();
+        return all.stream().filter(one -> !withClients.contains(one) && Stream.concat(nodes.stream(), backends.stream())
+                .anyMatch(group -> group.members.contains(one))).toList();
     }
 
     /** Returns why other services might be the nodes. */
@@ -213,6 +248,8 @@ final class ServiceRoles {
                 && !group.first().has(Role.PART) && !isSureBackend(group) && !isSureJob(group));
         if (!rivals.isEmpty()) {
             return Optional.of("clients might reach " + String.join(", ", rivals) + " instead, or too");
+        } else if (nodes().size() < front.members.size()) {
+            return roleSetting(front).map(name -> "clients might also reach the backends with another " + name);
         } else if (!servers.contains(front) || !takesClients(front)) {
             return Optional.of("nothing shows that these serve clients");
         } else if (front.members.size() > 1 && !isCluster(front)) {
@@ -226,11 +263,14 @@ final class ServiceRoles {
 
     /** An arbiter or a witness runs the server of its peers, and listens at their ports. */
     private static Optional<String> difference(Group group) {
-        return group.members.stream().flatMap(one -> one.settings.stream()).map(Setting::name)
-                .filter(ROLE.asMatchPredicate()).filter(name -> group.differsIn(one -> one.values(name))).findFirst()
-                .map("these differ in "::concat)
+        return roleSetting(group).map("these differ in "::concat)
                 .or(() -> group.differsIn(one -> one.storage().isEmpty())
                         ? Optional.of("only some of these keep data") : Optional.empty());
+    }
+
+    private static Optional<String> roleSetting(Group group) {
+        return group.members.stream().flatMap(one -> one.settings.stream()).map(Setting::name)
+                .filter(ROLE.asMatchPredicate()).filter(name -> group.differsIn(one -> one.values(name))).findFirst();
     }
 
     private boolean isSureBackend(Group group) {

@@ -174,11 +174,63 @@ class ComposeStarterTest {
     }
 
     @Test
-    void a_built_in_client_is_a_guess_if_the_server_may_refuse_it() throws IOException {
+    void a_built_in_client_is_only_a_comment_if_the_server_would_refuse_it() throws IOException {
         assertThat(linesFor("a: {image: nats, command: -js}")).contains("client: nats");
-        assertThat(linesFor("a: {image: nats}")).anyMatch(line -> line.startsWith("client: nats # GUESS"));
+        assertThat(linesFor("a: {image: nats}")).anyMatch(line -> line.startsWith("# client: nats # GUESS"));
         assertThat(linesFor("a: {image: redis, command: --requirepass hush}"))
-                .anyMatch(line -> line.startsWith("client: redis # GUESS")).noneMatch(line -> line.contains("hush"));
+                .anyMatch(line -> line.startsWith("# client: redis # GUESS")).noneMatch(line -> line.contains("hush"));
+        assertThat(linesFor("a: {image: redis, environment: {ALLOW_EMPTY_PASSWORD: 'yes', REDIS_PASSWORD: ''}}"))
+                .contains("client: redis");
+    }
+
+    @Test
+    void a_client_is_a_guess_if_the_nodes_are() throws IOException {
+        assertThat(linesFor("{a: {image: redis, expose: [6379]}, b: {image: something, expose: [80]}}"))
+                .contains("client: redis # GUESS: it depends on the nodes");
+    }
+
+    @Test
+    void a_variable_that_is_named_like_the_password_of_the_superuser_is_a_guess() throws IOException {
+        assertThat(linesFor("a: {image: postgres, environment: {EMPTY_ROOT_PASS: w, APP_PASS: x, SU_PASS: y}}"))
+                .anyMatch(line -> line.startsWith("passwordVariable: SU_PASS # GUESS"));
+    }
+
+    @Test
+    void of_the_roles_of_one_image_the_published_one_takes_the_clients() throws IOException {
+        assertThat(linesFor("""
+                a: {image: mine, ports: [{target: 7000}]}
+                b: {image: mine, command: --my-role shard, ports: [{target: 7000}]}
+                c: {image: mine, command: --my-role router, ports: [{target: 7000, published: "1"}]}
+                d: {image: mine, command: --my-role router, ports: [{target: 7000, published: "2"}]}
+                e: {image: mine, command: --my-role router}
+                f: {image: mine, command: --my-role keeper, ports: [{target: 7100, published: "3"}]}
+                """)).anyMatch(line -> line.startsWith("nodes: [c, d, e] # GUESS"))
+                .anyMatch(line -> line.startsWith("backends: [a, b, f]"));
+    }
+
+    @Test
+    void servers_that_nothing_refers_to_are_neither_nodes_nor_backends() throws IOException {
+        assertThat(linesFor("""
+                stray: {image: redis, deploy: {replicas: 3}}
+                a: {image: consul, expose: [8500]}
+                b: {image: consul, after: [a]}
+                """)).anyMatch(line -> line.startsWith("nodes: [a, b] # GUESS"))
+                .noneMatch(line -> line.startsWith("backends"));
+    }
+
+    @Test
+    void the_application_that_uses_the_store_is_the_node_and_its_frontend_is_not() throws IOException {
+        assertThat(linesFor("""
+                a: {build: {context: DIR/a}, expose: [80], after: [b]}
+                b: {build: {context: DIR/b}, expose: [3000], after: [c]}
+                c: {image: mongo}
+                """)).startsWith("nodes: [b] # GUESS: clients might reach a instead, or too", "backends: [c]");
+    }
+
+    @Test
+    void a_store_in_the_name_of_an_image_suggests_the_port_if_nothing_else_does() throws IOException {
+        assertThat(linesFor("a: {image: 'someone/my-cassandra-swarm:3'}"))
+                .contains("port: 9042 # GUESS: only the name of the image suggests it");
     }
 
     @Test
