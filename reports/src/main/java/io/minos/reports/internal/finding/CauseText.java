@@ -79,7 +79,9 @@ public final class CauseText {
             clauses.subList(0, earlier).clear();
             clauses.add(0, Units.count(earlier, "earlier fault"));
         }
-        if (coveredNanos < origin.wrongNanos()) clauses.add("no fault, for some or all of that time");
+        if (coveredNanos < origin.wrongNanos()) {
+            clauses.add("no fault was in force" + (clauses.isEmpty() ? "" : " for the rest of that time"));
+        }
         return clauses;
     }
 
