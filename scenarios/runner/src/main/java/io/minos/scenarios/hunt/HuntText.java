@@ -184,7 +184,8 @@ final class HuntText {
                 .collect(joining("; or "));
         int excused = hunt.excused().size();
         return Stream.of(weaker.isEmpty() ? "" : "The store was checked against weaker guarantees: " + weaker + ".",
-                        excused == 0 ? "" : Units.count(excused, "run") + " had violations that these guarantees allow.")
+                        excused == 0 ? "" : Units.count(excused, "run") + " had violations that these guarantees allow."
+                                + " To demand more, give the scenario its own promises.")
                 .filter(sentence -> !sentence.isEmpty()).toList();
     }
 
