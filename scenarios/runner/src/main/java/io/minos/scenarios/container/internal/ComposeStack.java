@@ -116,7 +116,8 @@ final class ComposeStack {
                 source.apply(pull, IMAGES_WITHIN, "pull");
                 return source.inspect("image", imageName(service));
             } catch (IOException e) {
-                throw new IOException("pull or build the image " + imageName(service) + "; " + e.getMessage(), e);
+                throw new IOException("pull or build the image " + imageName(service) + ImageSource.advice() + "; "
+                        + e.getMessage(), e);
             }
         }
     }

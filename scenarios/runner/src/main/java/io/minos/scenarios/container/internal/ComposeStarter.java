@@ -82,7 +82,7 @@ public final class ComposeStarter {
             return Optional.empty();
         } catch (IOException | ScenarioException e) {
             inspectImagesAtHand(ImageSource.of(engine).engine());
-            return Optional.of(oneLine(String.valueOf(e.getMessage())).replaceFirst("(?<=.{160}).+", "..."));
+            return Optional.of(oneLine(String.valueOf(e.getMessage())).replaceFirst("(?<=.{600}).+", "..."));
         }
     }
 

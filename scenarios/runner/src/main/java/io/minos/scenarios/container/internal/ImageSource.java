@@ -23,6 +23,12 @@ record ImageSource(ContainerEngine engine, ContainerEngine runner) {
                 List.of("docker", "--host", host, "compose")), runner);
     }
 
+    /** Returns what to do if the image of Minos has looked for the user's engine in vain, and else nothing. */
+    static String advice() {
+        return "".equals(System.getenv(VARIABLE))
+                ? ", and let Minos reach your engine with -v /var/run/docker.sock:/var/run/docker.sock" : "";
+    }
+
     /** Returns what the runner knows of an image that this engine has, after copying it there if necessary. */
     JsonNode forRunner(JsonNode image) throws IOException {
         if (engine.equals(runner)) {

@@ -195,7 +195,8 @@ public final class InitCommand extends Subcommand {
 
     private static void requireNew(Path file) {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            throw new ScenarioException(file + " exists already, so nothing was written; give another name");
+            throw new ScenarioException(file + " exists already, so nothing was written; delete it, or give init"
+                    + " another directory");
         }
     }
 
