@@ -191,7 +191,9 @@ final class ServiceFacts {
     /** Returns the program and subcommand that the file gives it; empty if it runs its image's server. */
     String program() {
         List<List<String>> statements = statements(command);
-        if (statements.isEmpty() || command.strip().startsWith("-") || known.stream()
+        if (command.strip().matches("(\\S*/)?(ba|a|da)?sh")) {
+            return "sh";
+        } else if (statements.isEmpty() || command.strip().startsWith("-") || known.stream()
                 .flatMap(row -> row.signs().stream()).anyMatch(sign -> isProgram(sign) && shows(sign, command))) {
             return "";
         }

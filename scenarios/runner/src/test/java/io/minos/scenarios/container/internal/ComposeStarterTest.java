@@ -234,6 +234,25 @@ class ComposeStarterTest {
     }
 
     @Test
+    void a_shell_in_the_image_of_the_servers_is_no_node() throws IOException {
+        assertThat(linesFor("""
+                a: {image: etcd, expose: [2379], deploy: {replicas: 3}}
+                b: {image: etcd, command: /bin/sh}
+                """)).anyMatch(line -> line.startsWith("nodes: [a-1, a-2, a-3]"))
+                .contains("# These run without faults: b");
+    }
+
+    @Test
+    void a_mounted_file_may_show_that_a_server_is_a_shard() throws IOException {
+        Files.writeString(directory.resolve("m.conf"), "sharding:\n  clusterRole: shardsvr\n");
+
+        assertThat(linesFor("""
+                a: {image: mongo, volumes: [{type: bind, source: DIR/m.conf, target: /m.conf}]}
+                b: {image: mongo, command: mongos, expose: [27017]}
+                """)).startsWith("nodes: [b]", "backends: [a]");
+    }
+
+    @Test
     void a_sidecar_is_left_out_as_a_guess() throws IOException {
         assertThat(linesFor("{db: {image: redis}, other: {image: redis, network_mode: 'service:db', after: [db]}}"))
                 .anyMatch(line -> line.startsWith("nodes: [db] "))
