@@ -239,7 +239,7 @@ class ManualCommandsTest {
 
     static Stream<String> understood() {
         return Manual.commands().stream().filter(command -> notRun(command).isPresent()).map(Command::text).filter(text -> text.contains(Manual.LAUNCHER))
-                .map(text -> text.substring(text.indexOf(Manual.LAUNCHER) + Manual.LAUNCHER.length()).replaceFirst(" &$", ""));
+                .map(text -> text.substring(text.indexOf(Manual.LAUNCHER) + Manual.LAUNCHER.length()).replaceFirst(" (&|> \\S+)$", ""));
     }
 
     /** What is not run is at least known, with all its flags. */
