@@ -47,7 +47,7 @@ class ArrowsTest {
             Map.entry("one run", "runner load segment liveness composer etcd.internal.run maelstrom.workload"
                     + " maelstrom.run maelstrom.cluster"),
             Map.entry("many runs", "hunt draw sweep shrink suite policy baseline"),
-            Map.entry("launch", "launch console doctor kubernetes BugHunt ScenarioRun"));
+            Map.entry("launch", "launch console doctor job BugHunt ScenarioRun"));
 
     private static boolean isOfRunner(JavaClass type) {
         return !type.getSimpleName().equals("package-info") && type.getSource()

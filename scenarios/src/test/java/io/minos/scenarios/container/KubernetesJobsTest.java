@@ -52,7 +52,7 @@ class KubernetesJobsTest {
         cluster.run(0, """
                 cp "$ROOT"/scenarios/src/test/resources/io/minos/scenarios/container/kubernetes/* .
                 cp "$ROOT"/examples/{http-store/*.py,statefulset/*} .
-                cp "$ROOT"/scenarios/runner/src/main/resources/io/minos/scenarios/kubernetes/internal/kube-fault.sh .
+                cp "$ROOT"/scenarios/runner/src/main/resources/io/minos/scenarios/job/internal/kube-fault.sh .
                 sed -i '/^    do_PUT = /r delete.txt' store.py
                 kubectl create -f freezes.yaml
                 "$ROOT/.ci/containers/cluster-images" etcd minos

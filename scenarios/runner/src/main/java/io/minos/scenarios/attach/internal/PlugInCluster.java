@@ -68,7 +68,7 @@ public final class PlugInCluster extends GuestCluster {
     private static final int OWN_CLIENTS_PER_NODE = 3;
     private static final Duration LEFT_WITHIN = Duration.ofSeconds(15);
     /** A pod that is replaced gets a new address, and its old one may go to any other pod. */
-    private static final boolean IN_POD = System.getenv("KUBERNETES_SERVICE_HOST") != null;
+    private static final boolean IN_POD = System.getenv("MINOS_IN_POD") != null;
 
     private final Scenario scenario;
     private final Endpoints endpoints;

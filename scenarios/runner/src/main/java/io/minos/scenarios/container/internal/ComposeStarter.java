@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 public final class ComposeStarter {
     public enum Client { BUILT_IN, DATABASE, ADAPTER }
 
-    private static final Pattern JETSTREAM = Pattern.compile("(?i)jetstream|-js\\b");
     private static final Pattern LOGIN =
             Pattern.compile("(.*_)?(requirepass|(?<!empty_)password|(?<!peer_)cert_file|tls_port)");
     private static final Pattern SUPERUSER_PASSWORD =
@@ -234,8 +233,9 @@ public final class ComposeStarter {
 
     /** Returns why the built-in client does not seem to suit this server. */
     private static Optional<String> obstacle(String store, ServiceFacts node) {
-        if (store.equals("nats") && !node.mentions(JETSTREAM)) {
-            return Optional.of("it needs JetStream, and nothing shows that " + node.name() + " has it");
+        List<String> needs = KnownProgram.withImage(store).map(KnownProgram::needs).orElse(List.of());
+        if (!needs.isEmpty() && !node.mentions(Pattern.compile("(?i)" + String.join("|", needs)))) {
+            return Optional.of("it needs " + needs.get(0) + ", and nothing shows that " + node.name() + " has it");
         }
         return node.settings.stream().filter(one -> !one.value().isEmpty()).map(ServiceFacts.Setting::name)
                 .filter(LOGIN.asMatchPredicate()).findFirst()

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A row of {@code known-programs.txt}, which explains the components. */
-record KnownProgram(Role role, List<Integer> ports, List<String> images, List<String> signs) {
+record KnownProgram(Role role, List<Integer> ports, List<String> images, List<String> signs, List<String> needs) {
     enum Role { STORE, COORDINATOR, PART, PROXY, TOOL }
 
     private static final List<KnownProgram> ALL = read();
@@ -22,7 +22,8 @@ record KnownProgram(Role role, List<Integer> ports, List<String> images, List<St
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> !line.startsWith("#"))
                     .map(line -> line.split("\\|", -1)).map(cells -> new KnownProgram(
                             Role.valueOf(cells[0].strip().toUpperCase(Locale.ROOT)),
-                            words(cells[1]).stream().map(Integer::valueOf).toList(), words(cells[2]), words(cells[3])))
+                            words(cells[1]).stream().map(Integer::valueOf).toList(), words(cells[2]), words(cells[3]),
+                            cells.length > 4 ? words(cells[4]) : List.of()))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -9,7 +9,7 @@ import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.container.internal.ComposeStarter;
 import io.minos.scenarios.installation.Version;
-import io.minos.scenarios.kubernetes.internal.ExperimentJob;
+import io.minos.scenarios.job.internal.ExperimentJob;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;

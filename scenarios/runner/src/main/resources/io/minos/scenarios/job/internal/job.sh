@@ -20,6 +20,7 @@ if [ -n "${TIMER:-}" ]; then
 fi
 
 # A new pod has a new address.
+export MINOS_IN_POD=true
 printf 'networkaddress.cache.%s\n' ttl=1 negative.ttl=0 >/tmp/dns.properties
 PATH=$PATH:/experiment MINOS_JAVA_OPTS="-Djava.security.properties=/tmp/dns.properties ${MINOS_JAVA_OPTS:-}" minos "$@" &
 minos=$!

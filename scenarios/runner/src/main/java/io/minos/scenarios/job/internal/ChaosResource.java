@@ -1,4 +1,4 @@
-package io.minos.scenarios.kubernetes.internal;
+package io.minos.scenarios.job.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -1,4 +1,4 @@
-package io.minos.scenarios.kubernetes.internal;
+package io.minos.scenarios.job.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -72,7 +72,7 @@ public final class ExperimentJob {
         this.discovery = discovery;
         Scenario written = ScenarioFile.read(file);
         Endpoints endpoints = Endpoints.of(written.cluster().target()).orElseThrow(() -> new ScenarioException(
-                file + " must name the pods in cluster.attach, such as [etcd-0.etcd:2379, etcd-1.etcd:2379]"));
+                file + " must name the pods in cluster.attach, such as [db-0.db:7000, db-1.db:7000]"));
         pods = Pods.of(endpoints);
         Plan plan = Plan.of(written, endpoints, false);
         if (!plan.skippedFaults().isEmpty()) {

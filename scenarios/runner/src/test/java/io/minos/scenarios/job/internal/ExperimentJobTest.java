@@ -1,4 +1,4 @@
-package io.minos.scenarios.kubernetes.internal;
+package io.minos.scenarios.job.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.minos.scenarios.kubernetes.internal;
+package io.minos.scenarios.job.internal;
 
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.Endpoints;
@@ -30,7 +30,7 @@ record Pods(Map<String, String> byNode, String namespace) {
             Matcher parts = HOST.matcher(host);
             if (!parts.matches()) {
                 throw new ScenarioException("cluster.attach must name each pod of a StatefulSet as POD.SERVICE or"
-                        + " POD.SERVICE.NAMESPACE, such as etcd-0.etcd, and not " + host);
+                        + " POD.SERVICE.NAMESPACE, such as db-0.db, and not " + host);
             }
             byNode.put(node, parts.group(1));
             namespaces.add(Objects.requireNonNullElse(parts.group(2), ""));
