@@ -192,7 +192,7 @@ final class ContainerNode extends NodeProcess {
         return Duration.ofNanos(System.nanoTime() - startedNanos);
     }
 
-    /** Call this once for each exit that nobody asked for. */
+    /** Call this once for each unexpected exit. */
     Optional<Placement.Restart> restartAfter(int status) {
         return policy.afterExit(status, sinceStart()).map(delay -> new Placement.Restart(policy.name(), delay));
     }

@@ -66,7 +66,7 @@ interface Placement extends Closeable {
     /** What a node's restart policy does after an exit. */
     record Restart(String policy, Duration delay) {}
 
-    /** Takes an exit that nobody asked for, and returns the restart if the node has a policy that applies to it. */
+    /** Takes an unexpected exit, and returns the restart if the node has a policy that applies to it. */
     default Optional<Restart> restartAfter(String node, int status) {
         return Optional.empty();
     }

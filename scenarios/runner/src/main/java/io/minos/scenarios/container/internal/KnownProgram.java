@@ -1,12 +1,8 @@
 package io.minos.scenarios.container.internal;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.minos.reports.internal.Resources;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -18,16 +14,12 @@ record KnownProgram(Role role, List<Integer> ports, List<String> images, List<St
     private static final List<KnownProgram> ALL = read();
 
     private static List<KnownProgram> read() {
-        try (InputStream in = Objects.requireNonNull(KnownProgram.class.getResourceAsStream("known-programs.txt"))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> !line.startsWith("#"))
-                    .map(line -> line.split("\\|", -1)).map(cells -> new KnownProgram(
-                            Role.valueOf(cells[0].strip().toUpperCase(Locale.ROOT)),
-                            words(cells[1]).stream().map(Integer::valueOf).toList(), words(cells[2]), words(cells[3]),
-                            cells.length > 4 ? words(cells[4]) : List.of()))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.text(KnownProgram.class, "known-programs.txt").lines().filter(line -> !line.startsWith("#"))
+                .map(line -> line.split("\\|", -1)).map(cells -> new KnownProgram(
+                        Role.valueOf(cells[0].strip().toUpperCase(Locale.ROOT)),
+                        words(cells[1]).stream().map(Integer::valueOf).toList(), words(cells[2]), words(cells[3]),
+                        cells.length > 4 ? words(cells[4]) : List.of()))
+                .toList();
     }
 
     private static List<String> words(String cell) {

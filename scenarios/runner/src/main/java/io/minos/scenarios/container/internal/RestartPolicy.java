@@ -29,7 +29,7 @@ public final class RestartPolicy {
         return name;
     }
 
-    /** Counts an exit that nobody asked for, and returns how long after it the container starts again, if it does. */
+    /** Counts an unexpected exit, and returns how long after it the container starts again, if it does. */
     public synchronized Optional<Duration> afterExit(int status, Duration life) {
         boolean applies = switch (name) {
             case "always", "unless-stopped", "any" -> true;
