@@ -80,6 +80,8 @@ public final class JepsenTerms {
         Datum answered = response.orElse(Datum.NIL);
         boolean isLog = model.name().equals("kafka") && asked instanceof Datum.Scalar;
         boolean namesKeys = isLog || model.method() == ModelDefinition.Method.DEPENDENCIES;
+        // Another tool may not record offsets, so the model itself takes a send without one.
+        boolean lacksOffset = isLog && f.equals("send") && entry.ok() && entry.result().isNull();
         if (isLog) {
             answered = entry.ok() ? onLog(f, entry.key(), f.equals("send") ? Datum.of(answered, asked) : answered)
                     : answered;
@@ -96,7 +98,7 @@ public final class JepsenTerms {
                 namesKeys ? null : entry.key(), asked, answered,
                 fails ? Event.Type.FAIL : entry.type(), error, entry.index(), entry.completed(),
                 operation.invokedNanos(), operation.completedNanos(), entry.node(), entry.isFinal()
-                        && entry.ok(), null);
+                        && entry.ok(), lacksOffset ? "its value must be the offset of the message" : null);
     }
 
     /** Returns what the model is to read of a result, or nothing if the result is a refusal. */

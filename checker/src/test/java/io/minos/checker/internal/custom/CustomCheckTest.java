@@ -385,6 +385,16 @@ public class CustomCheckTest {
         assertThat(check(new Specification.BuiltIn("cas-register")).verdict()).isEqualTo(verdict);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, VALID", "null, INVALID", "true, INVALID", "[], INVALID", "{}, INVALID"})
+    void an_acknowledged_send_needs_its_offset(String offset, Verdict verdict) throws IOException {
+        send("send", 7, Event.Type.OK, 0);
+        send("send", 8, Event.Type.OK, new ObjectMapper().readTree(offset));
+        send("poll", 0, Event.Type.OK, List.of(List.of(0, 7), List.of(1, 8)));
+
+        assertThat(check(new Specification.BuiltIn("kafka")).verdict()).isEqualTo(verdict);
+    }
+
     @Test
     void a_missing_counter_is_zero() {
         send("read", null, Event.Type.OK, Map.of("error", "key-does-not-exist"));
