@@ -55,9 +55,6 @@ public final class ExcuseEngine {
     /** How runtimes name an exception that nothing has caught, and how Rust reports a panic. */
     private static final Pattern UNCAUGHT = Pattern.compile(
             "^[\\w.$]*(\\wError|Exception)\\b|\\(\\w+Error\\)$| panicked at ");
-    /** How clients say that they have lost their server, or cannot find it. */
-    private static final Pattern LOST_SERVER = Pattern.compile("(?i)connect|socket|broken pipe|\\bEOF|timed? ?out"
-            + "|no such host|unknownhost|not known|resolv|resolution|unreachable|unavailable|shutting down|starting up");
     /** The faults to which a node may respond by stopping, if it says why. */
     private static final Set<FaultTrait> STOPPING =
             Set.of(FILLS_DISK, FAILS_DISK, WRITE_PROTECTS_DISK, CHANGES_MEMBERS);
@@ -101,7 +98,7 @@ public final class ExcuseEngine {
         faults.stream().filter(fault -> fault.has(DAMAGES_CHOSEN_FILES, LEAVES_DAMAGE) && !isCovered(fault))
                 .forEach(fault -> periods.add(period(fault, GRACE_NANOS, Subject.CRASH,
                         "the store does not guarantee to detect such damage")));
-        if (LOST_SERVER.matcher(line).find()) {
+        if (LostServer.isReportedBy(line)) {
             events.exits(node).stream().filter(exit -> exit.restart().isPresent()).findFirst()
                     .ifPresent(exit -> periods.addAll(restartPeriods(exit, Subject.CRASH).all()));
         }
@@ -127,7 +124,7 @@ public final class ExcuseEngine {
 
     /** A signal of a crash, or an uncaught exception about something else than its server, is a bug all the same. */
     private static boolean reliesOnRestart(NodeExit exit) {
-        return !isCrash(exit) && (!isUncaught(exit) || LOST_SERVER.matcher(exit.logged()).find());
+        return !isCrash(exit) && (!isUncaught(exit) || LostServer.isReportedBy(exit.logged()));
     }
 
     /** Returns the periods in which a node that has a restart policy may miss a service on which it depends. */

@@ -50,6 +50,25 @@ class RestartPolicyExcuseTest {
         assertThat(check(server, happened, logged).verdict()).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            INVALID; KeyError: 'timeout'
+            INVALID; AttributeError: 'NoneType' object has no attribute 'connect'
+            INVALID; UnboundLocalError: cannot access local variable 'connection'
+            INVALID; TypeError: Cannot read properties of undefined (reading 'socket')
+            INVALID; java.lang.NullPointerException: Cannot invoke "java.sql.Connection.close()"
+            INVALID; Exception in thread "reconnect-1" java.lang.IllegalStateException: negative balance
+            INVALID; pool.rb:7: undefined method `reconnect' for nil (NoMethodError)
+            INVALID; panic: interface conversion: interface {} is nil, not *db.Connection
+            INVALID; thread 'main' panicked at src/connection.rs:7:5: attempt to subtract with overflow
+            VALID;   thread 'main' panicked at src/connection.rs:7:5: Connection refused
+            VALID;   Exception in thread "main" java.net.ConnectException
+            VALID;   pymysql.err.OperationalError: (2003, "Can't connect to MySQL server on 'db'")
+            """)
+    void a_bug_in_the_code_of_a_connection_is_no_loss_of_a_server(Verdict expected, String logged) {
+        assertThat(check("n1", "kill n1, exit 1", logged).verdict()).isEqualTo(expected);
+    }
+
     @Test
     void the_reason_for_an_exit_without_excuse_names_the_policy() {
         assertThat(check("", "kill n1, exit 1", "lost the server").reason()).contains("its restart policy always");
