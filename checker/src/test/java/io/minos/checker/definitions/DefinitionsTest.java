@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.Oracles;
 import io.minos.checker.definitions.SmallHistory.SmallFault;
+import io.minos.checker.definitions.SmallTxn.Ending;
 import io.minos.checker.definitions.SmallTxn.Step;
+import io.minos.checker.definitions.SmallTxn.Verb;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
 import io.minos.checker.internal.workload.CompanionWorkload;
 import io.minos.checker.txn.ConsistencyModel;
@@ -117,6 +119,42 @@ class DefinitionsTest {
             assertThat(Math.min(count(ofCell, true), count(ofCell, false)))
                     .as("the rarer of legal and impossible in %s", ofCell.get(0).cell()).isGreaterThan(each / 3);
         }
+    }
+
+    @Test
+    void the_final_value_of_a_counter_counts_although_its_only_request_was_a_failed_read() {
+        for (int value : List.of(0, -1, 7)) {
+            assertAgrees("counter.eventual.durable", value == 0,
+                    new SmallTxn(0, "counter-add", Ending.OK, 1520, 1541, List.of(step(Verb.ADD, 0, 5))),
+                    new SmallTxn(1, "counter-read", Ending.FAIL, 1560, 1561, List.of(step(Verb.READ, 1, 0))),
+                    new SmallTxn(50, "final-read", Ending.OK, 5100, 5101,
+                            List.of(step(Verb.READ, 0, 5), step(Verb.READ, 1, value))));
+        }
+    }
+
+    @Test
+    void real_time_shows_an_indeterminate_write_to_the_final_state_only_at_a_level_with_snapshots() {
+        for (String level : List.of("strong-read-committed", "strong-snapshot-isolation")) {
+            assertAgrees("txn." + level + ".durable", level.endsWith("committed"),
+                    new SmallTxn(3, "txn", Ending.INFO, 1510, 1511, List.of(step(Verb.WRITE, 1, 2))),
+                    new SmallTxn(2, "txn", Ending.OK, 1560, 1591, List.of(step(Verb.READ, 1, 2))),
+                    new SmallTxn(50, "final-read", Ending.OK, 5100, 5101,
+                            List.of(step(Verb.READ, 0), step(Verb.READ, 1))));
+        }
+    }
+
+    private static Step step(Verb verb, int key, Integer... value) {
+        return new Step(verb, key, List.of(value));
+    }
+
+    private void assertAgrees(String name, boolean legal, SmallTxn... txns) {
+        GuaranteeCell cell =
+                GuaranteeCell.all().stream().filter(any -> any.toString().equals(name)).findFirst().orElseThrow();
+        Compared compared = compare(cell,
+                new SmallHistory(cell.workload(), List.of(txns), cell.reads(), true, List.of(), 22, true));
+
+        assertThat(compared).as(describe(compared)).returns(legal, Compared::legal)
+                .returns(Agreement.RIGHT, Compared::agreement);
     }
 
     /** Compares as many legal histories as impossible ones, if the store draws enough of both. */

@@ -8,8 +8,10 @@ import io.minos.checker.internal.isolation.OrderConstraints.Rule;
 import io.minos.checker.internal.isolation.TxnTable.Micro;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -44,6 +46,7 @@ final class OrderEvents {
     private final int[] points;
     /** By predecessor in a session: the event that follows it and its siblings. */
     private final int[] joins;
+    private final Map<Integer, Integer> finalStates = new HashMap<>();
     private final BitSet lossyKeys = new BitSet();
     private final BitSet guarded = new BitSet();
     /** The times of the events that stand for instants. The time 2i is that of index i, so instants are odd. */
@@ -167,7 +170,9 @@ final class OrderEvents {
         boolean dirty = sources.isDirty(read);
         boolean lossy = lossyKeys.get(table.key(read));
         guarded.set(read, !dirty && (sources.ownWrite(read) >= 0 || (rules.hasStableCursors() && sources.isOverwritten(read))));
-        if (rules.hasSnapshots() || table.isFinalState(txn) || (guarded.get(read) && !lossy)) {
+        if (table.isFinalState(txn) && !rules.hasSnapshots() && rules.order() != Order.NONE) {
+            points[read] = finalStates.computeIfAbsent(txn, this::addFinalState);
+        } else if (rules.hasSnapshots() || table.isFinalState(txn) || (guarded.get(read) && !lossy)) {
             points[read] = starts[txn];
         } else if (dirty || lossy || observed == ReadSources.AMBIGUOUS || table.isFinalRead(txn) || !sources.hasCommitted(txn)) {
             points[read] = add(Kind.READ, read);
@@ -178,6 +183,13 @@ final class OrderEvents {
         if (observed >= 0 && sources.hasCommitted(txn)) {
             constraints.require(Rule.OBSERVED, read, observed, sources.owner(observed), points[read] < 0 ? txn : points[read]);
         }
+    }
+
+    /** Sessions and real time bind the commit of a final state. Its point may still precede an indeterminate write. */
+    private int addFinalState(int txn) {
+        int point = add(Kind.SNAPSHOT, txn);
+        precedes(Rule.STRUCTURE, point, txn);
+        return point;
     }
 
     /**

@@ -17,6 +17,7 @@ import io.minos.checker.model.named.Datum;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,23 +47,28 @@ public final class WorkloadOperations {
 
     private final boolean planned;
     private final List<Operation> operations;
-    private final Set<String> keys = new TreeSet<>();
+    private final Set<String> keys = new HashSet<>();
+    /** Also has the keys of unanswered reads, whose values count if a range shows any. */
+    private final Set<String> requestedKeys = new TreeSet<>();
     private final Predicate<Operation> settled;
 
     /** @param own tells the operations that a store performs itself for this workload */
     public WorkloadOperations(History history, String kind, Predicate<Action> own) {
         List<String> prefixes = prefixes(history, kind);
         planned = !prefixes.isEmpty();
-        operations = history.operations(Action.Txn.class, ObjectAction.class, Action.Range.class).stream()
+        List<Operation> requests = history.operations(Action.Txn.class, ObjectAction.class, Action.Range.class).stream()
                 .filter(operation -> operation.action() instanceof ObjectAction object ? own.test(object)
-                        : prefixes.stream().anyMatch(operation.action().firstKey()::startsWith))
-                .filter(operation -> !operation.action().serializable())
+                        : prefixes.stream().anyMatch(operation.action().firstKey()::startsWith)).toList();
+        operations = requests.stream().filter(operation -> !operation.action().serializable())
                 .filter(operation -> operation.ok() || !operation.action().readOnly()).toList();
         settled = planned ? read -> false : settledReads(history, operations);
-        for (Operation operation : operations) {
-            if (operation.action() instanceof ObjectAction object) keys.addAll(object.keys());
-            if (operation.action() instanceof Action.Txn txn) txn.micros().forEach(micro -> keys.add(micro.key()));
-        }
+        operations.forEach(operation -> addKeys(operation.action(), keys));
+        requests.forEach(operation -> addKeys(operation.action(), requestedKeys));
+    }
+
+    private static void addKeys(Action action, Set<String> keys) {
+        if (action instanceof ObjectAction object) keys.addAll(object.keys());
+        if (action instanceof Action.Txn txn) txn.micros().forEach(micro -> keys.add(micro.key()));
     }
 
     /** A user's own client marks no final reads. Under weaker guarantees, those after the settling time count as such. */
@@ -137,7 +143,8 @@ public final class WorkloadOperations {
     private Action.Txn reads(Action.Range range) {
         Map<String, Seen> found = new HashMap<>();
         Objects.requireNonNull(range.kvs()).forEach(kv -> found.put(kv.key(), new Seen(kv)));
-        return new Action.Txn(keys.stream().filter(key -> key.startsWith(range.prefix()))
+        return new Action.Txn(requestedKeys.stream()
+                .filter(key -> key.startsWith(range.prefix()) && (keys.contains(key) || found.containsKey(key)))
                 .<Action.Micro>map(key -> new Action.Micro.Read(key, found.getOrDefault(key, Seen.MISSING))).toList());
     }
 
