@@ -36,6 +36,7 @@ class ImportedExplanationsTest {
         var random = new Random(Long.getLong("minos.seed", 1));
         boolean realTime = level.equals("linearizable");
         int violations = 0;
+        List<String> withSpareResponse = new ArrayList<>();
         for (int i = 0; i < HISTORIES; i++) {
             List<Recorded> all = draw(random, model.equals("counter"));
             CheckResult result = check(model, level, all);
@@ -67,10 +68,23 @@ class ImportedExplanationsTest {
                 List<Recorded> fewer = all.stream().map(one -> one.f().equals("add")
                         || (answered.contains(one.index()) && one.index() != spared) ? one : one.indeterminate())
                         .toList();
-                assertThat(hasOrder(fewer, 0, realTime)).as("without #" + spared + ": " + story).isTrue();
+                if (hasOrder(fewer, 0, realTime)) continue;
+                assertThat(hasOrder(fewer.stream().map(ImportedExplanationsTest::withoutComparison).toList(), 0,
+                        realTime)).as("without #" + spared + ": " + story).isTrue();
+                withSpareResponse.add(story);
             }
         }
+        // The explanations that need no search do not ask where a compare-and-set found its value. In about one
+        // history of 200 that is a second violation, which remains when a response of the first is taken away.
+        assertThat(withSpareResponse).hasSizeLessThanOrEqualTo(HISTORIES / 100);
         assertThat(violations).isBetween(HISTORIES / 10, HISTORIES - HISTORIES / 20);
+    }
+
+    private static Recorded withoutComparison(Recorded one) {
+        if (!one.f().equals("cas")) return one;
+        Datum value = one.asked().items(2).get(1);
+        return new Recorded(one.index(), one.line(), one.process(), "write", null, value, value, one.outcome(),
+                Datum.NIL, one.invoked(), one.returned(), 0, 0);
     }
 
     @Test

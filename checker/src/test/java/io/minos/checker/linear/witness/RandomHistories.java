@@ -143,11 +143,18 @@ final class RandomHistories {
         }
         switch (random.nextInt(4)) {
             case 0 -> lies.set(which, new Told(told.invoked(), told.returned(), Math.max(1, told.revision() + random.nextInt(3) - 1), told.parts()));
-            case 1 -> lies.set(which, new Told(told.invoked(), Math.max(told.invoked() + 1, told.returned() - random.nextInt(200)), told.revision(), told.parts()));
+            case 1 -> lies.set(which, new Told(told.invoked(), earlierReturn(told, history, random), told.revision(), told.parts()));
             case 2 -> lies.set(which, new Told(told.invoked(), Told.NEVER, 0, bare(told.parts())));
             default -> lies.set(which, told.with(told.parts().stream().map(part -> changed(part, random)).toList()));
         }
         return lies;
+    }
+
+    /** Times are places in a history, so no two events share one. */
+    private static int earlierReturn(Told told, List<Told> history, Random random) {
+        TreeSet<Integer> used = new TreeSet<>();
+        history.forEach(other -> used.addAll(List.of(other.invoked(), other.returned())));
+        return free(used, Math.max(told.invoked() + 1, told.returned() - random.nextInt(200)), 1);
     }
 
     private static Do changed(Do part, Random random) {

@@ -185,6 +185,11 @@ final class DumbTwin {
                 kept.add(kv);
             }
         }
+        // Without an order and a filter, etcd fetches only one key more than the limit, and sorts those (rangeLimit).
+        if (range.getSortOrder() == RangeRequest.SortOrder.NONE && range.getLimit() > 0 && range.getMinModRevision() == 0
+                && range.getMaxModRevision() == 0 && range.getMinCreateRevision() == 0 && range.getMaxCreateRevision() == 0) {
+            kept.subList((int) Math.min(kept.size(), range.getLimit() + 1), kept.size()).clear();
+        }
         Comparator<KeyValue> order = switch (range.getSortTarget()) {
             case VERSION -> Comparator.comparing(KeyValue::getVersion);
             case CREATE -> Comparator.comparing(KeyValue::getCreateRevision);
