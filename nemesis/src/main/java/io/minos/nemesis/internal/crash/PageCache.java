@@ -214,7 +214,12 @@ final class PageCache {
         if (fails) {
             return;
         }
-        boolean appended = file.durable.size() > size && changes.stream().anyMatch(change -> change.appends);
+        // An append needs no commit if it stays within the last block, and a later resize has journaled its size.
+        long lastBlockEnd = (size + page - 1) / page * page;
+        boolean endsResized = changes.stream().filter(change -> change.appends || change.resizes)
+                .reduce((earlier, later) -> later).filter(change -> change.resizes).isPresent();
+        boolean appended = file.durable.size() > size
+                && changes.stream().anyMatch(change -> change.appends && !(endsResized && change.end <= lastBlockEnd));
         // The journal is committed up to the file's last change that the sync needs. An append allocates only now.
         long commitNanos = file.isDirectory() || appended ? event.beganNanos()
                 : changes.stream().filter(change -> savesInode || change.resizes).mapToLong(change -> change.nanos)
