@@ -1,5 +1,6 @@
 package io.minos.junit;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ record ReportDirectories(Path parent) {
         return plain.substring(Math.max(0, plain.length() - NAME_MAX)); // the end tells more than the beginning
     }
 
-    /** Not there yet. What an earlier build left is deleted; a test that runs again, or for another argument, gets a number: {@code NAME-2}. */
+    /** Not there yet. What an earlier build left is deleted, unless it is INVALID; a test that runs again, or for another argument, gets a number: {@code NAME-2}. */
     Path fresh(String name) {
         synchronized (GIVEN) {
             Path directory = parent.resolve(name);
@@ -42,12 +43,39 @@ record ReportDirectories(Path parent) {
                 directory = parent.resolve(name + "-" + twin);
             }
             try {
+                setViolationAside(directory);
                 delete(directory);
                 make(parent);
             } catch (IOException e) {
                 throw new MinosException("reports cannot be written to " + parent.toAbsolutePath() + " (" + e + "): set " + PARAMETER + " to a directory that can be written", e);
             }
             return directory;
+        }
+    }
+
+    /** A gate must still find a violation after a rerun has passed. */
+    private static void setViolationAside(Path directory) throws IOException {
+        if (hasViolation(directory)) {
+            Files.move(directory, Stream.iterate(1, number -> number + 1)
+                    .map(number -> directory.resolveSibling(directory.getFileName() + ".invalid-" + number))
+                    .filter(aside -> !Files.exists(aside)).findFirst().orElseThrow());
+        }
+    }
+
+    private static boolean hasViolation(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return false;
+        }
+        try (Stream<Path> inside = Files.walk(directory)) {
+            return inside.filter(file -> file.endsWith("result.json")).anyMatch(ReportDirectories::isInvalid);
+        }
+    }
+
+    private static boolean isInvalid(Path result) {
+        try {
+            return new ObjectMapper().readTree(result.toFile()).path("verdict").asText().equalsIgnoreCase("INVALID");
+        } catch (IOException damaged) {
+            return false;
         }
     }
 

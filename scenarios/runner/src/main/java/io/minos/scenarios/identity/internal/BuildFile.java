@@ -40,6 +40,16 @@ record BuildFile(Path path, String pattern) {
         return Files.isDirectory(path) ? Sha256.filesIn(path, pattern).orElse(List.of()) : List.of(path);
     }
 
+    /** Returns whether this is the jar in which minos-junit lists the class path. Each JVM writes it anew. */
+    boolean listsTestClassPath() {
+        return name().matches("classpath-[0-9a-f]{8}\\.jar");
+    }
+
+    /** Returns whether Maven or Gradle compiles the tests to here. */
+    boolean holdsTests() {
+        return path.toString().matches(".*/(test-classes|(classes/\\w+|resources)/test)");
+    }
+
     String name() {
         return nameOf(path) + (pattern.isEmpty() ? "" : "/" + pattern);
     }

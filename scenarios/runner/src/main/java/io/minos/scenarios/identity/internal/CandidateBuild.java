@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -222,6 +221,10 @@ public final class CandidateBuild {
             return Optional.of(Match.unknown("It ran " + file + ", and " + present + " cannot be read here. Restore "
                     + "that, or repeat the run."));
         }
+        if (file.holdsTests() && !now.get().equals(sha256)) {
+            return Optional.of(Match.unknown(present + " has changed since, which may or may not have changed the "
+                    + "store. Repeat the run."));
+        }
         return now.get().equals(sha256) ? Optional.empty() : Optional.of(Match.other(beside.isPresent()
                 ? "It did not run " + present + "." : present + " has changed since."));
     }
@@ -241,14 +244,18 @@ public final class CandidateBuild {
                 additions.add(Match.other("It did not run " + file + "."));
             }
         }
+        for (BuildFile file : named.testClassPath()) {
+            if (!tested.files().containsValue(digests.computeIfAbsent(file, BuildFile::sha256).orElse(""))) {
+                additions.add(Match.unknown("It did not run " + file + ", which the tests have now. Repeat the run."));
+            }
+        }
         if (!store().isEmpty() && !source.commands().isEmpty()) {
             tested.places().keySet().stream().filter(name -> !named.places().containsKey(name)).findFirst()
                     .ifPresent(name -> additions.add(Match.unknown("It ran " + name + ", which the start command does "
                             + "not find now. Put it on the PATH, or where the command looks.")));
         }
         if (!store().isEmpty() && !named.commandSha256().equals(tested.commandSha256())) {
-            Set<String> known = tested.unhashed();
-            named.directories().stream().filter(directory -> !known.contains(directory)).findFirst().ifPresent(other ->
+            named.directories().stream().filter(name -> !tested.hasDirectory(name)).findFirst().ifPresent(other ->
                     additions.add(Match.other("Its command did not name " + source.home().resolve(other) + ".")));
         }
         return additions;

@@ -41,6 +41,13 @@ final class JavaCommand {
         return command.files;
     }
 
+    /** Returns the jars and directories that a jar's manifest adds to the class path. */
+    static Set<BuildFile> listedBy(Path jar, Path directory) {
+        var command = new JavaCommand(List.of(directory));
+        command.addManifestPath(jar);
+        return command.files;
+    }
+
     /** Reads the options up to the main class. Only the last class path counts, and none beside a jar or a module. */
     private void read(Deque<String> words, String inherited) {
         String classPath = inherited.isEmpty() ? "." : inherited;

@@ -32,6 +32,7 @@ final class NamedCode {
     private final List<Path> searchPath;
     private final Set<BuildFile> files = new LinkedHashSet<>();
     private final Set<BuildFile> imports = new LinkedHashSet<>();
+    private final Set<BuildFile> testClassPath = new LinkedHashSet<>();
     private final Set<String> directories = new TreeSet<>();
     private final Set<String> links = new TreeSet<>();
     private final Set<Path> scripts = new LinkedHashSet<>();
@@ -75,6 +76,11 @@ final class NamedCode {
     /** Returns the programs, scripts and jars. Some of them may be declared too. */
     Set<BuildFile> files() {
         return files;
+    }
+
+    /** Returns the class path of JUnit tests, of which only a part is the store's. */
+    Set<BuildFile> testClassPath() {
+        return testClassPath;
     }
 
     /** Returns the directories and modules, by their real paths relative to the build's home. */
@@ -180,6 +186,8 @@ final class NamedCode {
             if (Files.isSymbolicLink(path)) {
                 links.add(name);
             }
+        } else if (new BuildFile(path).listsTestClassPath()) {
+            testClassPath.addAll(JavaCommand.listedBy(path, source.directory()));
         } else if (Files.isRegularFile(path) && !source.isSystemProgram(path) && isCode(path)
                 && files.add(new BuildFile(path))) {
             scanScript(path);

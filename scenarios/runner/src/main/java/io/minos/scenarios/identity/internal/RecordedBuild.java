@@ -26,6 +26,13 @@ record RecordedBuild(Path home, String declaredSha256, boolean declaresProgram, 
         String doubt) {
     static final String DECLARES_PROGRAM = "declaresProgram";
 
+    /** Returns whether the commands named this directory, which is relative to the home, or the nodes ran it. */
+    boolean hasDirectory(String name) {
+        Path directory = BuildFile.real(home).resolve(name).normalize();
+        return unhashed.contains(name) || files.keySet().stream().map(BuildFile::path)
+                .anyMatch(path -> BuildFile.real(path).equals(directory));
+    }
+
     ObjectNode toJson() {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("home", home.toString())
                 .put(Provenance.DECLARED_SHA256, declaredSha256).put(DECLARES_PROGRAM, declaresProgram)
@@ -51,6 +58,9 @@ record RecordedBuild(Path home, String declaredSha256, boolean declaresProgram, 
                 file.path("sha256").asText()));
         Map<String, Path> places = new LinkedHashMap<>();
         json.path("places").properties().forEach(each -> places.put(each.getKey(), Path.of(each.getValue().asText())));
+        // An older Minos took this jar for a part of the build.
+        files.keySet().stream().filter(BuildFile::listsTestClassPath).map(BuildFile::name).forEach(places::remove);
+        files.keySet().removeIf(BuildFile::listsTestClassPath);
         Set<String> unhashed = new LinkedHashSet<>();
         json.path("unhashed").forEach(name -> unhashed.add(name.asText()));
         return new RecordedBuild(Path.of(json.path("home").asText()).toAbsolutePath(),

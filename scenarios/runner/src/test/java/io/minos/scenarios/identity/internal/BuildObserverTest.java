@@ -375,4 +375,33 @@ class BuildObserverTest {
 
         assertThat(run(source("exec perl kv.pl")).buildDoubt().orElseThrow()).contains("n1 runs another");
     }
+
+    private BuildSource underJunit(String classPath) throws IOException {
+        write("manifest", "Class-Path: " + classPath + "\n");
+        tool("jar", "-cfm", home + "/classpath-0123abcd.jar", home + "/manifest");
+        return source("exec java -cp classpath-0123abcd.jar Kv");
+    }
+
+    @Test
+    void a_junit_run_is_of_the_build_that_its_class_path_has_however_a_command_names_that() throws IOException {
+        Provenance run = run(underJunit("classes/"));
+
+        assertThat(compare(underJunit("./classes/"), run)).isEqualTo(Match.SAME);
+        assertThat(compare(source("exec java -cp classes Kv"), run)).isEqualTo(Match.SAME);
+        assertThat(compare(underJunit("lib/kv.jar classes/"), run).relation()).isEqualTo(UNKNOWN);
+        append("classes/Kv.class");
+        assertThat(compare(underJunit("classes/"), run).relation()).isEqualTo(OTHER);
+    }
+
+    @Test
+    void a_new_test_does_not_hand_a_violation_to_another_build() throws IOException {
+        write("test-classes/KvTest.class", "");
+        BuildSource source = source("exec java -cp classes:test-classes Kv");
+        Provenance run = run(source);
+
+        append("test-classes/NewTest.class");
+        assertThat(compare(source, run).relation()).isEqualTo(UNKNOWN);
+        append("classes/Kv.class");
+        assertThat(compare(source, run).relation()).isEqualTo(OTHER);
+    }
 }
