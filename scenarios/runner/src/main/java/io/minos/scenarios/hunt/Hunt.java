@@ -158,7 +158,7 @@ public final class Hunt implements AutoCloseable {
     /** Returns whether the directory has a hunt of another subject. */
     public static boolean isOfOther(Path directory, HuntSubject subject) {
         return Files.exists(directory.resolve(HuntJson.FILE))
-                && !HuntJson.origin(directory).subject().sha256().equals(subject.sha256());
+                && !HuntJson.origin(directory).subject().isSameAs(subject);
     }
 
     /** Lets the time limit count from now. Call it before {@link #perform}, on the same thread. */

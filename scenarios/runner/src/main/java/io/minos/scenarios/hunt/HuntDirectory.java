@@ -94,7 +94,7 @@ final class HuntDirectory implements AutoCloseable {
             return Optional.empty();
         }
         HuntJson.Origin earlier = HuntJson.origin(directory);
-        if (!earlier.subject().sha256().equals(subject.sha256())) {
+        if (!earlier.subject().isSameAs(subject)) {
             List<String> differences = subject.differences(earlier.subject());
             return Optional.of("differs in "
                     + (differences.isEmpty() ? "its store" : String.join(" and ", differences)));

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * @param title the store and its version, for people
  * @param target as {@code --target} names it
  * @param sha256 the same for hunts that draw the same runs on the same build
- * @param digests of the things that {@code sha256} covers, by what people call them
+ * @param digests of the things that must stay the same, by what people call them
  * @param possible the features that a seed can draw
  * @param impossible those that this store or machine does not support
  * @param set the values of {@code --set}, for people
@@ -37,6 +37,10 @@ public record HuntSubject(String title, String target, String sha256, Map<String
     public HuntSubject(String title, String target, String sha256, Map<String, String> digests, List<Feature> possible,
             List<UnsupportedFeature> impossible) {
         this(title, target, sha256, digests, possible, impossible, "");
+    }
+
+    boolean isSameAs(HuntSubject other) {
+        return sha256.equals(other.sha256) && differences(other).isEmpty();
     }
 
     /** Names the things in which another subject is known to differ. */

@@ -571,4 +571,12 @@ class HuntTest extends HuntFixture {
         assertThat(aside.resolve("runs").toFile().list()).hasSize(6);
         assertThat(hunt(runs(1))).isZero();
     }
+
+    @Test
+    void a_part_outside_the_identity_tells_two_hunts_apart_only_if_both_have_recorded_it() {
+        List<HuntSubject> hunts = List.of(Map.of("variables", "1"), Map.of("variables", "2"), Map.<String, String>of())
+                .stream().map(parts -> new HuntSubject("kv", "kv", "same", parts, List.of(), List.of())).toList();
+
+        assertThat(hunts).map(hunts.get(0)::isSameAs).containsExactly(true, false, true);
+    }
 }

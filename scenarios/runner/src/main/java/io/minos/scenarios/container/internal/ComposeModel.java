@@ -81,6 +81,15 @@ record ComposeModel(ComposeSection section, JsonNode root, Map<String, ComposeSe
         });
     }
 
+    /** Returns the commands and variables of the services, with the values that the environment gives them. */
+    Stream<String> settings() {
+        return services.values().stream().map(ComposeService::definition).flatMap(definition -> Stream.concat(
+                Stream.of("entrypoint", "command")
+                        .flatMap(part -> ComposeService.texts(definition.path(part)).stream()),
+                definition.path("environment").properties().stream()
+                        .map(variable -> variable.getKey() + "=" + ComposeService.text(variable.getValue()))));
+    }
+
     /** Returns every name by which other services may know this one. */
     Set<String> aliases(ComposeService service) {
         JsonNode definition = service.definition();

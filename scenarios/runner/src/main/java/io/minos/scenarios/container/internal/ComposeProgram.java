@@ -165,6 +165,11 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
         return stack.model.unlistedServers().findFirst();
     }
 
+    /** Returns the resolved commands and variables, without secrets, which may change from day to day. */
+    public String settings() {
+        return stack.model.settings().map(stack.secrets::masked).collect(Collectors.joining("\n"));
+    }
+
     /** Returns sentences on what runs, and on how that differs from the Compose file. */
     public List<String> remarks() {
         List<String> others = stack.model.services().keySet().stream()

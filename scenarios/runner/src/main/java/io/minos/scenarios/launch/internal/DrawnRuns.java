@@ -209,6 +209,10 @@ public final class DrawnRuns implements HuntRunner {
             }
         });
         String identity = Sha256.ofText("hunt\n" + String.join("\n", parts.values()));
+        // Older hunts lack this part. It stays out of the identity, so that they can still be resumed.
+        if (target.startsWith(Programs.TARGET) && environment.program(target) instanceof ComposeProgram compose) {
+            parts.put("the Compose file's variables", compose.settings());
+        }
         parts.replaceAll((name, text) -> Sha256.ofText(text));
         return new HuntSubject(title, target, identity, parts, List.copyOf(draw.possible()),
                 draw.impossible().entrySet().stream()

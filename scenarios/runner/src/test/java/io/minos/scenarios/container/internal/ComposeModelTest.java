@@ -231,4 +231,10 @@ class ComposeModelTest {
         assertThatThrownBy(model("nodes: [a]", resolved.replace("bridge", "macvlan"))::fixedSubnet)
                 .hasMessageContaining("static addresses in lan");
     }
+
+    @Test
+    void the_settings_have_the_resolved_commands_and_variables_and_no_published_port() throws IOException {
+        assertThat(model("nodes: [a]", "services: {a: {command: [kv, --sync], environment: {STALE: '1'},"
+                + " ports: [{target: 80, published: '8080'}]}}").settings()).containsExactly("kv", "--sync", "STALE=1");
+    }
 }
