@@ -98,7 +98,7 @@ public final class RoundSeries {
     }
 
     /**
-     * Plays at least one round of a storm, and more until the load is to end.
+     * Plays at least one round of a storm, and more until the load is to end. It makes up for its stalls.
      *
      * @param mayLoseMajority whether the storm may take a majority of the nodes away for a moment
      */
@@ -109,7 +109,7 @@ public final class RoundSeries {
         history.tell(requests::observe);
         scheduler.until(LEAD, PROBE_MILLIS, () -> stage.clients().writes() >= LEAD_WRITES);
         for (int number = 1; goesOn(); number++) {
-            Duration left = Duration.ofNanos(endNanos - scheduler.nanos()).minus(LEAD);
+            Duration left = Duration.ofNanos(endNanos + storm.stalledNanos() - scheduler.nanos()).minus(LEAD);
             boolean isLate = left.compareTo(LEAD) < 0;
             if (isLate && number > 1) return;
             long began = history.timeNanos();

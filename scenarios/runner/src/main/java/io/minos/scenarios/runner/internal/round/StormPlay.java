@@ -31,6 +31,9 @@ final class StormPlay {
     private static final long POLL_MILLIS = 10;
     private static final long SIGN_POLL_MILLIS = 2;
     private static final Duration ALONE_AT_MOST = Duration.ofSeconds(2);
+    /** The usual probes, and the wait for the store's own traffic, take less than this. */
+    private static final Duration STALL_MIN = Duration.ofSeconds(5);
+    private static final Duration STALL_MAX = Duration.ofMinutes(1);
     private static final int WRITES_PER_FAULT = 2;
     /** So many faults may follow each other without a write in between. */
     private static final int IN_A_ROW = 3;
@@ -47,6 +50,7 @@ final class StormPlay {
     private final RandomGenerator random;
     private final Set<FaultKind> begun = EnumSet.noneOf(FaultKind.class);
     private Optional<WaitingCrash> waiting = Optional.empty();
+    private long stalledNanos;
     private long drawn;
     private long drawnWithoutRestarts;
     private long writesSpent;
@@ -126,10 +130,27 @@ final class StormPlay {
             if (burst.get().hitsLeader()) dueNanos += table.gap(dice).toNanos();
         } else if (isAlone && !faults.isEmpty()) {
             ScheduledFault first = faults.get(faults.size() - 1);
-            await(endNanos, StormTargets.role(fault.kind()) == DrawRule.Role.OUTAGE ? first::isHealed : first::isInjected);
+            if (StormTargets.role(fault.kind()) == DrawRule.Role.OUTAGE) {
+                awaitEvidence(first, fault.duration());
+            } else {
+                await(endNanos, first::isInjected);
+            }
         } else if (StormTargets.role(fault.kind()) == DrawRule.Role.OPERATION && !faults.isEmpty()) {
             await(scheduler.nanos() + fault.duration().toNanos(), faults.get(faults.size() - 1)::isInjected);
         }
+    }
+
+    /** On a busy machine with many sockets, the search for a bypass can take as long as a whole storm. */
+    private void awaitEvidence(ScheduledFault first, Duration planned) {
+        long healNanos = scheduler.nanos() + planned.toNanos();
+        await(healNanos + STALL_MAX.toNanos(), first::isHealed);
+        long lateNanos = scheduler.nanos() - healNanos;
+        if (lateNanos > STALL_MIN.toNanos()) stalledNanos += lateNanos;
+    }
+
+    /** Returns for how long Minos itself has held the storm up. */
+    long stalledNanos() {
+        return stalledNanos;
     }
 
     private static FaultSpec shortened(FaultSpec fault) {

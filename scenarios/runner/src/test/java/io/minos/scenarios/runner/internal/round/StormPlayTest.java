@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.history.HistoryWriter;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.LogFiles;
 import io.minos.nemesis.cluster.Nodes;
@@ -55,6 +56,7 @@ class StormPlayTest implements Faults, EpisodeClients {
     private long mostAway;
     private int rounds = 1;
     private Runnable restart = () -> {};
+    private Runnable firstHeal = () -> {};
     private Duration restartTime = Duration.ZERO;
     private final List<Double> loads = new CopyOnWriteArrayList<>();
     private volatile String leader = "n2";
@@ -122,6 +124,19 @@ class StormPlayTest implements Faults, EpisodeClients {
         play("{rate: 20, for: 100ms, kinds: [{kind: kill, weight: 1000}, pause]}", false);
 
         assertThat(injected).filteredOn(fault -> fault.kind() == FaultKind.PAUSE).hasSizeBetween(least, most);
+    }
+
+    @Test
+    void a_storm_makes_up_for_the_time_that_its_first_evidence_took() throws Exception {
+        try (var history = HistoryWriter.create(logs.resolve("history"), new ObjectMapper().createObjectNode())) {
+            play("{rate: 20, for: 100ms, kinds: [partition]}", (table, stage) -> {
+                firstHeal = () -> stage.scheduler().rest(Duration.ofSeconds(18));
+                new RoundSeries(stage, history, new SplittableRandom(1))
+                        .playStorm(table, clock.nanos() + Duration.ofSeconds(20).toNanos(), false);
+            });
+        }
+
+        assertThat(injected).hasSizeGreaterThan(50);
     }
 
     @Test
@@ -271,6 +286,7 @@ class StormPlayTest implements Faults, EpisodeClients {
             @Override
             public void heal() {
                 if (spec.kind() == FaultKind.KILL) restart.run();
+                if (injected.size() == 1) firstHeal.run();
                 inForce.remove(spec);
             }
         };
