@@ -1,6 +1,5 @@
 package io.minos.reports;
 
-import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.evidence.ShapeEvidence;
 import io.minos.checker.internal.logs.NodeLogs;
@@ -11,6 +10,7 @@ import io.minos.checker.judge.SegmentedJudgement;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.PassLimit;
 import io.minos.reports.internal.PlanText;
 import io.minos.reports.plot.Units;
 import java.util.ArrayList;
@@ -18,7 +18,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** What a reader must know about a run before trusting its verdict, in the same words in every report. */
 public final class Caveats {
@@ -70,7 +69,7 @@ public final class Caveats {
                     + "so this is not the run's own result."));
         }
         Optional.ofNullable(judgement.run().get(Judge.WEAKER_PROMISES))
-                .ifPresent(weaker -> caveats.add(new Caveat(PROMISES, weakerPromises(judgement).strip())));
+                .ifPresent(weaker -> caveats.add(new Caveat(PROMISES, PassLimit.weakerPromises(judgement).strip())));
         if (judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> excused) {
             excused.forEach(sentence -> caveats.add(new Caveat("excused", String.valueOf(sentence))));
         }
@@ -101,59 +100,5 @@ public final class Caveats {
             writes.add("and " + Units.count(check.lostWriteCount() - writes.size()) + " more");
         }
         return writes;
-    }
-
-    /** Returns a sentence, with a space before it, if the history can only be explained by lost writes. */
-    static String toleratedLosses(Judgement judgement) {
-        // Several checks may count the same write.
-        long lost = judgement.checksWithLostWrites().stream().mapToLong(CheckResult::lostWriteCount).max().orElse(0);
-        return lost == 0 ? ""
-                : " The store lost at least " + Units.count(lost, "write")
-                        + " during faults, which these guarantees allow.";
-    }
-
-    /** Returns a sentence, with a space before it, that names the weaker promises; empty if there are none. */
-    static String weakerPromises(Judgement judgement) {
-        Object weaker = judgement.run().get(Judge.WEAKER_PROMISES);
-        return weaker == null ? "" : " The store was checked against weaker guarantees: " + weaker + ".";
-    }
-
-    /** Returns a sentence, with a space before it, that counts the excused violations, if there are any. */
-    static String excusedViolations(Judgement judgement) {
-        if (judgement.run().get(ExcusingCheck.EXCUSED_COUNT) instanceof Number count) {
-            return " These guarantees excuse " + Units.count(count.longValue(), "violation") + ".";
-        }
-        // Older results do not have the number.
-        return judgement.run().get(Judge.EXCUSED_VIOLATIONS) instanceof Collection<?> checks
-                ? " " + Units.count(checks.size(), "check") + " found violations that these guarantees allow." : "";
-    }
-
-    /** Returns a sentence, with a space before it, that names the faults which were skipped; empty if none was. */
-    static String skippedFaults(Judgement judgement) {
-        String kinds = RunFacts.text(judgement.run().getOrDefault("faultsLeftOut", ""));
-        return kinds.isEmpty() ? "" : " Not injected: " + kinds + ".";
-    }
-
-    /** Returns a sentence, with a space before it, that counts the excused crashes; empty if there were none. */
-    static String excusedCrashes(Judgement judgement) {
-        int crashes = judgement.checks().stream().filter(check -> check.check().equals(NodeLogs.NAME))
-                .mapToInt(check -> check.facts().get(NodeLogs.EXCUSED) instanceof Collection<?> all ? all.size() : 0).sum();
-        if (crashes == 0) {
-            return "";
-        }
-        return crashes == 1 ? " 1 crash of a node is excused by the fault that caused it (see node-logs)."
-                : " " + Units.count(crashes) + " crashes of nodes are excused by the faults that caused them (see node-logs).";
-    }
-
-    /** Returns a sentence, with a space before it, about what was planned and did not happen. */
-    static String shortfalls(Judgement judgement) {
-        return PlanAccount.in(judgement.run()).map(account -> new PlanText(account).shortfalls().stream()
-                .map(" "::concat).collect(Collectors.joining())).orElseGet(() -> neverInjected(judgement));
-    }
-
-    /** An older run has recorded no more of its plan than this. */
-    private static String neverInjected(Judgement judgement) {
-        int count = judgement.faults().size() - judgement.injectedFaults().size();
-        return count == 0 ? "" : " " + Units.count(count, "optional fault") + (count == 1 ? " was" : " were") + " never injected.";
     }
 }

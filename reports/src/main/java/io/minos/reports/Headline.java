@@ -3,8 +3,8 @@ package io.minos.reports;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
-import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.PassLimit;
 import io.minos.reports.internal.ViolationHeadline;
 import java.util.List;
 import java.util.Optional;
@@ -32,10 +32,8 @@ public record Headline(Verdict verdict, String sentence) {
     /** Returns what follows the {@link #lead}, with a space before it: the limits of a pass, or what was violated. */
     public static String rest(Judgement judgement) {
         return switch (judgement.verdict()) {
-            case VALID -> Caveats.shortfalls(judgement) + Caveats.skippedFaults(judgement) + Caveats.weakerPromises(judgement) + Caveats.toleratedLosses(judgement)
-                    + Caveats.excusedViolations(judgement) + skipped(judgement) + Caveats.excusedCrashes(judgement)
-                    + searchesGaveUp(judgement);
-            case INVALID -> (happened(judgement).isPresent() ? " " + violated(judgement) : "") + Caveats.weakerPromises(judgement) + alsoFailed(judgement);
+            case VALID -> PassLimit.of(judgement).stream().map(PassLimit::text).collect(Collectors.joining());
+            case INVALID -> (happened(judgement).isPresent() ? " " + violated(judgement) : "") + PassLimit.weakerPromises(judgement) + alsoFailed(judgement);
             case UNKNOWN -> "";
         };
     }
@@ -96,16 +94,6 @@ public record Headline(Verdict verdict, String sentence) {
     /** A cluster that stays down or divided is what an operator needs to hear, whatever else was violated. */
     private static boolean isLastingDamage(CheckResult check) {
         return check.check().equals(RecoveryCheck.NAME) || check.anomalies().stream().limit(1).anyMatch(anomaly -> anomaly.kind().equals("behind"));
-    }
-
-    private static String searchesGaveUp(Judgement judgement) {
-        String checks = judgement.checks().stream().filter(check -> check.whySearchGaveUp().isPresent())
-                .map(CheckResult::check).collect(Collectors.joining(", "));
-        return checks.isEmpty() ? "" : " The search gave up in " + checks + ", so this pass is no proof.";
-    }
-
-    private static String skipped(Judgement judgement) {
-        return judgement.skipped().isEmpty() ? "" : judgement.skipped().stream().map(SkippedCheck::check).collect(Collectors.joining(", ", " Skipped: ", "."));
     }
 
     private static String unknown(Judgement judgement) {

@@ -44,7 +44,7 @@ final class BriefHunt {
         brief.gap().verdict(hunt.campaign().ending().name(), HuntText.ending(hunt));
         brief.row("hunted", HuntText.time(hunt.spent()) + ", " + hunt.campaign().sentence() + ". " + whyOver);
         List<HuntLead.Point> points = lead.points();
-        brief.limits(limits(hunt), 1 + points.size());
+        brief.limits(limits(hunt), 1 + points.size(), "the report");
         brief.file("report", lead.directory().resolve(HuntDirectory.PAGE));
         for (HuntLead.Point point : points) {
             if (!point.label().isEmpty()) {
@@ -59,20 +59,20 @@ final class BriefHunt {
 
     private static List<Limit> limits(HuntState hunt) {
         List<Limit> limits = new ArrayList<>();
-        HuntText.caveats(hunt).forEach(sentence -> limits.add(Limit.whole(sentence)));
+        HuntText.caveats(hunt).forEach(sentence -> limits.add(new Limit(sentence, "weaker guarantees")));
         hunt.campaign().unusable().forEach(each -> limits.add(Limit.whole("Not counted: " + each + ".")));
         hunt.triage().notes().forEach(note -> limits.add(Limit.whole(note)));
-        hunt.unknownByCause().forEach((cause, runs) ->
-                limits.add(Limit.whole("Undecided: " + cause + ", in " + Units.count(runs.size(), "run") + ".")));
+        hunt.unknownByCause().forEach((cause, runs) -> limits.add(
+                new Limit("Undecided: " + cause + ", in " + Units.count(runs.size(), "run") + ".", "undecided runs")));
         FeatureCoverage coverage = hunt.coverage();
         if (!coverage.neverReached().isEmpty()) {
             limits.add(Limit.whole(coverage.neverReached().size() + " of " + coverage.possible().size()
                     + " features were never reached."));
         }
         hunt.untested().sentences()
-                .forEach(sentence -> limits.add(new Limit(sentence, "Some faults could not be tested.")));
+                .forEach(sentence -> limits.add(new Limit(sentence, "untested faults")));
         if (coverage.assertions().containsValue(0)) {
-            limits.add(Limit.whole(HuntText.assertions(coverage)));
+            limits.add(new Limit(HuntText.assertions(coverage), "unreached assertions"));
         }
         return limits;
     }

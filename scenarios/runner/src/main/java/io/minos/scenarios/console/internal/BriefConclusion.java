@@ -19,6 +19,7 @@ import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.reports.internal.NextCommands;
+import io.minos.reports.internal.PassLimit;
 import io.minos.reports.internal.PlanText;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.finding.TriageText;
@@ -32,8 +33,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The judgement in a few lines. It may omit how each check passed, and never what the verdict leaves out.
@@ -69,7 +72,7 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
                         judgement.faults().stream().filter(FaultRecord::effective).count(), "fault")
                 : findings.stream().map(Triage.Item::id).collect(joining(", ", "again ", ""))));
         unhealed(brief);
-        brief.limits(limits().stream().map(limit -> Limit.whole(limit.shortForm())).toList(), 0);
+        shortLimits(brief);
     }
 
     private Brief passOrDoubt(Brief brief) {
@@ -81,11 +84,13 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
         long passed = judgement.checks().stream().filter(check -> check.verdict() == Verdict.VALID).count();
         long proved = judgement.checks().stream().filter(CheckResult::proved).count();
         brief.row("checked", operations() + "; " + Units.count(passed, "check") + " passed, " + proved + " by proof");
-        brief.row("faults", kinds(FaultRecord::effective));
+        brief.items("faults", countByKind(FaultRecord::effective).entrySet().stream()
+                .map(kind -> kind.getKey() + (kind.getValue() == 1 ? "" : " (" + kind.getValue() + ")")).toList());
         unhealed(brief);
-        List<Limit> limits = limits();
-        limits.addAll(reach());
-        brief.limits(limits, 1);
+        List<Limit> limits = omissions();
+        limits.addAll(caveats());
+        limits.add(reach());
+        brief.limits(limits, 1, source());
         return report(brief);
     }
 
@@ -100,9 +105,12 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
         triage.fresh().forEach(item -> brief.alert("finding", finding(triage, item)));
         triage.known().forEach(item -> brief.row("known", finding(triage, item)));
         triage.notes().forEach(note -> brief.row("note", note));
+        if (triage.fresh().stream().anyMatch(item -> item.id().equals("failed-write-applied"))) {
+            brief.row("note", "If you wrote the adapter, check that this error is definite: docs/adapters.md#errors");
+        }
         hypothesis(brief);
         unhealed(brief);
-        brief.limits(limits().stream().map(limit -> Limit.whole(limit.shortForm())).toList(), 0);
+        shortLimits(brief);
         report(brief);
         directory.flatMap(run -> RunFacts.recover(run, judgement.run()))
                 .ifPresent(line -> brief.literal("recover", line));
@@ -159,36 +167,58 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
         return Units.count(judgement.counts().operations(), "operation");
     }
 
-    private String kinds(Predicate<FaultRecord> which) {
+    private Map<String, Long> countByKind(Predicate<FaultRecord> which) {
         return judgement.faults().stream().filter(which)
-                .collect(groupingBy(FaultRecord::kind, LinkedHashMap::new, counting())).entrySet().stream()
-                .map(kind -> kind.getKey() + (kind.getValue() == 1 ? "" : " (" + kind.getValue() + ")"))
-                .collect(joining(", "));
+                .collect(groupingBy(FaultRecord::kind, LinkedHashMap::new, counting()));
+    }
+
+    /** Returns the kinds of these faults, as in {@code partition (1 of 7)}. */
+    private List<String> shares(Predicate<FaultRecord> which) {
+        List<String> shares = new ArrayList<>();
+        Map<String, Long> selected = countByKind(which);
+        countByKind(fault -> selected.containsKey(fault.kind())).forEach((kind, all) ->
+                shares.add(all == 1 ? kind : kind + " (" + selected.get(kind) + " of " + all + ")"));
+        return shares;
+    }
+
+    /** A failure, or one run of many, only names its caveats. */
+    private void shortLimits(Brief brief) {
+        brief.limits(Stream.concat(omissions().stream().map(limit -> Limit.whole(limit.sentence())),
+                caveats().stream().map(Limit::shortened)).toList(), 0, source());
+    }
+
+    private String source() {
+        return directory.isPresent() ? "the report" : "--verbose";
     }
 
     /** Returns what was skipped, excused or without effect. */
-    private List<Limit> limits() {
+    private List<Limit> omissions() {
         List<Limit> limits = new ArrayList<>();
         if (judgement.verdict() == Verdict.VALID) {
-            limits.add(Limit.whole(Headline.rest(judgement)));
-        } else if (!judgement.skipped().isEmpty()) {
-            limits.add(Limit.whole(judgement.skipped().stream().map(skipped -> skipped.check())
-                    .collect(joining(", ", "Skipped: ", "."))));
+            PassLimit.of(judgement).forEach(limit -> limits.add(new Limit(limit.text(), limit.topic())));
+        } else {
+            limits.add(listed("Skipped", judgement.skipped().stream().map(skipped -> skipped.check()).toList(), ""));
         }
-        String idle = kinds(fault -> !fault.effective() && !fault.missed());
-        limits.add(Limit.whole(idle.isEmpty() ? "" : "Without effect: " + idle + "."));
-        String missed = kinds(FaultRecord::missed);
-        limits.add(Limit.whole(missed.isEmpty() ? "" : "Never injected: " + missed + "."));
+        limits.add(listed("Without effect", shares(fault -> !fault.effective() && !fault.neverInjected()),
+                "idle faults"));
+        limits.add(listed("Never injected", shares(FaultRecord::neverInjected), PassLimit.SKIPPED_FAULTS));
         Optional.ofNullable(judgement.experiment().abort()).map(abort -> abort.sentence())
                 .filter(sentence -> !Headline.of(judgement).sentence().contains(sentence))
                 .ifPresent(sentence -> limits.add(Limit.whole(sentence)));
+        return limits;
+    }
+
+    private static Limit listed(String label, List<String> items, String topic) {
+        return items.isEmpty() ? Limit.whole("") : new Limit(label + ": " + String.join(", ", items) + ".", topic);
+    }
+
+    private List<Limit> caveats() {
         String said = judgement.verdict() == Verdict.VALID ? Headline.rest(judgement) : "";
         // These only elaborate on how the run departed from its plan, which another sentence says.
         List<String> details = plan().map(PlanText::details).orElse(List.of());
-        Caveats.of(judgement).stream()
+        return Caveats.of(judgement).stream()
                 .filter(caveat -> !said.contains(caveat.sentence()) && !details.contains(caveat.sentence()))
-                .forEach(caveat -> limits.add(limit(caveat)));
-        return limits;
+                .map(this::limit).toList();
     }
 
     private Optional<PlanText> plan() {
@@ -204,17 +234,17 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
         return switch (caveat.topic()) {
             case "storm", "network", "shapes", "settings" -> Limit.whole(""); // Part of the reach, or no limit.
             case "plan" -> new Limit(caveat.sentence(), departures().contains(caveat.sentence())
-                    ? caveat.sentence() : "Parts of the scenario were skipped or changed.");
-            case "excused" -> new Limit(caveat.sentence(), "Some violations are excused.");
-            case "lost writes" -> new Limit(caveat.sentence(), "Some writes were lost.");
-            case "stack traces" -> new Limit(caveat.sentence(), "The logs have stack traces.");
-            case "fail-fast" -> new Limit(caveat.sentence(), "The run ended at its first violation.");
+                    ? "" : PassLimit.CHANGED_PLAN);
+            case "excused" -> new Limit(caveat.sentence(), PassLimit.EXCUSED_VIOLATIONS);
+            case "lost writes" -> new Limit(caveat.sentence(), PassLimit.LOST_WRITES);
+            case "stack traces" -> new Limit(caveat.sentence(), "stack traces");
+            case "fail-fast" -> Limit.whole("The run ended at its first violation.");
             default -> Limit.whole(caveat.sentence());
         };
     }
 
     /** Returns what the load did not reach, which matters only if no violation was found. */
-    private List<Limit> reach() {
+    private Limit reach() {
         List<String> parts = new ArrayList<>();
         Experiment.Driver driver = judgement.experiment().driver();
         if (driver != null && driver.bound() != Experiment.Bound.NONE) {
@@ -232,6 +262,6 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
         if (topics.contains("settings")) {
             parts.add("the store's default settings");
         }
-        return parts.isEmpty() ? List.of() : List.of(Limit.whole("Not tested: " + String.join(", ", parts) + "."));
+        return listed("Not tested", parts, "untested cases");
     }
 }

@@ -176,6 +176,18 @@ public final class Screen {
         }
     }
 
+    /** Prints the first cells of a row and its text, which a screen breaks between words. A pipe gets one line. */
+    public static void row(PrintWriter out, String cells, String text) {
+        behind(out).ifPresentOrElse(screen -> screen.show(brief -> brief.hanging(cells, text)),
+                () -> out.println(cells + PlainText.line(text)));
+    }
+
+    /** Prints a verdict and its sentence. A pipe gets one line. */
+    public static void verdict(PrintWriter out, String word, String sentence) {
+        behind(out).ifPresentOrElse(screen -> screen.show(brief -> brief.gap().verdict(word, sentence)),
+                () -> out.println(PlainText.line(word + ": " + sentence)));
+    }
+
     /** Prints what the author lays out. */
     public void show(Consumer<Brief> author) {
         var text = new Brief(width.getAsInt(), coloured);

@@ -65,7 +65,7 @@ public final class CampaignRuns {
                     .map(run -> new RunSeries.Renamed(run.name(), new RetriedRun(planned.apply(run), run.retries()),
                             () -> campaign.end(run.name())))
                     .toList();
-            terminal.println(campaign.campaign().sentence());
+            Screen.detail(terminal, campaign.campaign().sentence());
             try (var interruption = new Interruption(terminal, () -> "the same command resumes where it stopped: " + campaign.campaign().sentence())) {
                 new RunSeries(left, campaign::begin, timeLimit, terminal).perform();
             }

@@ -266,12 +266,16 @@ public final class RunSeries {
         }
         terminal.println();
         TriageText.console(Triage.of(findings, baseline)).forEach(line -> Screen.remark(terminal, PlainText.line(line)));
-        terminal.printf(Locale.ROOT, "%s: %d valid, %d invalid, %d unknown", Quantity.of(ended.size(), "run"),
+        String tally = String.format(Locale.ROOT, "%s: %d valid, %d invalid, %d unknown", Quantity.of(ended.size(), "run"),
                 counts.getOrDefault(Verdict.VALID, 0), counts.getOrDefault(Verdict.INVALID, 0), counts.getOrDefault(Verdict.UNKNOWN, 0));
         long failed = ended.stream().filter(run -> run.verdict() == null).count();
         int late = runs.size() - ended.size() - skipped;
-        terminal.println((failed == 0 ? "" : ", " + failed + " failed") + (late == 0 ? "" : "; " + late + " did not fit into the budget")
-                + (skipped == 0 ? "" : "; " + skipped + " skipped " + endedBy));
+        String sentence = tally + (failed == 0 ? "" : ", " + failed + " failed") + (late == 0 ? "" : "; " + late + " did not fit into the budget")
+                + (skipped == 0 ? "" : "; " + skipped + " skipped " + endedBy);
+        Verdict worst = counts.keySet().stream().reduce(Verdict::and).orElse(Verdict.UNKNOWN);
+        String word = failed > 0 && worst != Verdict.INVALID ? "FAILED" : worst.name();
+        Screen.brief(terminal).ifPresentOrElse(screen -> screen.show(brief -> brief.verdict(word, sentence)),
+                () -> terminal.println(sentence));
         ended.stream().findFirst().map(run -> run.directory().getParent()).ifPresent(parent -> Screen.brief(terminal)
                 .ifPresent(screen -> screen.show(brief -> brief.file("reports", parent))));
         return this;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * {@link PlainText} shows it. Nothing is ever cut off.
  */
 public final class Brief {
-    /** The most lines of a pass, unless its limits need more. */
+    /** The most lines of a pass, unless even the topics of its limits need more. */
     public static final int PASS_LINES_MAX = 8;
     private static final int LABEL_COLUMNS = 9;
     private static final int COLUMNS_MIN = 24;
@@ -31,11 +31,16 @@ public final class Brief {
     private static final String YELLOW = "1;33";
     private static final String CYAN = "36";
 
-    /** Something that a verdict leaves out. The short form names it where the sentence has no room. */
-    public record Limit(String sentence, String shortForm) {
+    /** Something that a verdict leaves out. The topic names it where the sentence has no room. */
+    public record Limit(String sentence, String topic) {
         /** Returns a limit that is always said in full. */
         public static Limit whole(String sentence) {
-            return new Limit(sentence, sentence);
+            return new Limit(sentence, "");
+        }
+
+        /** Returns the limit without its sentence, if it has a topic. */
+        public Limit shortened() {
+            return topic.isEmpty() ? this : new Limit("", topic);
         }
     }
 
@@ -71,6 +76,19 @@ public final class Brief {
         return labelled(FAINT, label, PLAIN, wrapped(text, columns - LABEL_COLUMNS));
     }
 
+    /** Adds a row of a table, whose text continues under its own beginning unless the terminal is narrow. */
+    public Brief hanging(String cells, String text) {
+        if (text.isBlank() || columns - cells.length() < COLUMNS_MIN) {
+            return paragraph(cells + text);
+        }
+        String margin = cells;
+        for (String line : wrapped(text, columns - cells.length())) {
+            lines.add(styled(PLAIN, margin + line));
+            margin = " ".repeat(cells.length());
+        }
+        return this;
+    }
+
     /** Adds a row whose label must catch the eye. */
     public Brief alert(String label, String text) {
         return labelled(RED, label, PLAIN, wrapped(text, columns - LABEL_COLUMNS));
@@ -91,25 +109,35 @@ public final class Brief {
         return file.startsWith(here) && !file.equals(here) ? here.relativize(file) : file;
     }
 
+    /** Adds a row of one line, which counts the items that do not fit. */
+    public Brief items(String label, List<String> items) {
+        String text = String.join(", ", items);
+        for (int shown = items.size() - 1; shown > 0 && text.length() > columns - LABEL_COLUMNS; shown--) {
+            text = String.join(", ", items.subList(0, shown)) + " and " + (items.size() - shown) + " more";
+        }
+        return row(label, text);
+    }
+
     /**
-     * Adds the row {@code limits}. The longest sentences give way to their short forms until the lines of a pass
-     * suffice. Each begins a line if there is room for that.
+     * Adds the row {@code limits}. The longest sentences give way to their topics until the lines of a pass suffice.
+     * Each sentence begins a line if there is room for that.
      *
      * @param linesAfter how many lines will follow
+     * @param source has all the sentences, such as "the report"
      */
-    public Brief limits(List<Limit> limits, int linesAfter) {
+    public Brief limits(List<Limit> limits, int linesAfter, String source) {
         long room = PASS_LINES_MAX - linesAfter - lines.stream().dropWhile(String::isEmpty).count();
         List<Limit> shown = new ArrayList<>(limits);
         List<Limit> longestFirst = limits.stream()
-                .sorted(Comparator.comparingInt(limit -> limit.shortForm().length() - limit.sentence().length()))
-                .toList();
+                .sorted(Comparator.comparingInt(limit -> limit.topic().length() - limit.sentence().length())).toList();
         for (Limit limit : longestFirst) {
-            if (wrapped(shown).size() > room) {
-                shown.set(shown.indexOf(limit), Limit.whole(limit.shortForm()));
+            if (together(sentences(shown, source)).size() > room) {
+                shown.set(shown.indexOf(limit), limit.shortened());
             }
         }
-        List<String> apart = shown.stream().distinct().flatMap(limit -> wrapped(List.of(limit)).stream()).toList();
-        return labelled(YELLOW, "limits", PLAIN, apart.size() <= room ? apart : wrapped(shown));
+        List<String> sentences = sentences(shown, source);
+        List<String> apart = sentences.stream().flatMap(sentence -> together(List.of(sentence)).stream()).toList();
+        return labelled(YELLOW, "limits", PLAIN, apart.size() <= room ? apart : together(sentences));
     }
 
     /** Adds the operations that contradict each other. Their drawing is skipped where the terminal would break it. */
@@ -161,9 +189,16 @@ public final class Brief {
         return this;
     }
 
-    private List<String> wrapped(List<Limit> limits) {
-        return wrapped(limits.stream().map(Limit::sentence).filter(text -> !text.isBlank()).map(String::strip)
-                .distinct().collect(Collectors.joining(" ")), columns - LABEL_COLUMNS);
+    private static List<String> sentences(List<Limit> limits, String source) {
+        String topics = limits.stream().filter(limit -> limit.sentence().isEmpty()).map(Limit::topic)
+                .filter(topic -> !topic.isEmpty()).distinct().collect(Collectors.joining(", "));
+        return Stream.concat(limits.stream().map(limit -> limit.sentence().strip()),
+                        Stream.of(topics.isEmpty() ? "" : "See " + source + " for " + topics + "."))
+                .filter(sentence -> !sentence.isEmpty()).distinct().toList();
+    }
+
+    private List<String> together(List<String> sentences) {
+        return wrapped(String.join(" ", sentences), columns - LABEL_COLUMNS);
     }
 
     /** A word that is longer than a line stays whole, since it may be a key or a path. */
@@ -183,8 +218,8 @@ public final class Brief {
 
     private static String colourOf(String verdict) {
         return switch (verdict) {
-            case "VALID" -> GREEN;
-            case "INVALID", "FAILED" -> RED;
+            case "VALID", "SHIP" -> GREEN;
+            case "INVALID", "FAILED", "DO NOT SHIP" -> RED;
             default -> YELLOW;
         };
     }

@@ -262,7 +262,8 @@ final class SweepResult {
         Triage triage = triage();
         brief.gap().verdict(verdict().and(ofRecording).name(), headline());
         triage.known().forEach(item -> brief.row("known", triage.name(item)));
-        brief.limits(Stream.concat(notes.stream(), triage.notes().stream()).map(Brief.Limit::whole).toList(), 1);
+        brief.limits(Stream.concat(notes.stream().map(note -> new Brief.Limit(note, "further notes")),
+                triage.notes().stream().map(Brief.Limit::whole)).toList(), 1, "the result");
         brief.file("result", directory.resolve(FILE));
         for (Triage.Item item : triage.fresh()) {
             brief.gap().alert("finding", place(item.id(), numbers(item)) + " " + item.finding().summary());

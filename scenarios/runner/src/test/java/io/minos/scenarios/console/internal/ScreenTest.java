@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -155,8 +156,23 @@ final class ScreenTest {
         assertThat(shown().subList(1, shown().size())).hasSizeLessThanOrEqualTo(8)
                 .allMatch(line -> line.length() <= 80);
         assertThat(words()).contains("only 1 of 2 faults took effect", "Without effect: pause.", "Skipped: watch.",
-                "1 check found violations that these guarantees allow", "Parts of the scenario were skipped",
+                "1 check found violations that these guarantees allow", "changes of plan",
                 "the store's default settings");
+    }
+
+    @Test
+    void a_pass_with_many_kinds_of_faults_and_long_limits_still_has_eight_lines() {
+        FaultRecord[] faults = Stream.of("partition", "partition-one-way", "latency", "pause", "disk-full", "kill",
+                "power-cut", "rolling-restart").map(kind -> fault(kind, 2L, true)).toArray(FaultRecord[]::new);
+        String words = "many words ".repeat(20);
+        Conclusion.print(out, judgement(PASSED, Map.of(Judge.WEAKER_PROMISES, words, "faultsLeftOut", List.of(words),
+                        Judge.EXCUSED_VIOLATIONS, List.of("lost " + words), Caveats.PLAN, "skipped " + words),
+                List.of(new SkippedCheck("watch", "", List.of())), faults), RUN);
+
+        assertThat(shown().subList(1, shown().size())).hasSizeLessThanOrEqualTo(8)
+                .allMatch(line -> line.length() <= 80);
+        assertThat(words()).contains("disk-full and 3 more", "Skipped: watch.",
+                "See the report for skipped faults, weaker guarantees, changes of plan, excused violations.");
     }
 
     private static Judgement limited() {
@@ -170,7 +186,7 @@ final class ScreenTest {
         columns = 40;
         Conclusion.print(out, limited(), RUN);
         assertThat(shown()).allMatch(line -> line.length() <= 40);
-        assertThat(words()).contains("Without effect: pause.", "Skipped: watch.", "violations are excused");
+        assertThat(words()).contains("idle faults", "skipped checks", "excused violations");
     }
 
     @Test
@@ -230,5 +246,22 @@ final class ScreenTest {
         Conclusion.print(new PrintWriter(transcript), limited(), RUN);
         Conclusion.print(open(true, false), limited(), RUN);
         assertThat(written.toString()).isEqualTo(transcript.toString()).contains("  skipped  watch");
+    }
+
+    @Test
+    void an_optional_fault_that_met_no_traffic_was_injected_all_the_same() {
+        var idle = new FaultRecord("f2", "partition", List.of("n1"), Map.of(), 1, 2L, false, List.of(), null, true);
+        Conclusion.print(out, judgement(PASSED, Map.of(), List.of(), fault("partition", 2L, true), idle), RUN);
+        assertThat(words()).contains("Without effect: partition (1 of 2).").doesNotContain("Never injected");
+    }
+
+    @Test
+    void a_row_of_a_table_breaks_between_words_only_on_a_screen() {
+        columns = 40;
+        var piped = new StringWriter();
+        Stream.of(out, new PrintWriter(piped))
+                .forEach(to -> Screen.row(to, "  ok  read  ", "every node returns what was written"));
+        assertThat(shown()).containsExactly("  ok  read  every node returns what was", "            written");
+        assertThat(piped.toString()).isEqualTo("  ok  read  every node returns what was written\n");
     }
 }

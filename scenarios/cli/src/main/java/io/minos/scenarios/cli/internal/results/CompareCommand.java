@@ -11,6 +11,7 @@ import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.console.internal.ExitCodes;
+import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.launch.internal.Destination;
 import io.minos.scenarios.launch.internal.RunSeries;
 import io.minos.scenarios.launch.internal.RunsInTurn;
@@ -123,9 +124,9 @@ public final class CompareCommand extends Subcommand {
             Files.writeString(directory.get().resolve(ComparisonPage.NAME), ComparisonPage.html(comparison));
         }
         PrintWriter terminal = terminal();
-        ComparisonText.rows(comparison).forEach(row -> terminal.printf(Locale.ROOT, "  %-9s %s%n", row.mark(), PlainText.line(row.says())));
+        ComparisonText.rows(comparison).forEach(row -> Screen.row(terminal, String.format(Locale.ROOT, "  %-9s ", row.mark()), row.says()));
         terminal.println();
-        terminal.println(ComparisonText.conclusion(comparison));
+        Screen.row(terminal, "", ComparisonText.conclusion(comparison));
         directory.ifPresent(written -> terminal.println("report " + written.resolve(ComparisonPage.NAME)));
         return comparison.verdict().exitCode();
     }

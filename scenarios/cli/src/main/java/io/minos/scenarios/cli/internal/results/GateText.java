@@ -6,6 +6,7 @@ import io.minos.reports.gate.Finding;
 import io.minos.reports.gate.ListedRun;
 import io.minos.reports.gate.WaiverUse;
 import io.minos.reports.internal.finding.TriageText;
+import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.logs.internal.PlainText;
 import java.io.PrintWriter;
 import java.util.List;
@@ -18,7 +19,7 @@ final class GateText {
     private GateText() {}
 
     static void print(PrintWriter out, Decision decision) {
-        TriageText.console(decision.triage()).forEach(line -> out.println(PlainText.line(line)));
+        TriageText.console(decision.triage()).forEach(line -> Screen.row(out, "", line));
         if (!decision.triage().all().isEmpty()) {
             out.println();
         }
@@ -40,20 +41,21 @@ final class GateText {
         out.println();
         List<ListedRun> uncounted = decision.runs().stream().filter(run -> !run.counted()).toList();
         uncounted.stream().limit(RUNS_MAX)
-                .forEach(run -> out.println(PlainText.line("not counted: " + run.directory() + ": " + run.why())));
+                .forEach(run -> Screen.row(out, "not counted: ", run.directory() + ": " + run.why()
+                        + (run.outcome() == ListedRun.Outcome.INVALID ? " That run is INVALID." : "")));
         if (uncounted.size() > RUNS_MAX) {
             out.println("not counted: " + (uncounted.size() - RUNS_MAX) + " more, which the reports of --out list");
         }
         for (CandidateSummary summary : decision.candidates()) {
-            out.println(PlainText.line("candidate " + summary.candidate().id()
+            Screen.row(out, "candidate ", summary.candidate().id()
                     + (summary.files().isEmpty() ? "" : " (" + summary.files() + ")") + ": " + summary.countedText()
-                    + "; tested: " + summary.testedText()));
-            summary.notes().forEach(note -> out.println(PlainText.line("note: " + note)));
+                    + "; tested: " + summary.testedText());
+            summary.notes().forEach(note -> Screen.row(out, "note: ", note));
         }
         if (!decision.candidates().isEmpty()) {
-            out.println(decision.clean().sentence());
+            Screen.row(out, "", decision.clean().sentence());
         }
-        out.println(PlainText.line(decision.headline() + ": " + decision.sentence()));
+        Screen.verdict(out, decision.headline(), decision.sentence());
     }
 
     /** Of the violations, only the gravest symptom of each new bug is printed. The reports have all. */
@@ -65,6 +67,6 @@ final class GateText {
     }
 
     private static void row(PrintWriter out, String mark, String rule, String text) {
-        out.printf(Locale.ROOT, "  %-8s %-14s %s%n", mark, PlainText.line(rule), PlainText.line(text));
+        Screen.row(out, String.format(Locale.ROOT, "  %-8s %-14s ", mark, PlainText.line(rule)), text);
     }
 }

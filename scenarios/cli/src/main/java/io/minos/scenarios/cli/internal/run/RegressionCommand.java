@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli.internal.run;
 
 import io.minos.scenarios.cli.internal.StoreCommand;
+import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.shrink.internal.RegressionFile;
@@ -51,7 +52,8 @@ public final class RegressionCommand extends StoreCommand {
         }
         var choices = new RegressionFile.Choices(Optional.ofNullable(name), Optional.ofNullable(target),
                 Optional.ofNullable(repeat));
-        new RegressionFile(shrunk, Path.of("")).write(directory, choices).forEach(terminal()::println);
+        new RegressionFile(shrunk, Path.of("")).write(directory, choices)
+                .forEach(line -> Screen.row(terminal(), "", line));
         return 0;
     }
 }

@@ -9,6 +9,7 @@ import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.console.internal.Interruption;
 import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.console.internal.RunLine;
+import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.doctor.Diagnosis;
 import io.minos.scenarios.doctor.Doctor;
@@ -131,7 +132,7 @@ public final class DoctorCommand extends StoreCommand {
         if (healthy.isEmpty()) {
             retryInNamespaces(directory);
         } else {
-            terminal().println((healthy.get() ? "Everything that was tried works." : "Something does not work.")
+            Screen.row(terminal(), "", (healthy.get() ? "Everything that was tried works." : "Something does not work.")
                     + " The logs are in " + directory + ".");
         }
         // 1 means INVALID, and the doctor judges nothing. A store that fails here gets no verdict.
@@ -139,9 +140,9 @@ public final class DoctorCommand extends StoreCommand {
     }
 
     private void retryInNamespaces(Path directory) throws IOException, InterruptedException {
-        terminal().println("Trying network namespaces, where a node listens at the address that its peers dial:");
+        Screen.row(terminal(), "", "Trying network namespaces, where a node listens at the address that its peers dial:");
         int code = conclude(scenario(NAMESPACES), NAMESPACES, Destination.fresh(directory, NAMESPACES));
-        terminal().println((code == 0 ? "This store needs" : "If its start worked only there, this store needs")
+        Screen.row(terminal(), "", (code == 0 ? "This store needs" : "If its start worked only there, this store needs")
                 + " namespaces: add 'hosts: namespaces' to its cluster, or give --hosts namespaces.");
     }
 
@@ -160,9 +161,9 @@ public final class DoctorCommand extends StoreCommand {
     private void print(Diagnosis diagnosis) {
         String status = diagnosis.status().name();
         List<String> lines = Stream.of(Passwords.masked(diagnosis.text()).split("\n")).map(PlainText::line).toList();
-        terminal().printf(Locale.ROOT, "  %-8s %-15s %s%n",
+        Screen.row(terminal(), String.format(Locale.ROOT, "  %-8s %-15s ",
                 diagnosis.status() == Diagnosis.Status.FAILED ? status : status.toLowerCase(Locale.ROOT),
-                diagnosis.subject(), lines.get(0));
+                diagnosis.subject()), lines.get(0));
         lines.stream().skip(1).forEach(line -> terminal().println(INDENT + line));
         terminal().flush();
     }
