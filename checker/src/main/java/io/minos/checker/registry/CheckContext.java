@@ -34,7 +34,7 @@ public record CheckContext(Map<String, Supplier<Stream<String>>> logs, List<Stri
         for (String node : nodes) {
             Supplier<Stream<String>> log = logs.get(node);
             if (log == null) missing.add("there is no log of " + node);
-            else if (!SegmentEnd.continues(history) && isEmpty(log)) missing.add("the log of " + node + " is empty");
+            else if (!SegmentEnd.continues(history) && isEmpty(log)) missing.add("the log of " + node + " is empty (a node must print at least one line)");
         }
         return new CheckContext(logs, missing, OptionalDouble.empty());
     }

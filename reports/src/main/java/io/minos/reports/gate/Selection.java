@@ -112,7 +112,11 @@ final class Selection {
     }
 
     private String remedy(CandidatePattern pick) {
-        if (!pick.hasDigest() || objection.isPresent()) {
+        if (!pick.hasDigest() && pick.name().contains("/")) {
+            return " No file has that path either.";
+        } else if (!pick.hasDigest() && pick.name().matches("[a-z][\\w.]*\\.[A-Z][\\w$]*")) {
+            return " A class needs --classpath.";
+        } else if (!pick.hasDigest() || objection.isPresent()) {
             return objection.orElse("");
         }
         return severalFiles.filter(files -> pick.name().isEmpty())

@@ -207,4 +207,23 @@ class InitAndDoctorTest {
         assertThat(said).containsSubsequence("exit status 3", "n1.setup.out:", "| no such table");
         assertThat(said.lines().map(String::strip)).contains("| 8");
     }
+
+    @Test
+    void a_response_without_its_request_is_blamed_on_the_adapter_and_not_on_the_network() throws IOException {
+        init("python");
+        edit("adapter.py", "in_reply_to", "inReplyTo");
+
+        assertThat(doctor()).as(said).isEqualTo(2);
+        assertThat(lines("FAILED")).singleElement().asString().startsWith("adapter")
+                .contains("must have \"in_reply_to\": 1");
+        assertThat(said).doesNotContain("namespaces");
+    }
+
+    @Test
+    void a_compose_file_in_place_of_a_scenario_is_sent_to_init() throws IOException {
+        Path compose = Files.writeString(directory.resolve("compose.yaml"), "services: {kv: {image: kv}}");
+
+        assertThat(minos("doctor", compose.toString())).isEqualTo(Cli.USAGE);
+        assertThat(said.lines()).singleElement().asString().contains("is a Compose file", "init --compose");
+    }
 }

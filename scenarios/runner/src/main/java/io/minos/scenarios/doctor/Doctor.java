@@ -105,13 +105,20 @@ public final class Doctor {
                 report(Diagnosis.skipped("start", "no cluster formed through the proxies: " + failure.get()));
                 return Optional.empty();
             } else {
-                report(Diagnosis.failed("start", failure.get(), remedies.start() + (!hasProxies ? ""
+                report(Diagnosis.failed("start", failure.get(), remedyForStart(failure.get()) + (!hasProxies ? ""
                         : " A store that listens at the address that it advertises needs hosts: namespaces"
                                 + NamespacePrivileges.missing().map(lack -> ", which " + lack).orElse("") + ".")));
                 report(Diagnosis.skipped("the rest", "it can be tried only after the start works"));
             }
         }
         return Optional.of(healthy);
+    }
+
+    private String remedyForStart(String failure) {
+        if (failure.startsWith("the adapter of ")) {
+            return "Check that the adapter speaks your store's protocol; " + remedies.manual();
+        }
+        return program instanceof ComposeProgram ? "Each node must serve at cluster.compose.port." : remedies.start();
     }
 
     private void examineRunning(ManagedCluster cluster, Recorder history, Clients clients) throws InterruptedException {
@@ -182,7 +189,7 @@ public final class Doctor {
     private Diagnosis version() {
         try {
             String version = program.version();
-            return version.isEmpty() ? Diagnosis.skipped("version", "reports name none; " + remedies.version())
+            return version.isEmpty() ? Diagnosis.skipped("version", "reports will name none; " + remedies.version())
                     : Diagnosis.ok("version", version);
         } catch (ScenarioException e) {
             return Diagnosis.failed("version", e.getMessage(), "Correct the command, or install the store.");

@@ -8,7 +8,8 @@ record Remedies(String version, String start, String restart, String addLeader, 
         String missingKey, String casMismatch, String casMatch, String ownNode, String peers, String manual) {
     private static final Remedies ADAPTER = new Remedies(
             "add a command version",
-            "The command start must run the store in the foreground, listening at {host} and {port}.",
+            "The command start must run the store in the foreground, listening at {host} and {port}."
+                    + " It runs in the scenario's directory.",
             "The command start must also work on the data of a killed node, and the adapter must connect again",
             "add a command leader",
             "The command leader must print the leader's name or address in its last line.",

@@ -68,7 +68,7 @@ final class ShapeTrials {
         words.removeAll(working);
         if (!words.isEmpty()) sentences.add("these are not declared and did not work: " + String.join(", ", words));
         if (!working.isEmpty()) {
-            sentences.add("others work, and runs skip them until you write this " + place
+            sentences.add("to test the shapes that work, write this " + place
                     + ", with larger sizes if the store takes them: accepts: " + accepted.or(Shapes.of(working)).words());
         }
         return Optional.of(Diagnosis.skipped(SUBJECT, String.join("; ", sentences))).filter(any -> !sentences.isEmpty());

@@ -120,6 +120,10 @@ public final class ScenarioFile {
 
     private static JsonNode filledTree(String file, String yaml, Map<String, String> set) {
         JsonNode tree = YamlTree.read(file, yaml);
+        if (tree.has("services") && !tree.has("cluster")) {
+            throw new ScenarioException(file + " is a Compose file, and no scenario; 'minos init --compose " + file
+                    + "' writes a scenario for it");
+        }
         Map<String, String> values = new TreeMap<>(defaults(Fields.of(file, "", tree, TOP)));
         values.replaceAll(set::getOrDefault);
         return values.isEmpty() ? tree : new ScenarioParameters(values, Template::withValues,

@@ -21,7 +21,11 @@ record FaultWords(EventIndex events) {
     /** Returns a sentence about the injection; {@code who} names the targets. */
     String injected(FaultRecord fault, String who) {
         String is = fault.target().size() > 1 ? " are " : " is ";
-        boolean byLinks = fault.parameters().containsKey("groups") || fault.parameters().containsKey("links");
+        boolean byLinks = namedLinks(fault).isPresent();
+        if (byLinks && fault.kind().equals("partition")) {
+            return "The partition " + DraftText.code(namedLinks(fault).orElseThrow()) + " begins: no byte passes "
+                    + (fault.parameters().containsKey("links") ? "on these links." : "between these groups.");
+        }
         String sentence = switch (byLinks ? "" : fault.kind()) {
             case "kill" -> who + is + "killed with SIGKILL";
             case "pause" -> who + is + "stopped with SIGSTOP";
@@ -49,6 +53,11 @@ record FaultWords(EventIndex events) {
                 + " begins" + (byLinks || who.isEmpty() ? "" : ", with " + who + " as its target") + "."
                 + Stream.of(FaultKind.values()).filter(kind -> kind.text().equals(fault.kind()))
                         .map(kind -> " " + DraftText.prose(kind.deed())).findFirst().orElse("");
+    }
+
+    private static Optional<String> namedLinks(FaultRecord fault) {
+        return Stream.of("links", "groups").flatMap(name -> Stream.ofNullable(fault.parameters().get(name)))
+                .map(String::valueOf).findFirst();
     }
 
     /** Returns further sentences, each after a space: what the fault waited for, and what a power cut took. */
@@ -107,7 +116,8 @@ record FaultWords(EventIndex events) {
         return switch (crashedAtCall(fault) ? "kill" : fault.kind()) {
             case "kill", "power-cut" -> who + is + "started again on the same data directory.";
             case "pause" -> who + is + "continued with SIGCONT.";
-            case "partition", "partition-one-way", "client-partition" -> "The network works again.";
+            case "partition", "partition-one-way", "client-partition" -> "The partition "
+                    + namedLinks(fault).map(DraftText::code).orElse("of " + who) + " ends.";
             case "disk-full" -> "The space on " + who + " is freed.";
             default -> "The fault " + DraftText.code(fault.kind()) + (who.isEmpty() ? "" : " of " + who) + " ends.";
         };

@@ -108,7 +108,8 @@ public final class Shrinking {
         }
         if (!Files.isRegularFile(run.resolve(Reports.RESULT))) {
             throw new ScenarioException(run + " has no " + Reports.RESULT + "; give the directory of one run"
-                    + (Files.exists(run.resolve(Reports.HISTORY)) ? ", after 'minos recheck' has checked it" : ""));
+                    + (Files.exists(run.resolve(Reports.HISTORY)) ? ", after 'minos recheck' has checked it" : "")
+                    + (Files.isDirectory(run.resolve("runs")) ? ", in " + run.resolve("runs") : ""));
         }
         Judgement judgement;
         try {

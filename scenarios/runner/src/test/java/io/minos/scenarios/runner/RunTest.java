@@ -149,7 +149,7 @@ class RunTest {
 
         assertThat(again.checks()).filteredOn(check -> check.verdict() != Verdict.VALID).singleElement().satisfies(check -> {
             assertThat(check.verdict()).isEqualTo(Verdict.UNKNOWN);
-            assertThat(check.reason()).startsWith("the log of n2 is empty, there is no log of n3; 1 line of 2 nodes without a panic");
+            assertThat(check.reason()).startsWith("the log of n2 is empty (a node must print at least one line), there is no log of n3; 1 line of 2 nodes without a panic");
         });
         Files.delete(nodes.resolve("n1.log"));
         Files.delete(nodes.resolve("n2.log"));

@@ -74,7 +74,8 @@ class RegressionFileTest {
     @Test
     void the_assurance_allows_for_the_small_sample_and_the_cap() {
         assertThat(Repeats.assurance(new RepeatRate(8, 10), 3)).isEqualTo("The bug showed in 8 of 10 runs, so it would"
-                + " slip through 3 runs in 3% of jobs. That sample allows a rate as low as 49%, at which it would in 13%.");
+                + " slip through 3 runs in 3% of jobs. That sample allows a rate as low as 49%,"
+                + " at which it would slip through in 13%.");
         assertThat(Repeats.lowestRate(new RepeatRate(10, 10))).isBetween(0.740, 0.742); // 0.05 ^ (1 / 10)
         assertThat(Repeats.assurance(new RepeatRate(0, 10), 20)).endsWith("a pass may prove nothing.");
         assertThat(Repeats.shortfall(new RepeatRate(1, 10), 20).orElseThrow()).contains("set repeat to 37");

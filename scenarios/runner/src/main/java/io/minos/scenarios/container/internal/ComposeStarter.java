@@ -128,6 +128,10 @@ public final class ComposeStarter {
         List<ServiceFacts> omitted = addOthers(all.stream().filter(one -> !hit.contains(one)).toList());
         addClient(nodes.get(0), addPort(nodes, all), roles.doubtOfNodes().isPresent());
         addData(all.stream().filter(one -> !omitted.contains(one)).toList());
+        if (!backends.isEmpty() && client == Client.ADAPTER
+                && nodes.stream().noneMatch(node -> node.service.definition().has("volumes"))) {
+            note("If only the backends keep data, add stateless: true to cluster, so that disk faults hit them.");
+        }
         for (ServiceFacts one : hit) {
             one.service.unisolated().ifPresent(what -> note("WARNING: " + one.name() + " has " + what
                     + ", which Minos cannot isolate; override that in a second file."));

@@ -175,7 +175,7 @@ final class IsolatedMounts {
     Optional<String> missingForDisk(String service, boolean isStateless) {
         if (data(service).isEmpty() && !isStateless) {
             return Optional.of("needs the volumes, not in memory, with all data of " + service
-                    + "; cluster.compose.data can name them");
+                    + "; cluster.compose.data can name them, and cluster.stateless says that only backends keep data");
         }
         return data(service).stream().flatMap(volume -> missingForDisk(service, volume).stream()).findFirst();
     }

@@ -31,7 +31,7 @@ public final class Repeats {
         double lowest = lowestRate(rate);
         return "The bug showed in " + rate.text() + ", so it would slip through " + Quantity.of(runs, "run") + " in "
                 + percent(rate.chanceToMiss(runs)) + " of jobs. That sample allows a rate as low as " + percent(lowest)
-                + ", at which it would in " + percent(Math.pow(1 - lowest, runs)) + ".";
+                + ", at which it would slip through in " + percent(Math.pow(1 - lowest, runs)) + ".";
     }
 
     /** Says how many runs 95% would take, if that is more than {@link #needed} asks for. */

@@ -127,7 +127,8 @@ final class Adapter implements Closeable {
     private ObjectNode answered(Message request, long id, Message answer) throws Unanswered {
         if (!answer.answers(id) || !answer.dest().equals(client)) {
             throw unanswered(Responses.MALFORMED,
-                    "was asked " + request.line() + " and did not answer that, but said " + answer.line());
+                    "answered " + request.line() + " with " + answer.line() + ", which must have "
+                            + (answer.answers(id) ? "\"dest\": \"" + client + "\"" : "\"in_reply_to\": " + id));
         } else if (ErrorCode.isError(answer)) {
             throw new Unanswered(ErrorCode.of(answer));
         } else if (!answer.type().equals(request.type() + "_ok")) {

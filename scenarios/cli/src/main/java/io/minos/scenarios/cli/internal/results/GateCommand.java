@@ -79,6 +79,9 @@ public final class GateCommand extends StoreCommand {
         if (files.size() < 2) {
             throw new ScenarioException("gate needs a policy and at least one directory with runs; --init writes a policy");
         }
+        if (Files.isDirectory(files.get(0))) {
+            throw new ScenarioException(files.get(0) + " is a directory; give the policy first, and then the runs");
+        }
         String yaml = ScenarioFile.text(files.get(0));
         Policy policy = PolicyFile.parse(files.get(0).toString(), yaml).accepting(accepted.read());
         CandidateOption given = CandidateOption.parse(candidates, !classpath.isEmpty());
