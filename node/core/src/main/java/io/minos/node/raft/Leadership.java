@@ -121,6 +121,9 @@ final class Leadership implements Standing {
 
     void onAppendReply(Message.AppendReply reply) {
         followers.of(reply.from()).ifPresent(from -> {
+            // A member that was removed and added again may answer a read that its new Progress has not sent.
+            Invariants.check(reply.readContext() <= reads.newest(), "member %d confirms read %d, the newest is %d",
+                    reply.from(), reply.readContext(), reads.newest());
             from.heardFrom(reply.readContext());
             answerReads();
             if (followers.answered(from, reply)) {

@@ -216,9 +216,13 @@ public final class Raft {
     // ---------------------------------------------------------------- roles
 
     private void follow(long newTerm, long newLeader, String reason) {
+        becomeFollower(newTerm, newLeader, reason);
+        timer.restart();
+    }
+
+    private void becomeFollower(long newTerm, long newLeader, String reason) {
         vote = voteIn(newTerm, term, vote);
         become(following(newTerm), newTerm, newLeader, reason);
-        timer.restart();
     }
 
     private Following following(long inTerm) {
@@ -274,6 +278,13 @@ public final class Raft {
                 return false;
             }
             if (request.preVote()) {
+                return true;
+            }
+            // Raft figure 2: only a granted vote restarts the timer. Without pre-votes, a candidate whose log is too
+            // short would otherwise keep the only member that can win from campaigning.
+            if (!config.preVote() && standing instanceof Following
+                    && !log.isUpToDate(request.lastLogIndex(), request.lastLogTerm())) {
+                becomeFollower(request.term(), 0, "higher-term");
                 return true;
             }
         }

@@ -1,6 +1,7 @@
 package io.minos.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,5 +52,16 @@ final class RaftClusterTest {
         one.run();
         other.run();
         assertThat(one.fingerprint()).isEqualTo(other.fingerprint());
+    }
+
+    /** The cluster checks itself, and fails if it has no leader after the heal. */
+    @Test
+    void without_pre_votes_a_candidate_with_a_short_log_does_not_starve_the_member_that_can_win() {
+        assertThatCode(new RaftCluster(155_437_040)::run).doesNotThrowAnyException();
+    }
+
+    @Test
+    void a_member_that_was_added_again_may_confirm_an_earlier_read() {
+        assertThatCode(new RaftCluster(155_442_793)::run).doesNotThrowAnyException();
     }
 }
