@@ -80,7 +80,8 @@ public record ListedRun(String directory, String build, String scenario, String 
             return run.buildDoubt().orElse("Its nodes ran different builds when the load ended.");
         }
         String build = (run.upgradedTo().isEmpty() ? "It tested " : "It ended on ") + run.candidate().id();
-        return (build + (candidates.isEmpty() ? ". " : ", another build. ") + run.fact(Provenance.NOT_CANDIDATE))
+        boolean isUndecided = run.candidate().sha256().isEmpty() && !run.fact(Provenance.NOT_CANDIDATE).isEmpty();
+        return (build + (candidates.isEmpty() || isUndecided ? ". " : ", another build. ") + run.fact(Provenance.NOT_CANDIDATE))
                 .strip();
     }
 

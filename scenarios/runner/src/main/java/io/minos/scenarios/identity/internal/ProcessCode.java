@@ -25,7 +25,8 @@ record ProcessCode(Set<BuildFile> programs, Set<BuildFile> libraries, boolean is
             Set<BuildFile> code = JavaCommand.codeOf(process, bases);
             Set<Path> onPath = new LinkedHashSet<>();
             code.forEach(file -> file.members().forEach(member -> onPath.add(BuildFile.real(member))));
-            libraries.removeIf(library -> onPath.contains(BuildFile.real(library.path())));
+            libraries.removeIf(library -> library.listsTestClassPath()
+                    || onPath.contains(BuildFile.real(library.path())));
             return new ProcessCode(code, libraries, !onPath.isEmpty());
         } else if (SystemPrograms.isInterpreter(process.name())) {
             var imports = new ScriptImports(process, bases);

@@ -386,6 +386,8 @@ class BuildObserverTest {
     void a_junit_run_is_of_the_build_that_its_class_path_has_however_a_command_names_that() throws IOException {
         Provenance run = run(underJunit("classes/"));
 
+        assertThat(run(underJunit("./classes/")).fact(Provenance.SHA256)).isNotEmpty()
+                .isEqualTo(run.fact(Provenance.SHA256));
         assertThat(compare(underJunit("./classes/"), run)).isEqualTo(Match.SAME);
         assertThat(compare(source("exec java -cp classes Kv"), run)).isEqualTo(Match.SAME);
         assertThat(compare(underJunit("lib/kv.jar classes/"), run).relation()).isEqualTo(UNKNOWN);
