@@ -214,16 +214,15 @@ final class PageCache {
         if (fails) {
             return;
         }
-        // An append needs no commit if it stays within the last block, and a later resize has journaled its size.
+        boolean appended = file.durable.size() > size && changes.stream().anyMatch(change -> change.appends);
+        // The journal is committed up to the file's last change that the sync needs. An append allocates only now,
+        // but one within the last block has journaled its size at once.
         long lastBlockEnd = (size + page - 1) / page * page;
-        boolean endsResized = changes.stream().filter(change -> change.appends || change.resizes)
-                .reduce((earlier, later) -> later).filter(change -> change.resizes).isPresent();
-        boolean appended = file.durable.size() > size
-                && changes.stream().anyMatch(change -> change.appends && !(endsResized && change.end <= lastBlockEnd));
-        // The journal is committed up to the file's last change that the sync needs. An append allocates only now.
-        long commitNanos = file.isDirectory() || appended ? event.beganNanos()
-                : changes.stream().filter(change -> savesInode || change.resizes).mapToLong(change -> change.nanos)
-                        .max().orElse(Long.MIN_VALUE);
+        boolean allocates = file.durable.size() > lastBlockEnd
+                && changes.stream().anyMatch(change -> change.appends && change.end > lastBlockEnd);
+        long commitNanos = file.isDirectory() || allocates ? event.beganNanos()
+                : changes.stream().filter(change -> savesInode || change.resizes || (appended && change.appends))
+                        .mapToLong(change -> change.nanos).max().orElse(Long.MIN_VALUE);
         ext4CommitNanos = Math.max(ext4CommitNanos, commitNanos);
         commitJournal(event, file, commitNanos);
         if (savesInode) {
