@@ -138,4 +138,11 @@ public final class Script {
     public List<String> anomalies(Check check) {
         return result(check).anomalies().stream().map(Anomaly::kind).distinct().toList();
     }
+
+    /** Returns the beginning of a run on these nodes. */
+    public static Script on(String... nodes) {
+        var json = JsonNodeFactory.instance.objectNode();
+        List.of(nodes).forEach(json.putArray("nodes")::add);
+        return new Script().add(Event.RUNNER, null, Event.Type.INFO, F.RUN, new Value.Json(json), null, null);
+    }
 }

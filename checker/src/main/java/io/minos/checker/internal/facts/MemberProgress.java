@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Bounds how far a member can lag. One that has answered a linearizable call has applied every change that completed
@@ -73,6 +74,23 @@ public final class MemberProgress {
         boolean isOwn = Objects.equals(change.answeredBy(), operation.answeredBy()) && !operation.redirected()
                 && change.completed() < operation.index() && !mayRestart(change.index(), operation);
         return change.ok() && (isOwn || change.completed() < appliedBefore(operation));
+    }
+
+    /**
+     * Returns by when these nodes, and all others that have answered, had applied an acknowledged change;
+     * {@link Long#MAX_VALUE} if nothing shows that.
+     */
+    public long appliedEverywhereNanos(List<String> nodes, Operation change) {
+        return Stream.concat(nodes.stream(), answered.keySet().stream()).distinct()
+                .mapToLong(node -> appliedByNanos(node, change)).reduce(change.completedNanos(), Math::max);
+    }
+
+    private long appliedByNanos(String node, Operation change) {
+        if (node.equals(change.answeredBy())) return change.completedNanos();
+        List<Operation> calls = answered.getOrDefault(node, List.of());
+        return calls.subList(Sorted.firstNotBelow(change.completed(), calls, Operation::completed), calls.size())
+                .stream().filter(call -> call.index() > change.completed()).mapToLong(Operation::completedNanos)
+                .findFirst().orElse(Long.MAX_VALUE);
     }
 
     /** Returns whether the operation's member stopped or started between an index and the operation's completion. */

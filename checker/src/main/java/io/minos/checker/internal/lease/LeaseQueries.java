@@ -145,10 +145,21 @@ final class LeaseQueries {
 
     /** Returns the most seconds that can remain. A renewal without a response may have taken effect at any time. */
     private double most(Lease lease, Operation query) {
-        long renewedNanos = Stream.concat(lease.grants.stream().limit(1), lease.keepAlives.stream())
-                .filter(renewal -> renewal.index() < query.completed())
-                .mapToLong(renewal -> renewal.ok() ? renewal.completedNanos() : query.invokedNanos()).max().orElseThrow();
+        long renewedNanos = lease.keepAlives.stream().filter(renewal -> renewal.index() < query.completed())
+                .mapToLong(renewal -> renewal.ok() ? renewal.completedNanos() : query.invokedNanos())
+                .reduce(startedByNanos(lease), Math::max);
         return lease.ttlSeconds() + TICK_SECONDS - Math.max(0, query.invokedNanos() - renewedNanos) / SECOND * (1 - drift);
+    }
+
+    /**
+     * A lease's time starts when the leader applies the grant. A follower can acknowledge the grant long before that,
+     * while the leader waits for its disk, and a response does not say which member leads.
+     */
+    private long startedByNanos(Lease lease) {
+        long everywhere = MemberProgress.of(history)
+                .appliedEverywhereNanos(EventIndex.of(history).header().nodes(), lease.grants.get(0));
+        return lease.keepAlives.stream().filter(Leases::renewed).mapToLong(Operation::completedNanos)
+                .reduce(everywhere, Math::min);
     }
 
     /** A put detaches its key before it attaches it again, so a key counts only while no put of it is under way. */

@@ -94,4 +94,14 @@ class LeaseQueriesTest {
         assertThat(granted().failed(2, revoke, "lease-not-found").anomalies(LEASE)).containsExactly("gone");
         assertThat(granted().pass(8).failed(2, revoke, "lease-not-found").anomalies(LEASE)).isEmpty();
     }
+
+    @Test
+    void a_lease_starts_only_when_its_leader_has_applied_the_grant_that_a_follower_acknowledged() {
+        Supplier<Script> granted = () -> Script.on("n1", "n2").write(2).grant(7, 2);
+
+        assertThat(queried(granted.get().pass(3), 10, 10)).isEmpty();
+        assertThat(queried(Script.on("n1").writeAt(2, 2).grant(7, 2).pass(3), 10, 10)).isEmpty();
+        assertThat(queried(granted.get().pass(3), 11, 10)).containsExactly("wrong-ttl");
+        assertThat(queried(granted.get().writeAt(2, 3).pass(3), 10, 10)).containsExactly("wrong-ttl");
+    }
 }
