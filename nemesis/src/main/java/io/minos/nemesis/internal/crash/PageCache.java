@@ -221,9 +221,11 @@ final class PageCache {
         boolean allocates = file.durable.size() > lastBlockEnd
                 && changes.stream().anyMatch(change -> change.appends && change.end > lastBlockEnd);
         long commitNanos = file.isDirectory() || allocates ? event.beganNanos()
-                : changes.stream().filter(change -> savesInode || change.resizes || (appended && change.appends))
+                : changes.stream().filter(change -> change.resizes || (appended && change.appends))
                         .mapToLong(change -> change.nanos).max().orElse(Long.MIN_VALUE);
-        ext4CommitNanos = Math.max(ext4CommitNanos, commitNanos);
+        // An overwrite journals its time only if the coarse clock has moved on, so its commit is merely likely.
+        ext4CommitNanos = (savesInode ? changes : List.<DataChange>of()).stream().mapToLong(change -> change.nanos)
+                .reduce(Math.max(ext4CommitNanos, commitNanos), Math::max);
         commitJournal(event, file, commitNanos);
         if (savesInode) {
             withPrerequisites(change -> change.nanos <= event.beganNanos() && change.belongsTo(file))
