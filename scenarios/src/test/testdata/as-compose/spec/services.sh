@@ -65,8 +65,9 @@ watcher() {
   until answers web; do sleep 0.1; done
   echo "saw running node"
   touch /order/watcher-1
-  while [ "$(resolves web)" = resolves ]; do sleep 0.2; done
-  echo "saw killed node: its name does not resolve, and gate $(resolves gate)"
+  # Podman's name server reloads when a container ends, and resolves no name at all in that moment.
+  until [ "$(resolves web)" != resolves ] && [ "$(resolves gate)" = resolves ]; do sleep 0.2; done
+  echo "saw killed node: its name does not resolve, and gate resolves"
   until answers web; do sleep 0.1; done
   echo "saw restarted node: its name $(resolves web)"
   touch /order/watcher-2
