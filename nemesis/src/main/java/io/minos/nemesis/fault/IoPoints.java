@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -102,7 +103,8 @@ public record IoPoints(List<Point> points) {
         ArrayNode array = root.putArray("points");
         points.forEach(point -> array.addObject().put("during", point.activity().text()).put("call", point.call())
                 .put("file", point.file()).put("count", point.count()));
-        Path partial = Files.createTempFile(file.toAbsolutePath().getParent(), "io-points", ".partial");
+        // A temporary file would be readable only by its owner, unlike the other files of a hunt.
+        Path partial = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".partial");
         Files.writeString(partial, root.toPrettyString() + "\n");
         Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
     }

@@ -42,6 +42,8 @@ final class IoPointsTest {
         assertThat(learned.points()).containsExactly(new Point(IoActivity.LOAD, "fsync", "*.wal", 1),
                 new Point(IoActivity.LOAD, "write", "*.wal", 2), new Point(IoActivity.START, "write", "*.wal", 1));
         assertThat(IoPoints.read(directory.resolve("points.json"))).isEqualTo(learned);
+        assertThat(Files.getPosixFilePermissions(directory.resolve("points.json")))
+                .isEqualTo(Files.getPosixFilePermissions(Files.createFile(directory.resolve("other"))));
     }
 
     @Test
