@@ -143,6 +143,22 @@ class DefinitionsTest {
         }
     }
 
+    /** The first transaction must come after the read, and would then have replaced the value of the other key too. */
+    @Test
+    void the_final_state_has_all_writes_of_a_late_indeterminate_transaction_or_none() {
+        for (int value : List.of(1, 4)) {
+            assertAgrees("txn.strict-serializable.durable", value == 1,
+                    new SmallTxn(0, "txn", Ending.INFO, 1510, 1541,
+                            List.of(step(Verb.WRITE, 0, 1), step(Verb.WRITE, 1, 2))),
+                    new SmallTxn(1, "txn", Ending.OK, 1520, 1561, List.of(step(Verb.WRITE, 1, 3))),
+                    new SmallTxn(4, "txn", Ending.OK, 1550, 1591, List.of(step(Verb.WRITE, 0, 4))),
+                    new SmallTxn(1, "txn", Ending.OK, 1570, 1571,
+                            List.of(step(Verb.READ, 0, 4), step(Verb.READ, 1, 3))),
+                    new SmallTxn(50, "final-read", Ending.OK, 5100, 5101,
+                            List.of(step(Verb.READ, 0, value), step(Verb.READ, 1, 2))));
+        }
+    }
+
     private static Step step(Verb verb, int key, Integer... value) {
         return new Step(verb, key, List.of(value));
     }

@@ -3,13 +3,17 @@ package io.minos.checker.linear.internal.check;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.facts.FinalStates;
 import io.minos.checker.internal.facts.Workloads;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Partition;
 import io.minos.checker.linear.Span;
 import io.minos.checker.model.MultiRegister;
 import io.minos.checker.verdict.CheckResult;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -37,12 +41,32 @@ public final class LinearizableTxn implements Check {
         Ruling ruling = new Ruling(name(), "Every transaction takes effect atomically between its invocation and its response, in the order of its revision.", history);
         MultiRegister model = new MultiRegister();
         List<List<Span<MultiRegister.Action>>> groups = Partition.byKeys(Spans.of(history).transactions(Workloads.of(history).txns()), model);
+        Set<Long> states = FinalStates.of(history).reads();
         LinearJudge judge = new LinearJudge(history, ruling, budget);
-        judge.judge(groups.stream().map(group -> new LinearJudge.Named<>(name(group), group, model)).toList(),
+        judge.judge(groups.stream().map(group -> withWholeStates(group, states))
+                        .map(group -> new LinearJudge.Named<>(name(group), group, model)).toList(),
                 Workloads.of(history).txns().operations());
         String summary = judge.summary();
         if (groups.isEmpty()) ruling.doubt("no transaction");
         return ruling.result(summary);
+    }
+
+    /** A range has a span for each key. Those of a final state are joined, since no transaction came between them. */
+    private static List<Span<MultiRegister.Action>> withWholeStates(List<Span<MultiRegister.Action>> group,
+            Set<Long> states) {
+        Map<Long, List<MultiRegister.Part>> parts = new HashMap<>();
+        group.stream().filter(span -> states.contains(span.id())).forEach(span ->
+                parts.computeIfAbsent(span.id(), first -> new ArrayList<>()).addAll(span.action().parts()));
+        List<Span<MultiRegister.Action>> joined = new ArrayList<>();
+        for (Span<MultiRegister.Action> span : group) {
+            if (!states.contains(span.id())) {
+                joined.add(span);
+            } else if (parts.containsKey(span.id())) {
+                joined.add(new Span<>(span.id(), span.invoked(), span.returned(),
+                        new MultiRegister.Action(parts.remove(span.id())), span.rank()));
+            }
+        }
+        return joined;
     }
 
     private static String name(List<Span<MultiRegister.Action>> group) {
