@@ -79,7 +79,7 @@ record FirstRun(RunEnvironment environment, Scenario subject, Path directory, Pr
             Screen.detail(terminal, PaceMeasurement.sentence(pace));
             if (learns) IoPointLearning.points(run).write(directory.resolve(IoPointLearning.FILE));
             complete = true;
-        } catch (ExecutionException | RuntimeException e) {
+        } catch (ExecutionException | IOException | RuntimeException e) { // The run may still have a violation.
             terminal.println((learns ? "No I/O points were learned, so io-point aims at any call: "
                     : "The store was not measured: ") + FailureLog.line(e));
         }
