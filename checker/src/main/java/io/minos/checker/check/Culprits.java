@@ -21,8 +21,12 @@ final class Culprits {
     static @Nullable Impossible of(Anomaly anomaly, History history) {
         Impasse impasse = anomaly.impasse();
         if (impasse != null && !impasse.next().isEmpty()) {
-            String possible = String.join(", or ", impasse.states());
-            return new Impossible(impasse.next().get(0).operation(), null, possible.isEmpty() ? null : possible);
+            long culprit = impasse.next().get(0).operation();
+            // Several orders can be equally long. A state in which another operation is stuck may well suit this one.
+            boolean stuckInAll = impasse.next().stream().filter(next -> next.operation() == culprit).count()
+                    >= impasse.states().size() || impasse.next().stream().allMatch(next -> next.operation() == culprit);
+            String possible = stuckInAll ? String.join(", or ", impasse.states()) : "";
+            return new Impossible(culprit, null, possible.isEmpty() ? null : possible);
         }
         List<Operation> operations = anomaly.operations().stream().map(history::operation).flatMap(Optional::stream).toList();
         if (operations.isEmpty()) return null;

@@ -6,6 +6,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.evidence.FaultsEffective;
 import io.minos.checker.internal.liveness.AvailabilityCheck;
 import io.minos.checker.verdict.CheckResult;
@@ -74,7 +75,8 @@ record Experiments(History history, List<FaultRecord> faults) {
         if (most == 0) return null;
         List<Operation> load = history.operations().stream().filter(Operation::ofLoad).toList();
         long hit = load.stream().filter(operation -> faults.stream().anyMatch(fault -> inForce(fault, operation.invokedNanos()) && fault.target().contains(String.valueOf(operation.node())))).count();
-        return new BlastRadius(most, Math.max(most, EventIndex.of(history).header().nodes().size()), hit, load.size());
+        RunHeader header = EventIndex.of(history).header();
+        return new BlastRadius(most, Math.max(most, header.nodes().size() + header.backends().size()), hit, load.size());
     }
 
     private static boolean inForce(FaultRecord fault, long nanos) {

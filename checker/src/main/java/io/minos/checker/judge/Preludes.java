@@ -136,10 +136,16 @@ final class Preludes {
             boolean healed = fault.healedNanos() != null && fault.healedNanos() <= seenNanos;
             String end = healed ? String.format(Locale.ROOT, "healed at %,.3f s", fault.healedNanos() / 1e9) : "still in force";
             // The nemesis decides at the heal whether a fault had an effect.
-            boolean idle = !fault.effective() && fault.healedNanos() != null;
+            boolean idle = !fault.effective() && fault.healedNanos() != null && !endedProcess(fault);
             return new Prelude.Entry(fault.effectNanos(),
                     "fault " + fault.describe() + ", " + end + (idle ? ", without evidence of an effect" : ""));
         }).toList();
+    }
+
+    /** A fault that misses its aim may still have killed a node on the way. */
+    private boolean endedProcess(FaultRecord fault) {
+        return fault.target().stream().flatMap(node -> EventIndex.of(history).exits(node).stream()).anyMatch(exit ->
+                !exit.isUnexpected() && exit.nanos() >= fault.injectedNanos() && exit.nanos() <= fault.healedNanos());
     }
 
     private static <T> List<T> last(List<T> all, int count) {

@@ -195,6 +195,7 @@ class PromisesTest {
         assertThat(result(stale, "durable-writes").verdict()).isEqualTo(Verdict.VALID);
         assertThat(result(lost, "fresh-reads").verdict()).isEqualTo(Verdict.VALID);
         assertThat(result(lost, "durable-writes").reason()).startsWith("A lost write: write x=2 was acknowledged");
+        assertThat(result(lost, "durable-writes").anomalies().get(0).impossible().possible()).contains("write x=2");
     }
 
     @ParameterizedTest

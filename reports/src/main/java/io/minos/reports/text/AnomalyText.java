@@ -63,6 +63,9 @@ public final class AnomalyText {
         decide.forEach(call -> lines.add(call(call)));
         lines.add("");
         lines.addAll(why(impasse));
+        anomaly.calls().stream().filter(call -> answerPlaysNoPart(call) && shownOrder(impasse).contains(call.index()))
+                .forEach(call -> lines.add(number(call.index()) + " (" + says(call) + ") is placed as if it were"
+                        + " indeterminate, since the violation holds even without its response."));
         lines.add("");
         List<Call> others = new ArrayList<>(anomaly.calls());
         others.removeAll(decide);
@@ -126,11 +129,15 @@ public final class AnomalyText {
                 + (call.revision() == 0 ? "" : " at revision " + call.revision());
     }
 
+    private static List<Long> shownOrder(Impasse impasse) {
+        return impasse.order().subList(Math.max(0, impasse.order().size() - FEW), impasse.order().size());
+    }
+
     private static List<String> why(Impasse impasse) {
         List<String> lines = new ArrayList<>();
         if (impasse.order().isEmpty()) lines.add("No operation can be linearized first.");
         else lines.add("A longest linearizable prefix" + (impasse.order().size() > FEW ? " ends with " : ": ")
-                + impasse.order().stream().skip(Math.max(0, impasse.order().size() - FEW))
+                + shownOrder(impasse).stream()
                         .map(operation -> (impasse.next().stream().anyMatch(next -> next.operation() == operation) ? "a part of " : "") + number(operation)).collect(Collectors.joining(", ")) + ".");
         if (!impasse.states().isEmpty()) lines.add("Then " + impasse.states().stream().map(AnomalyText::line).collect(Collectors.joining("; or ")) + ".");
         if (!impasse.next().isEmpty()) lines.add("Next would be");

@@ -112,7 +112,9 @@ public final class Sighting {
     /** {@code n2 is paused}, {@code n1, n2 were paused}. */
     private static String deed(FaultRecord fault) {
         String verb = fault.target().size() > 1 ? "were " : "was ";
-        if (!fault.effective()) {
+        if (!fault.effective() && "start".equals(fault.parameters().get("during"))) {
+            return verb + "killed, so that " + fault.kind() + " could trace the start";
+        } else if (!fault.effective()) {
             return verb + "the target of " + fault.kind() + (fault.healedNanos() == null ? "" : ", without evidence of an effect"); // decided at the heal
         }
         return verb + switch (fault.kind()) {

@@ -61,6 +61,15 @@ class AnomalyTextTest {
     }
 
     @Test
+    void of_many_operations_one_that_is_ordered_against_its_response_is_explained() {
+        Call[] calls = LongStream.range(0, 12).mapToObj(i -> call(2 * i, 2 * i + 1, "0", "write x=" + i, Outcome.OK)).toArray(Call[]::new);
+        List<Part> parts = LongStream.range(0, 12).mapToObj(i -> new Part(2 * i, "write x=" + i, i < 10)).toList();
+        Impasse impasse = new Impasse(parts, List.of(20L, 0L), List.of("x is 0"), List.of(new Next(22, "it is impossible")));
+
+        assertThat(drawn(impasse, List.of(), calls)).contains("#0 (write x=0) is placed as if it were indeterminate").containsOnlyOnce("is placed");
+    }
+
+    @Test
     void of_many_operations_those_that_decide_come_first_and_the_others_are_counted() {
         Call[] calls = LongStream.range(0, 12).mapToObj(i -> call(2 * i, 2 * i + 1, "0", i == 11 ? "read x → 1" : "write x=" + (i == 10 ? 0 : 1), Outcome.OK)).toArray(Call[]::new);
         List<Part> parts = LongStream.range(0, 12).mapToObj(i -> new Part(2 * i, calls[(int) i].says(), false)).toList();

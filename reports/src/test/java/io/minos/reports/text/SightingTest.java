@@ -48,6 +48,13 @@ class SightingTest {
                 + " Other faults were in force between the first and the last operation involved: power-cut.");
     }
 
+    @Test
+    void a_fault_that_traces_a_start_has_killed_its_node_although_it_missed() {
+        FaultRecord traced = new FaultRecord("f1", "io-point", List.of("n1"), Map.of("during", "start"), 5 * SECOND, 8 * SECOND, false, List.of());
+
+        assertThat(Sighting.faults(judgement(traced), SECOND, 9 * SECOND)).contains("n1 was killed").doesNotContain("without evidence");
+    }
+
     private static Judgement judgement(FaultRecord... faults) {
         Availability availability = new Availability(List.of(), List.of(), List.of(new LeaderChange(1, "n1", 1), new LeaderChange(2, "n2", 2), new LeaderChange(6 * SECOND, "n3", 3)));
         return new Judgement(1, Verdict.INVALID, "", Map.of(), List.of(), List.of(faults), availability, new Counts(0, 0, 0, 0, Map.of()));

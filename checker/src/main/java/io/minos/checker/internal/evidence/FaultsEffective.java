@@ -54,7 +54,7 @@ public final class FaultsEffective implements Check {
         long missed = faults.size() - met + EventIndex.of(history).neverInjected().size();
         if (missed > 0) ruling.fact("missed", missed);
         String skipped = history.run().path(SKIPPED).asText();
-        if (met == 0 && missed > 0) ruling.doubt("every fault was optional and missed, so none affected the store");
+        if (met == 0 && missed > 0) ruling.doubt("every fault was optional and missed its aim");
         else if (met == 0) ruling.doubt("no fault was injected" + (skipped.isEmpty() ? "" : ", because this cluster cannot have " + skipped));
         ruling.proved();
         return ruling.result((met == 1 ? "1 fault, with evidence" : met + " faults, each with evidence")

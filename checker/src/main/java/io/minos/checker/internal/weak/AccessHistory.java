@@ -16,6 +16,7 @@ import io.minos.checker.internal.isolation.Decision;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.Impossible;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -191,8 +192,11 @@ public record AccessHistory(History history, List<RegisterAccess> all, Predicate
                 + RegisterAccess.inWords(read.expected());
         String summary = lost.map(write -> write.says() + " was acknowledged, and in the end no node has it; " + state)
                 .orElse("in the end " + state + ", which no order of the writes leaves");
-        ruling.anomaly("lost", "A lost write: " + summary + ".", key(),
-                operations(Stream.concat(involved.stream(), Stream.of(read))));
+        List<Operation> shown = List.of(operations(Stream.concat(involved.stream(), Stream.of(read))));
+        ruling.anomaly("lost", "A lost write: " + summary + ".", key(), shown.stream().map(Operation::index).toList(),
+                shown.stream().map(one -> one.describe() + ".").toList(),
+                new Impossible(read.operation().index(), null,
+                        lost.map(write -> "the result of " + write.says() + ", or of a later write").orElse(null)));
     }
 
     private static Optional<RegisterAccess> last(Stream<RegisterAccess> accesses) {
