@@ -87,7 +87,8 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
             case INVALID -> Units.count(count, "finding") + (count == 1 ? " speaks" : " speak") + " against "
                     + (candidates.size() > 1 ? "this release" : names)
                     + (unwaivedKnown == 0 ? "." : "; a known bug does so until a waiver or a baseline accepts it.");
-            case UNKNOWN -> candidates.isEmpty() ? "The gate has no candidate to decide about. Test the build that ships."
+            case UNKNOWN -> candidates.isEmpty()
+                    ? "The gate cannot attribute the runs to one candidate. Test the build that ships."
                     : Units.count(count, "demand") + (count == 1 ? " is" : " are") + " not met yet for "
                             + (candidates.size() > 1 ? "this release" : names) + ".";
         };

@@ -200,8 +200,7 @@ final class Demands {
                 .ifPresent(text -> places.add(run.place(text))));
         if (!places.isEmpty()) {
             findings.add(new Finding("plan", "", Verdict.VALID, Units.count(places.size(), "counted run")
-                    + " showed less than planned, and the gate counts only what happened. The first says: "
-                    + places.get(0).says(), places));
+                    + " did not go as planned, and the gate counts only what happened.", places));
         }
     }
 
@@ -246,9 +245,12 @@ final class Demands {
                 .collect(Collectors.groupingBy(Object::toString, TreeMap::new, Collectors.counting()));
         String caveats = weaker.entrySet().stream().map(promises -> " In " + Units.count(promises.getValue(), "run")
                 + " it checked against weaker guarantees: " + promises.getKey() + ".").collect(joining());
+        long violated = judged.stream().filter(run -> run.run().judgement().checks().stream().anyMatch(
+                result -> result.check().equalsIgnoreCase(check) && result.verdict() == Verdict.INVALID)).count();
         boolean tooFew = judged.size() < least;
         findings.add(new Finding("checks", check, tooFew ? Verdict.UNKNOWN : Verdict.VALID,
                 Units.count(judged.size(), "counted run") + demands(least) + caveats
+                        + (violated == 0 ? "" : " The check found violations in " + Units.count(violated, "run") + ".")
                         + (tooFew ? whySkipped(check) : "")));
     }
 

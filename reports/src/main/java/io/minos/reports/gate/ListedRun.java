@@ -79,8 +79,9 @@ public record ListedRun(String directory, String build, String scenario, String 
         if (run.isMixed()) {
             return run.buildDoubt().orElse("Its nodes ran different builds when the load ended.");
         }
-        String build = (run.upgradedTo().isEmpty() ? "It tested " : "It ended on ") + run.candidate().id();
         boolean isUndecided = run.candidate().sha256().isEmpty() && !run.fact(Provenance.NOT_CANDIDATE).isEmpty();
+        String build = (run.upgradedTo().isEmpty() ? "It tested " : "It ended on ")
+                + (isUndecided ? run.candidate().name() : run.candidate().id());
         return (build + (candidates.isEmpty() || isUndecided ? ". " : ", another build. ") + run.fact(Provenance.NOT_CANDIDATE))
                 .strip();
     }

@@ -29,6 +29,7 @@ final class Selection {
     private final Optional<String> severalFiles;
     /** Why the last run that was compared with a candidate's files, or that saw its build change, is no evidence. */
     private final Optional<String> objection;
+    private final boolean comparedFiles;
     private final Map<Candidate, String> chosen = new LinkedHashMap<>();
     private final List<Finding> findings = new ArrayList<>();
 
@@ -50,6 +51,7 @@ final class Selection {
         this.objection = runs.stream().filter(run -> !objection(new Provenance(run)).isEmpty())
                 .max(Comparator.comparing(run -> new Provenance(run).started().orElse(Instant.MIN)))
                 .map(run -> " The run in " + run.directory() + " is no evidence: " + objection(new Provenance(run)));
+        this.comparedFiles = runs.stream().anyMatch(run -> !run.fact(Provenance.NOT_CANDIDATE).isEmpty());
         List<CandidatePattern> all = wanted.isEmpty() ? List.of(CandidatePattern.ANY) : wanted;
         picks.forEach(pick -> check(pick, all));
         if (findings.isEmpty()) {
@@ -74,7 +76,11 @@ final class Selection {
 
     private void check(CandidatePattern pick, List<CandidatePattern> targets) {
         List<Candidate> picked = builds.stream().filter(pick::matches).toList();
-        if (picked.isEmpty()) {
+        if (picked.isEmpty() && pick.hasDigest() && comparedFiles) {
+            // Only a run shows all files of a build, so the candidate has no true digest yet.
+            missing(CANDIDATE, "", "No run is of " + (pick.name().isEmpty() ? "the candidate" : pick.name())
+                    + " as it is now." + objection.orElse(""));
+        } else if (picked.isEmpty()) {
             missing(CANDIDATE, "", "No run is of " + new CandidatePattern(pick.name(),
                     Candidate.abbreviated(pick.sha256())) + ". " + whatThereIs() + remedy(pick));
         } else if (picked.stream().noneMatch(build -> targets.stream().anyMatch(target -> target.matches(build)))) {

@@ -17,7 +17,7 @@ public record PlanText(PlanAccount account) {
     public List<String> shortfalls() {
         List<String> parts = new ArrayList<>();
         share(account.episodes(), "episode", "completed").ifPresent(parts::add);
-        share(account.allInjections(), "injection", "took effect").ifPresent(parts::add);
+        share(account.allInjections(), "planned fault", "took effect").ifPresent(parts::add);
         if (account.stretched() > 0) parts.add(Units.count(account.stretched(), "fault") + " lasted far longer");
         if (account.recoveries().missing() > 0) {
             parts.add("Minos saw " + account.recoveries().happened() + " of " + account.recoveries().planned()
@@ -69,8 +69,10 @@ public record PlanText(PlanAccount account) {
         addRow("Episodes completed", account.episodes(), rows);
         account.injections().forEach((kind, tally) -> addRow(kind + ", with effect", tally, rows));
         addRow("Recoveries seen", account.recoveries(), rows);
+        // The load goes on until all faults have been injected, and a tally leaves that overtime out.
+        Tally load = account.loadMillis();
         rows.add(List.of(account.episodes().planned() > 0 ? "Load after the episodes" : "Load",
-                Units.millis(account.loadMillis().planned()), Units.millis(account.loadMillis().happened())));
+                Units.millis(load.planned()), (load.missing() == 0 ? "at least " : "") + Units.millis(load.happened())));
         return rows;
     }
 

@@ -49,10 +49,12 @@ class GatedPlansTest {
         Judgement judgement = with(MISSED).judgement();
 
         assertThat(Headline.of(judgement).line()).endsWith("The run departed from its plan: 1 of 9 episodes completed,"
-                + " 3 of 22 injections took effect, 2 faults lasted far longer, Minos saw 2 of 10 recoveries, the load"
+                + " 3 of 22 planned faults took effect, 2 faults lasted far longer, Minos saw 2 of 10 recoveries, the load"
                 + " lasted 4 s of 20 s. It was not shown that n3 caught up.");
         assertThat(Caveats.of(judgement).toString()).contains("kill 3 of 22", "took 14 s in place of 200 ms; and 1 more");
         assertThat(Summary.markdown(judgement)).contains("| Episodes completed | 9 | 1 |").doesNotContain("Plan account");
+        assertThat(Summary.markdown(judgement)).contains("| 20 s | 4 s |");
+        assertThat(Summary.markdown(with(KEPT).judgement())).contains("| 20 s | at least 20 s |");
         assertThat(Headline.of(with(KEPT).judgement()).line()).doesNotContain("plan");
     }
 
@@ -60,7 +62,8 @@ class GatedPlansTest {
     void the_gate_counts_the_load_that_happened_and_lists_the_departures() {
         assertThat(new Provenance(with(MISSED)).duration()).contains(Duration.ofSeconds(4));
         assertThat(new Provenance(with(KEPT)).duration()).contains(Duration.ofSeconds(20));
-        assertThat(findings("plan", with(MISSED))).singleElement().asString().contains("3 of 22 injections");
+        assertThat(findings("plan", with(MISSED))).singleElement().extracting(Finding::text).asString()
+                .containsOnlyOnce("3 of 22 planned faults");
         assertThat(findings("plan", with(KEPT))).isEmpty();
     }
 

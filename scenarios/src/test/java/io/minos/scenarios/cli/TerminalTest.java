@@ -56,6 +56,15 @@ final class TerminalTest {
     }
 
     @Test
+    void the_gate_sums_up_the_demands_that_are_met() throws IOException {
+        Files.writeString(directory.resolve("policy.yaml"), "checks: [linearizable-register]");
+        String gate = "./minos recheck run >/dev/null; ./minos gate policy.yaml run";
+
+        assertThat(onTerminal(gate)).contains("AGAINST", "--verbose").containsOnlyOnce("  ok  ");
+        assertThat(onTerminal(gate + " --verbose")).contains("  ok       checks", "  ok       runs");
+    }
+
+    @Test
     void verbose_output_lists_every_check() {
         assertThat(onTerminal("./minos recheck run --verbose"))
                 .contains("  INVALID  linearizable-register", "\nreport run/report.html");

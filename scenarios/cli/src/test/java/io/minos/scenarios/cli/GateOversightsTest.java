@@ -4,6 +4,7 @@ import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.files.Sha256;
@@ -326,6 +327,27 @@ class GateOversightsTest extends GateFixture {
 
         assertThat(minos("gate", "--init", "runs")).isEqualTo(Main.USAGE);
         assertThat(printed).contains("--init found no run that counts").hasLineCount(1);
+    }
+
+    @Test
+    void a_check_that_ran_as_demanded_says_that_it_found_a_violation() {
+        run("kills", 1).verdict(Verdict.INVALID).in("runs/a");
+        run("kills", 2).in("runs/b");
+
+        assertThat(gate("checks: [watch]", "runs")).isEqualTo(DO_NOT_SHIP);
+        assertThat(printed).contains("the policy demands 1. The check found violations in 1 run.");
+    }
+
+    @Test
+    void no_digest_is_made_up_for_a_build_that_has_not_run() {
+        Path file = write(directory.resolve("mine.yaml"),
+                "{name: mine, cluster: {start: 'sh store.sh {port}', adapter: sh}, workloads: [{kind: register}]}");
+        Path script = write(directory.resolve("store.sh"), "new");
+        run("kills", 1).with("target", "mine").without("targetVersion").with(Provenance.BUILD,
+                Map.of("files", List.of(Map.of("path", script.toString(), "sha256", BUILD)))).in("runs/a");
+
+        assertThat(gate("{}", "runs", "--candidate=" + file)).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("No run is of mine as it is now.").doesNotContain("No run is of mine@");
     }
 
     @Test

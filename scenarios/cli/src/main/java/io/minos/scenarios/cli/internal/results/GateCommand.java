@@ -12,6 +12,7 @@ import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.cli.internal.BaselineOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
+import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.identity.internal.BuildAttribution;
 import io.minos.scenarios.launch.internal.Destination;
 import io.minos.scenarios.logs.internal.PlainText;
@@ -67,6 +68,9 @@ public final class GateCommand extends StoreCommand {
 
     @Mixin
     private BaselineOption accepted = new BaselineOption();
+
+    @Mixin
+    private VerboseOption verbose = new VerboseOption();
 
     @Override
     protected int perform() throws IOException {

@@ -1,20 +1,27 @@
 package io.minos.scenarios.cli.internal.results;
 
+import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.CandidateSummary;
 import io.minos.reports.gate.Decision;
 import io.minos.reports.gate.Finding;
 import io.minos.reports.gate.ListedRun;
 import io.minos.reports.gate.WaiverUse;
 import io.minos.reports.internal.finding.TriageText;
+import io.minos.reports.plot.Units;
 import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.logs.internal.PlainText;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Prints a gate's decision on the terminal. Its last line is the decision. */
 final class GateText {
     private static final int RUNS_MAX = 20;
+    /** These rules demand nothing. They say why a SHIP is worth less, so even a brief screen shows them. */
+    private static final Set<String> CAVEATS = Set.of("plan", "promises", "lostWrites");
 
     private GateText() {}
 
@@ -23,7 +30,9 @@ final class GateText {
         if (!decision.triage().all().isEmpty()) {
             out.println();
         }
-        for (Finding finding : shown(decision)) {
+        Map<Boolean, List<Finding>> byRoutine = shown(decision).stream()
+                .collect(Collectors.partitioningBy(finding -> Screen.brief(out).isPresent() && isRoutine(finding)));
+        for (Finding finding : byRoutine.get(false)) {
             String mark = switch (finding.verdict()) {
                 case VALID -> "ok";
                 case INVALID -> "AGAINST";
@@ -31,6 +40,10 @@ final class GateText {
             };
             String about = finding.title().substring(finding.rule().length()).strip();
             row(out, mark, finding.rule(), (about.isEmpty() ? "" : about + ": ") + finding.text());
+        }
+        if (!byRoutine.get(true).isEmpty()) {
+            row(out, "ok", Units.count(byRoutine.get(true).size(), "demand"), "on " + byRoutine.get(true).stream()
+                    .map(Finding::rule).distinct().collect(Collectors.joining(", ")) + "; --verbose lists them");
         }
         for (WaiverUse use : decision.waivers()) {
             if (use.state() != WaiverUse.State.IN_FORCE || use.waiver().finding().isEmpty()) {
@@ -64,6 +77,10 @@ final class GateText {
                 .toList();
         return decision.findings().stream()
                 .filter(finding -> !finding.isViolation() || examples.contains(finding.subject())).toList();
+    }
+
+    private static boolean isRoutine(Finding finding) {
+        return finding.verdict() == Verdict.VALID && !finding.isViolation() && !CAVEATS.contains(finding.rule());
     }
 
     private static void row(PrintWriter out, String mark, String rule, String text) {
