@@ -324,7 +324,8 @@ final class IssueDraft {
                         + DraftText.code(run.finding().id())
                         + ". Timing differs from run to run, so it may take several runs.");
         RunFacts.recover(run.directory(), run.judgement().run()).ifPresent(command -> add("The failing run has kept"
-                + " the files that the crash left, in `nodes/*.crashed`; attach them. This starts the store on a copy:",
+                + " the files that the crash left, in `nodes/*.crashed` of its directory; attach them. This starts the"
+                + " store on a copy:",
                 DraftText.block("sh", command)));
     }
 }

@@ -5,5 +5,13 @@ while [ "$1" != -- ]; do
   shift 2
 done
 shift
-printf '+ %s\n' "$*" >&2
+# The draft of a bug report quotes this line, so it must work in a shell.
+line=+
+for word; do
+  case $word in
+    '' | *[!A-Za-z0-9_@%+=:,./-]*) word="'$(printf %s "$word" | sed "s/'/'\\\\''/g")'" ;;
+  esac
+  line="$line $word"
+done
+printf '%s\n' "$line" >&2
 cd "$0" && exec "$@"

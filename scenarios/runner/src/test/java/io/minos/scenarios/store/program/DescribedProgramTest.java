@@ -63,6 +63,16 @@ class DescribedProgramTest {
     }
 
     @Test
+    void the_logged_start_command_gives_a_shell_the_same_arguments() throws IOException {
+        List<String> command = described("start: printf <%s> '' {data} {name}").command(place(2), Map.of());
+        String logged = Question.run(command, Duration.ofSeconds(60)).text().lines().findFirst().orElseThrow();
+
+        assertThat(logged).startsWith("+ printf ").endsWith(" n2");
+        assertThat(Question.run(List.of("sh", "-c", logged.substring(2)), Duration.ofSeconds(60)).text().strip())
+                .isEqualTo("<><" + directory.resolve(AWKWARD) + "><n2>");
+    }
+
+    @Test
     void a_node_gets_its_own_ports_and_the_proxies_of_the_others_in_the_format_of_each_list() throws IOException {
         assertThat(started("""
                 ports: [raft, gossip]
