@@ -1,9 +1,11 @@
 package io.minos.scenarios.hunt;
 
 import io.minos.checker.verdict.Judgement;
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.plot.Units;
+import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.logs.internal.Brief;
 import io.minos.scenarios.logs.internal.Brief.Limit;
 import io.minos.scenarios.suite.Ending;
@@ -14,6 +16,10 @@ import java.util.Optional;
 
 /** What a hunt says on a terminal: its findings as they come, and its verdict. */
 final class BriefHunt {
+    /** A reader of a pass assumes that these were tried, so it names those that were not. */
+    private static final List<FaultKind> BASIC_FAULTS =
+            List.of(FaultKind.PARTITION, FaultKind.KILL, FaultKind.PAUSE, FaultKind.POWER_CUT, FaultKind.DISK_FULL);
+
     private BriefHunt() {}
 
     /** A run without news only counts in the line of progress, and in the closing lines. */
@@ -57,6 +63,12 @@ final class BriefHunt {
         }
     }
 
+    private static String basicFaultsAmong(List<Feature> features) {
+        List<String> faults = BASIC_FAULTS.stream().filter(kind -> features.contains(Feature.of(kind)))
+                .map(FaultKind::text).toList();
+        return faults.isEmpty() ? "" : ", among them " + String.join(", ", faults);
+    }
+
     private static List<Limit> limits(HuntState hunt) {
         List<Limit> limits = new ArrayList<>();
         HuntText.caveats(hunt).forEach(sentence -> limits.add(new Limit(sentence, "weaker guarantees")));
@@ -67,7 +79,7 @@ final class BriefHunt {
         FeatureCoverage coverage = hunt.coverage();
         if (!coverage.neverReached().isEmpty()) {
             limits.add(Limit.whole(coverage.neverReached().size() + " of " + coverage.possible().size()
-                    + " features were never reached."));
+                    + " features were never reached" + basicFaultsAmong(coverage.neverReached()) + "."));
         }
         hunt.untested().sentences()
                 .forEach(sentence -> limits.add(new Limit(sentence, "untested faults")));

@@ -81,8 +81,10 @@ record HuntLead(HuntState hunt, Path directory, boolean running, String command,
         List<String> tried = hunt.directories(finding).stream().map(name -> HuntDirectory.FINDINGS + "/" + name)
                 .toList();
         NextCommands next = NextCommands.withClassPath(classPath);
-        return tried.stream().filter(this::recurred).findFirst()
-                .map(shrunk -> new Point(label, sentence, report, "It is shrunk. Save it as a regression test",
+        return tried.stream().filter(shrunk -> says(shrunk, "repeated")).findFirst()
+                .map(shrunk -> new Point(label, sentence, report,
+                        (says(shrunk, "finished") ? "It is shrunk" : "It is partly shrunk")
+                                + ". Save it as a regression test",
                         next.line("regression", directory.resolve(shrunk), "ci/regressions")))
                 .orElseGet(() -> new Point(label, sentence, report,
                         tried.isEmpty() ? "Shrink it" : "The hunt could not repeat it. Shrink it for longer",
@@ -97,9 +99,9 @@ record HuntLead(HuntState hunt, Path directory, boolean running, String command,
     }
 
     /** A finding that never recurred makes no regression test. */
-    private boolean recurred(String shrunk) {
+    private boolean says(String shrunk, String field) {
         try {
-            return HuntJson.read(directory.resolve(shrunk).resolve(ShrinkResult.FILE), JsonNode.class).path("repeated")
+            return HuntJson.read(directory.resolve(shrunk).resolve(ShrinkResult.FILE), JsonNode.class).path(field)
                     .asBoolean();
         } catch (HarnessFailure shrinkingFailed) {
             return false;

@@ -87,6 +87,7 @@ class HuntLeadTest extends HuntFixture {
         assertThat(lines.stream().dropWhile(String::isEmpty)).hasSizeLessThanOrEqualTo(8).first().asString()
                 .startsWith("VALID: ");
         assertThat(lines).anyMatch(line -> line.startsWith("limits   Undecided: watch, in 1 run."));
+        assertThat(String.join(" ", lines)).containsPattern("never reached, among them\\s+partition,\\s+pause\\.");
     }
 
     @Test
@@ -103,7 +104,12 @@ class HuntLeadTest extends HuntFixture {
         Files.writeString(shrunk.resolve("shrink.json"), "{\"repeated\": true}");
         huntWithCommand(runs(1));
         assertThat(openings("shrunk")).allSatisfy(text -> assertThat(text)
-                .contains(MINOS + " regression " + shrunk + " ci/regressions").doesNotContain(MINOS + " shrink "));
+                .contains(MINOS + " regression " + shrunk + " ci/regressions").doesNotContain(MINOS + " shrink ")
+                .contains("It is partly shrunk."));
+
+        Files.writeString(shrunk.resolve("shrink.json"), "{\"repeated\": true, \"finished\": true}");
+        huntWithCommand(runs(1));
+        assertThat(printed()).contains("It is shrunk.");
     }
 
     @Test

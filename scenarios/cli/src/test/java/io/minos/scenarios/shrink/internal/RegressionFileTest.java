@@ -42,7 +42,8 @@ class RegressionFileTest {
         RegressionFile finding = finding(true, "program:/builds/kv/kv.yaml?level=weak",
                 "{kind: stock, writes: [add], reads: [get], model: [sh, model.sh], directory: \"/builds/kv\"}");
 
-        finding.write(root.resolve("ci/regressions"), DEFAULTS);
+        assertThat(finding.write(root.resolve("ci/regressions"), DEFAULTS))
+                .anyMatch(line -> line.startsWith("It keeps the parameters"));
 
         assertThat(root.resolve("ci/regressions/crash-no-space.yaml")).content().doesNotContain("/builds")
                 .contains("repeat: 6\n", "repeatRate: {failed: 5, runs: 10}\n", "would slip through 6 runs in 4% of")

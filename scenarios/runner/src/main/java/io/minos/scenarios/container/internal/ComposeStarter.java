@@ -129,7 +129,8 @@ public final class ComposeStarter {
         addClient(nodes.get(0), addPort(nodes, all), roles.doubtOfNodes().isPresent());
         addData(all.stream().filter(one -> !omitted.contains(one)).toList());
         if (!backends.isEmpty() && client == Client.ADAPTER
-                && nodes.stream().noneMatch(node -> node.service.definition().has("volumes"))) {
+                && nodes.stream().flatMap(node -> node.service.definition().path("volumes").valueStream())
+                        .allMatch(volume -> volume.path("read_only").asBoolean())) {
             note("If only the backends keep data, add stateless: true to cluster, so that disk faults hit them.");
         }
         for (ServiceFacts one : hit) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +23,8 @@ public final class Brief {
     private static final int COLUMNS_MIN = 24;
     /** Longer lines of prose are hard to read. */
     private static final int COLUMNS_MAX = 120;
+    /** A number stays on the line of its unit. */
+    private static final Pattern UNIT = Pattern.compile("\\d m?s\\b");
     private static final String INDENT = "  ";
     private static final String PLAIN = "";
     private static final String BOLD = "1";
@@ -209,6 +212,9 @@ public final class Brief {
             int end = rest.length() <= width ? -1 : rest.lastIndexOf(' ', width);
             if (end < 0 && rest.length() > width) {
                 end = rest.indexOf(' ');
+            } else if (end > 0 && UNIT.matcher(rest).region(end - 1, rest.length()).lookingAt()
+                    && rest.lastIndexOf(' ', end - 1) > 0) {
+                end = rest.lastIndexOf(' ', end - 1);
             }
             wrapped.add(end < 0 ? rest : rest.substring(0, end));
             rest = end < 0 ? "" : rest.substring(end + 1).stripLeading();

@@ -105,6 +105,9 @@ public final class RegressionFile {
         List<String> lines = new ArrayList<>(List.of("Wrote " + file + ": " + Quantity.of(repeat, "run") + " with "
                 + scenario.expectedLoadTime().toSeconds() + " s of load on " + scenario.cluster().target() + "."));
         lines.addAll(odds);
+        ConfiguredFile.ofTarget(scenario.cluster().target()).filter(target -> !target.values().isEmpty())
+                .ifPresent(target -> lines.add("It keeps the parameters of the failing run. If your fix is one of "
+                        + "them, change it in the file's target."));
         ABSOLUTE_PATH.matcher(body).results().map(path -> path.group().replace("%2F", "/")).distinct()
                 .forEach(path -> lines.add("It names " + path + ", which another machine may not have."));
         return lines;

@@ -256,6 +256,13 @@ final class ScreenTest {
     }
 
     @Test
+    void a_time_stays_on_the_line_of_its_unit() {
+        columns = 30;
+        Screen.row(out, "", "the write succeeded at 13.259 s and was lost");
+        assertThat(shown()).containsExactly("the write succeeded at", "13.259 s and was lost");
+    }
+
+    @Test
     void a_row_of_a_table_breaks_between_words_only_on_a_screen() {
         columns = 40;
         var piped = new StringWriter();

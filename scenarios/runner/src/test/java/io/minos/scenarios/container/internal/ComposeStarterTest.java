@@ -122,7 +122,8 @@ class ComposeStarterTest {
 
         assertThat(linesFor("""
                 db: {image: "postgres:16", expose: [5432], environment: {POSTGRES_DB: shop}}
-                shop: {build: {context: DIR}, environment: {DB_HOST: db, DB_PORT: "5432"}}
+                shop: {build: {context: DIR}, environment: {DB_HOST: db, DB_PORT: "5432"},
+                       volumes: [{type: bind, source: DIR, target: /app, read_only: true}]}
                 console: {image: adminer, expose: [8080], after: [db]}
                 """)).containsExactly("nodes: [shop]", "backends: [db]", "without: [console]", "port: 3000",
                 "# If only the backends keep data, add stateless: true to cluster, so that disk faults hit them.");

@@ -20,7 +20,6 @@ import io.minos.scenarios.launch.internal.PlantedBugOfRun;
 import io.minos.scenarios.launch.internal.RunSeries;
 import io.minos.scenarios.launch.internal.ShrinkRuns;
 import io.minos.scenarios.logs.internal.Brief;
-import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Overrides;
@@ -118,9 +117,9 @@ public final class ShrinkRunCommand extends StoreCommand {
         runs.requireRunnable(scenario, judgement);
         Path directory = RunSeries.directory("shrink-" + scenario.name(), out);
         PrintWriter terminal = terminal();
-        terminal.println(PlainText.line("shrinking " + subject.name() + " for up to " + timeLimit + ": "
-                + ScenarioSize.of(scenario).line()));
-        subject.notes().forEach(note -> terminal.println(PlainText.line(note)));
+        Screen.row(terminal, "", "shrinking " + subject.name() + " for up to " + timeLimit + ": "
+                + ScenarioSize.of(scenario).line());
+        subject.notes().forEach(note -> Screen.row(terminal, "", note));
         ShrinkResult result;
         try (var interruption = new Interruption(terminal, () -> "the smallest scenario so far is in " + directory);
                 var progress = ProgressLine.of("repeating the run", terminal)) {
