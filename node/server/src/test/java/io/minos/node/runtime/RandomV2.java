@@ -38,7 +38,7 @@ final class RandomV2 {
             maybe(random, 15, "prevValue=" + encoded(VALUES[random.nextInt(VALUES.length)]), parameters);
             maybe(random, 15, "prevIndex=" + near(random, index), parameters);
             return new Asked("DELETE", path + query(parameters), "");
-        } else if (kind < 92) {
+        } else if (kind < 92 || index < 24) { // a watch needs twenty changes behind it, since some are of hidden keys
             maybe(random, 50, "recursive=true", parameters);
             maybe(random, 20, "quorum=true", parameters);
             parameters.add("sorted=true");
