@@ -7,11 +7,14 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.nemesis.internal.crash.DiskRecorder;
 import io.minos.reports.Reports;
 import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.internal.CommandLineEnvironment;
 import io.minos.scenarios.cluster.internal.ClusterFootprint;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.internal.StorePace;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,6 +40,28 @@ class FirstRunTest {
 
         new FirstRun.Result(new StorePace(400, -1, 50, 20), "").write(directory);
         assertThat(FirstRun.read(directory)).isEmpty();
+    }
+
+    /** The start script puts a directory where the hunt writes its measurements, and the adapter loses every write. */
+    @Test
+    void a_violation_counts_although_the_measurements_cannot_be_written(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("start.sh"), "mkdir -p hunt/" + FirstRun.FILE + "/obstacle\nexec python3 '"
+                + EXAMPLE + "/store.py' \"$@\" atomic-write true\n");
+        Files.writeString(directory.resolve("adapter.py"), Files.readString(EXAMPLE.resolve("adapter.py"))
+                .replace("request[\"type\"] != \"init\"", "request[\"type\"] != \"init\" and not"
+                        + " (request[\"type\"] == \"write\" and request[\"key\"].startswith(\"r/\"))"));
+        Path file = Files.writeString(directory.resolve("store.yaml"), """
+                name: forgetful
+                cluster: {nodes: 1, start: "sh start.sh {host} {port} {data}", adapter: "python3 adapter.py {host} {port}"}
+                workloads: [{kind: register}]
+                """);
+        var out = new StringWriter();
+
+        int code = Cli.execute(new String[] {"hunt", file.toString(), "--fail-fast", "--shrink", "0s", "--out",
+            directory.resolve("hunt").toString()}, new PrintWriter(out), new PrintWriter(out));
+
+        assertThat(code).as(out.toString()).isEqualTo(1);
+        assertThat(out.toString()).contains(FirstRun.FILE, "seed 0  INVALID");
     }
 
     @ParameterizedTest
