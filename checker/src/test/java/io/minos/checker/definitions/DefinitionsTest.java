@@ -159,6 +159,17 @@ class DefinitionsTest {
         }
     }
 
+    @Test
+    void an_indeterminate_transaction_has_written_only_where_its_guards_held() {
+        for (List<Integer> guard : List.of(List.of(1), List.<Integer>of())) {
+            assertAgrees("txn.strict-serializable.durable", !guard.isEmpty(),
+                    new SmallTxn(3, "txn", Ending.OK, 1510, 1531, List.of(step(Verb.WRITE, 0, 1))),
+                    new SmallTxn(1, "guarded-txn", Ending.INFO, 1540, 1561,
+                            List.of(new Step(Verb.READ, 0, guard), step(Verb.WRITE, 0, 3))),
+                    new SmallTxn(50, "final-read", Ending.OK, 5100, 5101, List.of(step(Verb.READ, 0, 3))));
+        }
+    }
+
     private static Step step(Verb verb, int key, Integer... value) {
         return new Step(verb, key, List.of(value));
     }

@@ -114,6 +114,7 @@ final class Spans {
     private List<MultiRegister.Part> parts(Operation operation, Keys keys) {
         List<MultiRegister.Part> parts = new ArrayList<>();
         if (operation.action() instanceof Action.Txn txn) {
+            if (operation.indefinite()) guards(txn, keys, parts);
             for (Action.Micro micro : txn.micros()) part(operation, micro, parts);
         } else if (operation.action() instanceof Action.Range range) {
             range(range, keys, parts);
@@ -121,6 +122,14 @@ final class Spans {
             single(operation, parts);
         }
         return parts;
+    }
+
+    /** An indeterminate transaction has no reads, but it can have written only where its guards held. */
+    private static void guards(Action.Txn txn, Keys keys, List<MultiRegister.Part> into) {
+        for (Action.Guard guard : txn.guards()) {
+            Cell compared = guard.value() == null ? Cell.MISSING : new Cell(guard.value(), 0);
+            if (keys.contains(guard.key())) into.add(new MultiRegister.Part(guard.key(), new Register.Action.Read(compared)));
+        }
     }
 
     private void single(Operation operation, List<MultiRegister.Part> into) {

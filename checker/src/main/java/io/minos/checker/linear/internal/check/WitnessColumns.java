@@ -76,7 +76,7 @@ public final class WitnessColumns {
         else if (action instanceof Action.Write write) write(write, ok);
         else if (action instanceof Action.Delete delete) delete(delete, ok);
         else if (action instanceof Action.Cas cas) cas(cas, ok);
-        else if (action instanceof Action.Txn txn) txn.micros().forEach(micro -> micro(micro, ok));
+        else if (action instanceof Action.Txn txn) txn(txn, ok);
         else if (action instanceof Action.Range range && range.kvs() != null) range(range.prefix(), range.kvs(), range.count());
         else if (action.effects().isOfKeys() && !action.readOnly()) unfit = true; // a write that has no columns
     }
@@ -126,6 +126,12 @@ public final class WitnessColumns {
             columns.expect(cas.key(), cas.expect());
             columns.put(cas.key(), cas.value());
         }
+    }
+
+    /** An indeterminate transaction has no reads, but it made a revision only if its guards held. */
+    private void txn(Action.Txn txn, boolean ok) {
+        if (!ok) txn.guards().forEach(guard -> columns.expect(guard.key(), guard.value()));
+        txn.micros().forEach(micro -> micro(micro, ok));
     }
 
     private void micro(Action.Micro micro, boolean ok) {
