@@ -113,7 +113,7 @@ public final class Sighting {
     private static String deed(FaultRecord fault) {
         String verb = fault.target().size() > 1 ? "were " : "was ";
         if (!fault.effective() && "start".equals(fault.parameters().get("during"))) {
-            return verb + "killed, so that " + fault.kind() + " could trace the start";
+            return verb + "the target of " + fault.kind() + ", which kills a node to trace its start";
         } else if (!fault.effective()) {
             return verb + "the target of " + fault.kind() + (fault.healedNanos() == null ? "" : ", without evidence of an effect"); // decided at the heal
         }

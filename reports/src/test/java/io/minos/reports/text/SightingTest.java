@@ -49,10 +49,10 @@ class SightingTest {
     }
 
     @Test
-    void a_fault_that_traces_a_start_has_killed_its_node_although_it_missed() {
+    void a_fault_that_traces_a_start_is_neither_called_harmless_nor_said_to_have_killed() {
         FaultRecord traced = new FaultRecord("f1", "io-point", List.of("n1"), Map.of("during", "start"), 5 * SECOND, 8 * SECOND, false, List.of());
 
-        assertThat(Sighting.faults(judgement(traced), SECOND, 9 * SECOND)).contains("n1 was killed").doesNotContain("without evidence");
+        assertThat(Sighting.faults(judgement(traced), SECOND, 9 * SECOND)).endsWith("n1 was the target of io-point, which kills a node to trace its start.");
     }
 
     private static Judgement judgement(FaultRecord... faults) {

@@ -81,9 +81,10 @@ record HuntLead(HuntState hunt, Path directory, boolean running, String command,
         List<String> tried = hunt.directories(finding).stream().map(name -> HuntDirectory.FINDINGS + "/" + name)
                 .toList();
         NextCommands next = NextCommands.withClassPath(classPath);
-        return tried.stream().filter(shrunk -> says(shrunk, "repeated")).findFirst()
+        // A finding that never recurred makes no regression test.
+        return tried.stream().filter(shrunk -> shrinkResultHas(shrunk, "repeated")).findFirst()
                 .map(shrunk -> new Point(label, sentence, report,
-                        (says(shrunk, "finished") ? "It is shrunk" : "It is partly shrunk")
+                        (shrinkResultHas(shrunk, "finished") ? "It is shrunk" : "It is partly shrunk")
                                 + ". Save it as a regression test",
                         next.line("regression", directory.resolve(shrunk), "ci/regressions")))
                 .orElseGet(() -> new Point(label, sentence, report,
@@ -98,10 +99,9 @@ record HuntLead(HuntState hunt, Path directory, boolean running, String command,
                         + " --seed " + run.seed() + NextCommands.withClassPath(classPath).classPathOption());
     }
 
-    /** A finding that never recurred makes no regression test. */
-    private boolean says(String shrunk, String field) {
+    private boolean shrinkResultHas(String shrunk, String flag) {
         try {
-            return HuntJson.read(directory.resolve(shrunk).resolve(ShrinkResult.FILE), JsonNode.class).path(field)
+            return HuntJson.read(directory.resolve(shrunk).resolve(ShrinkResult.FILE), JsonNode.class).path(flag)
                     .asBoolean();
         } catch (HarnessFailure shrinkingFailed) {
             return false;

@@ -6,12 +6,13 @@ while [ "$1" != -- ]; do
 done
 shift
 # The draft of a bug report quotes this line, so it must work in a shell.
-line=+
-for word; do
-  case $word in
-    '' | *[!A-Za-z0-9_@%+=:,./-]*) word="'$(printf %s "$word" | sed "s/'/'\\\\''/g")'" ;;
+# The names have a prefix, because the node would inherit a change to an exported variable.
+minos_line=+
+for minos_word; do
+  case $minos_word in
+    '' | *[!A-Za-z0-9_@%+=:,./-]*) minos_word="'$(printf %s "$minos_word" | sed "s/'/'\\\\''/g")'" ;;
   esac
-  line="$line $word"
+  minos_line="$minos_line $minos_word"
 done
-printf '%s\n' "$line" >&2
+printf '%s\n' "$minos_line" >&2
 cd "$0" && exec "$@"
