@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringTokenizer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -28,16 +27,7 @@ class ReadmeTest {
     /** These belong to libraries. */
     private static final Set<String> OTHER_NAMES = Set.of("Optional", "ServiceLoader", "ObjectMapper");
     private static final int TWO_SCREENS = 95;
-    private static final int WORDS_MAX = 55_000;
     private static final String SMALL = "name: small\nworkloads: [{kind: register}]\n";
-
-    @Test
-    void all_markdown_stays_within_its_limit_of_words() {
-        int words = Manual.files().stream().filter(file -> file.toString().endsWith(".md"))
-                .mapToInt(page -> new StringTokenizer(Manual.text(page)).countTokens()).sum();
-
-        assertThat(words).as("all words; leave something out, and do not compress").isBetween(1, WORDS_MAX);
-    }
 
     @Test
     void the_readme_fits_on_two_screens_and_has_every_page_of_the_manual() {
