@@ -99,7 +99,7 @@ final class Window {
     }
 
     private static Event with(Event event, @Nullable Value said) {
-        return new Event(event.index(), event.timeNanos(), event.process(), event.node(), event.type(), event.f(), said, event.error(), event.facts());
+        return event.withValue(said);
     }
 
     /** Until half of what may be kept is left: so that this is seldom done, and takes little time in all. */

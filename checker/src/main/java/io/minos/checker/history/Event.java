@@ -20,8 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param error why a completion is {@code fail} or {@code info}; a name from the client's error table
  * @param facts what the answer's header said
  * @param errorText what the store, its client or its adapter said about the error
+ * @param arrivedNanos in an invocation, when the first attempt of its request was planned to arrive; on the clock of
+ *     {@code timeNanos}, and not after it
+ * @param attempt in an invocation that retries a request, the number of the attempt; the first retry is attempt 2
  */
-@JsonPropertyOrder({"index", "time", "process", "node", "type", "f", "value", "error", "errorText", "facts"})
+@JsonPropertyOrder({"index", "time", "process", "node", "type", "f", "value", "error", "errorText", "facts", "arrived",
+        "attempt"})
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Event(
         long index,
@@ -33,7 +37,15 @@ public record Event(
         @JsonIgnore @Nullable Value said,
         @Nullable String error,
         @Nullable Facts facts,
-        @Nullable String errorText) {
+        @Nullable String errorText,
+        @JsonProperty("arrived") @Nullable Long arrivedNanos,
+        @Nullable Integer attempt) {
+
+    /** Creates an event that has no planned arrival and is no retry. */
+    public Event(long index, long timeNanos, String process, @Nullable String node, Type type, String f,
+            @Nullable Value said, @Nullable String error, @Nullable Facts facts, @Nullable String errorText) {
+        this(index, timeNanos, process, node, type, f, said, error, facts, errorText, null, null);
+    }
 
     /** Creates an event without an error's text. */
     public Event(long index, long timeNanos, String process, @Nullable String node, Type type, String f,
@@ -46,6 +58,11 @@ public record Event(
             @JsonProperty("type") Type type, @JsonProperty("f") String f, @JsonProperty("value") @Nullable JsonNode value, @JsonProperty("error") @Nullable String error,
             @JsonProperty("facts") @Nullable Facts facts) {
         this(index, timeNanos, process, node, type, f, value == null ? null : new Value.Json(value), error, facts);
+    }
+
+    /** Returns this event with another value. */
+    public Event withValue(@Nullable Value value) {
+        return new Event(index, timeNanos, process, node, type, f, value, error, facts, errorText, arrivedNanos, attempt);
     }
 
     /** What it says, as JSON; of what is typed a new one each time. */

@@ -101,22 +101,32 @@ public final class HistoryWriter implements Recorder, Closeable {
 
     /** @throws HarnessFailure when the file takes no more; the run is then worth nothing and should stop */
     @Override
-    public Event record(String process, @Nullable String node, Event.Type type, String f, @Nullable Value value, @Nullable String error, Event.@Nullable Facts facts) {
-        return append(process, node, type, f, value, error, facts, null);
+    public synchronized Event record(String process, @Nullable String node, Event.Type type, String f, @Nullable Value value, @Nullable String error, Event.@Nullable Facts facts) {
+        return append(new Event(nextIndex, timeNanos(), process, node, type, f, value, error, facts));
     }
 
     @Override
     public Event recordError(String process, @Nullable String node, Event.Type type, String f, Value request, String error,
             String text) {
-        return append(process, node, type, f, request, error, null,
-                text.isBlank() ? null : CustomJson.brief(text.strip(), ERROR_TEXT_MAX));
+        String brief = text.isBlank() ? null : CustomJson.brief(text.strip(), ERROR_TEXT_MAX);
+        synchronized (this) {
+            return append(new Event(nextIndex, timeNanos(), process, node, type, f, request, error, null, brief));
+        }
     }
 
-    private synchronized Event append(String process, @Nullable String node, Event.Type type, String f,
-            @Nullable Value value, @Nullable String error, Event.@Nullable Facts facts, @Nullable String errorText) {
-        if (closed) throw new HarnessFailure("The history " + file + " is closed; " + f + " of process " + process + " came too late.");
+    @Override
+    public synchronized Event recordAttempt(String process, @Nullable String node, String f, Value request,
+            long arrivedNanos, int attempt) {
+        long nowNanos = timeNanos();
+        return append(new Event(nextIndex, nowNanos, process, node, Event.Type.INVOKE, f, request, null, null, null,
+                Math.max(0, Math.min(nowNanos, arrivedNanos - startNanos)), attempt > 1 ? attempt : null));
+    }
+
+    /** The caller holds this writer's lock from before it reads the event's index and time. */
+    private Event append(Event event) {
+        if (closed) throw new HarnessFailure("The history " + file + " is closed; " + event.f() + " of process " + event.process() + " came too late.");
         if (failure != null) throw unwritable(failure);
-        Event event = new Event(nextIndex++, System.nanoTime() - startNanos, process, node, type, f, value, error, facts, errorText);
+        nextIndex++;
         try {
             lines.write(event);
             dirty = true;

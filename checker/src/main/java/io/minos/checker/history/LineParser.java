@@ -74,6 +74,8 @@ final class LineParser {
         String error = null;
         String errorText = null;
         Event.Facts facts = null;
+        Long arrived = null;
+        Integer attempt = null;
         for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
             if (json.nextToken() == JsonToken.VALUE_NULL) continue;
             switch (field) {
@@ -90,13 +92,15 @@ final class LineParser {
                 case "error" -> error = recent.string(json, field);
                 case "errorText" -> errorText = recent.string(json, field);
                 case "facts" -> facts = facts(json);
+                case "arrived" -> arrived = FieldTypes.integer(json, field);
+                case "attempt" -> attempt = attempt(json);
                 default -> json.skipChildren();
             }
         }
         if (json.nextToken() != null) throw new MalformedEvent("more follows the event on the same line");
         if (said instanceof Value.Json tree && f != null) said = actions.custom(tree.node(), f, type == Event.Type.OK);
         Event event = new Event(required(index, "index"), required(time, "time"), required(process, "process"), node,
-                required(type, "type"), required(f, "f"), said, error, facts, errorText);
+                required(type, "type"), required(f, "f"), said, error, facts, errorText, arrived, attempt);
         if (process.equals(Event.NEMESIS) || process.equals(Event.RUNNER)) NoteFields.check(f, event.value());
         return event;
     }
@@ -117,6 +121,12 @@ final class LineParser {
             throw FieldTypes.mismatch(json, "f", "the name of an operation");
         }
         return json.getText();
+    }
+
+    private static int attempt(JsonParser json) throws IOException {
+        long attempt = FieldTypes.integer(json, "attempt");
+        if (attempt < 1 || attempt > Integer.MAX_VALUE) throw FieldTypes.mismatch(json, "attempt", "a count from 1");
+        return (int) attempt;
     }
 
     private static Event.Type type(JsonParser json) throws IOException {

@@ -39,6 +39,8 @@ final class LineWriter {
         text("error", event.error());
         text("errorText", event.errorText());
         facts(event.facts());
+        if (event.arrivedNanos() != null) json.writeNumberField("arrived", event.arrivedNanos());
+        if (event.attempt() != null) json.writeNumberField("attempt", event.attempt());
         json.writeEndObject();
         json.writeRaw('\n');
         json.flush();

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param node the node that the client turned to
  * @param answeredBy the node that answered; it differs from {@code node} where the client was redirected to the leader
  * @param errorText as in {@link Event}
+ * @param arrivedNanos when the first attempt of the request was planned to arrive, or {@code invokedNanos} if nothing
+ *     was planned. Latency counts from this time, and real-time order from the invocation.
+ * @param attempt 1 for the first attempt of a request, 2 for its first retry, and so on
  */
 public record Operation(
         long index,
@@ -27,8 +30,18 @@ public record Operation(
         @Nullable String error,
         Event.@Nullable Facts facts,
         @Nullable String answeredBy,
-        @Nullable String errorText) {
+        @Nullable String errorText,
+        long arrivedNanos,
+        int attempt) {
     public static final long NEVER = Long.MAX_VALUE;
+
+    /** Creates a first attempt that arrived when it was invoked. */
+    public Operation(long index, long completed, long invokedNanos, long completedNanos, String process,
+            @Nullable String node, String f, Event.Type outcome, Action action, @Nullable String error,
+            Event.@Nullable Facts facts, @Nullable String answeredBy, @Nullable String errorText) {
+        this(index, completed, invokedNanos, completedNanos, process, node, f, outcome, action, error, facts, answeredBy,
+                errorText, invokedNanos, 1);
+    }
 
     /** Creates an operation that was not redirected. */
     public Operation(long index, long completed, long invokedNanos, long completedNanos, String process,
@@ -105,6 +118,7 @@ public record Operation(
     public String describe() {
         StringBuilder line = new StringBuilder("#").append(index).append(" process ").append(process);
         if (node != null) line.append(" on ").append(node);
+        if (attempt > 1) line.append(", attempt ").append(attempt);
         if (isReplicaRead()) line.append(", at a replica");
         if (redirected()) line.append(", answered by ").append(answeredBy);
         line.append(": ").append(says()).append(", ").append(ok() ? "ok" : failed() ? "failed" : "indeterminate");

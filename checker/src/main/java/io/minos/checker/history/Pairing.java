@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,9 @@ final class Pairing {
         Open before = open.get(event.process());
         if (before != null) throw broken(event, "process " + event.process() + " already runs operation #" + before.invocation().index());
         if (retired.contains(event.process())) throw broken(event, "process " + event.process() + " continues after an indeterminate operation");
+        if (event.arrivedNanos() != null && (event.arrivedNanos() < 0 || event.arrivedNanos() > event.timeNanos())) {
+            throw broken(event, "\"arrived\" must lie between 0 and the event's time, not at " + event.arrivedNanos());
+        }
         List<WatchStream.Response> responses = event.f().equals(F.WATCH) ? new ArrayList<>() : null;
         if (responses != null) streams.put(event.process(), responses);
         open.put(event.process(), new Open(event, responses));
@@ -99,7 +103,9 @@ final class Pairing {
                 completion == null ? null : completion.error(),
                 completion == null ? null : completion.facts(),
                 ok && completion != null && completion.node() != null ? completion.node() : invocation.node(),
-                completion == null ? null : completion.errorText());
+                completion == null ? null : completion.errorText(),
+                Objects.requireNonNullElse(invocation.arrivedNanos(), invocation.timeNanos()),
+                Objects.requireNonNullElse(invocation.attempt(), 1));
         operations.accept(operation);
         if (operation.action() instanceof Action.Watch watch && begun.responses() != null) {
             watches.add(new Ended(operation, watch, watch.stream().isEmpty() ? List.copyOf(begun.responses()) : begun.responses()));

@@ -16,6 +16,17 @@ public interface Recorder {
         return record(process, node, type, f, value == null ? null : new Value.Json(value), error, facts);
     }
 
+    /**
+     * Records the invocation of one attempt of a request. A recorder may drop the arrival and the attempt's number.
+     *
+     * @param arrivedNanos the {@link System#nanoTime} at which the request's first attempt was planned to arrive
+     * @param attempt 1 for the first attempt
+     */
+    default Event recordAttempt(String process, @Nullable String node, String f, Value request, long arrivedNanos,
+            int attempt) {
+        return record(process, node, Event.Type.INVOKE, f, request, null, null);
+    }
+
     /** Records the completion of an operation with an error. A recorder may drop the error's text. */
     default Event recordError(String process, @Nullable String node, Event.Type type, String f, Value request, String error,
             String text) {
