@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Command lines of the user's, for the shell of this machine or of a host. */
 public final class Shell {
@@ -33,6 +34,12 @@ public final class Shell {
      * @throws IOException it could not be started
      */
     public static Ended run(String line, Path output, Duration within) throws IOException {
+        return run(line, output, within, shell -> { });
+    }
+
+    /** Does the same, and hands the shell's process to a caller that may want to signal it. */
+    public static Ended run(String line, Path output, Duration within, Consumer<ProcessHandle> started)
+            throws IOException {
         Files.createDirectories(output.toAbsolutePath().getParent());
         Files.writeString(output, "$ " + line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         long printedFrom = Files.size(output);
@@ -41,6 +48,7 @@ public final class Shell {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
                 .start();
+        started.accept(shell.toHandle());
         boolean inTime = endedWithin(shell, within);
         String printed = last(output, printedFrom);
         int status = inTime ? shell.exitValue() : 0;

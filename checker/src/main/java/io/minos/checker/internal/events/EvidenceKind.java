@@ -22,7 +22,9 @@ public enum EvidenceKind {
     /** A restored backup differs from the cluster. Only histories without {@code backup-contents} have it. */
     BACKUP_DIFFERS,
     /** It says what became of the system call that the fault waited for. */
-    SYSTEM_CALL;
+    SYSTEM_CALL,
+    /** The fault took effect, and stopped showing before its time was over. */
+    ENDED_EARLY;
 
     /** Returns the name in a history, such as {@code heal-failed}. */
     public String text() {

@@ -44,7 +44,7 @@ public final class FaultsEffective implements Check {
         for (RecordedFault recorded : EventIndex.of(history).faults()) {
             FaultRecord fault = recorded.record();
             if (fault.healedNanos() == null) ruling.doubt("fault " + fault.describe() + " was never healed" + (fault.effective() ? "" : ", so whether it took effect is not known"));
-            else if (!fault.effective() && !fault.missed()) ruling.doubt("fault " + fault.describe() + " has no evidence that it took effect" + counterEvidence(recorded));
+            else if (!fault.effective() && !fault.missed()) ruling.doubt("fault " + fault.describe() + whyIneffective(recorded));
         }
         unfinishedEpisodes(history).forEach(episode ->
                 ruling.doubt("episode " + episode.number() + " was not completed: " + episode.missed()));
@@ -63,6 +63,12 @@ public final class FaultsEffective implements Check {
 
     private static List<PlayedEpisode> unfinishedEpisodes(History history) {
         return PlayedEpisode.of(history).stream().filter(one -> !one.optional() && !one.missed().isEmpty()).toList();
+    }
+
+    private static String whyIneffective(RecordedFault fault) {
+        return fault.evidence(EvidenceKind.ENDED_EARLY).stream().findFirst()
+                .map(seen -> " ended early: " + seen.detail())
+                .orElseGet(() -> " has no evidence that it took effect" + counterEvidence(fault));
     }
 
     /** Quotes the first observation that speaks against the fault, a malfunction before others. */

@@ -12,6 +12,14 @@ final class NodeSymptoms {
     private static final int TIMES_AS_LONG = 4;
     private static final Duration ANSWERS_WITHIN_MIN = Duration.ofMillis(500);
 
+    /**
+     * A sign that the node was hit.
+     *
+     * @param words the end of a sentence about the node
+     * @param isSilence whether the node does not answer, which is the only symptom that ends with the fault
+     */
+    record Symptom(String words, boolean isSilence) {}
+
     private final Capabilities cluster;
     private final String node;
     private final OptionalLong pid;
@@ -34,19 +42,24 @@ final class NodeSymptoms {
     /** Returns whether the node responded before and does not now, although Minos has not seen its process end. */
     boolean isSilent() {
         boolean ended = pid.isPresent() && (cluster.processes().hasCrashed(node) || !cluster.pid(node).equals(pid));
-        return answered && !ended && !cluster.nodes().answers(node, answersWithin);
+        return answered && !ended && !answers();
     }
 
-    /** Returns what has happened to the node since, as the end of a sentence about it. */
-    Optional<String> look() {
+    boolean answers() {
+        return cluster.nodes().answers(node, answersWithin);
+    }
+
+    /** Returns what has happened to the node since. */
+    Optional<Symptom> look() {
         if (pid.isPresent() && cluster.processes().hasCrashed(node)) {
-            return Optional.of("has ended");
+            return Optional.of(new Symptom("has ended", false));
         }
         boolean sameProcess = cluster.pid(node).equals(pid); // if it is not, another fault has killed it
-        if (answered && sameProcess && !cluster.nodes().answers(node, answersWithin) && !cluster.nodes().answers(node, answersWithin)) {
-            return Optional.of("answered before, and does not within " + answersWithin.toMillis() + " ms now");
+        if (answered && sameProcess && !answers() && !answers()) {
+            return Optional.of(
+                    new Symptom("answered before, and does not within " + answersWithin.toMillis() + " ms now", true));
         }
         return cluster.leader().filter(leader -> led && sameProcess && !leader.equals(node))
-                .map(leader -> "led before, and " + leader + " does now");
+                .map(leader -> new Symptom("led before, and " + leader + " does now", false));
     }
 }

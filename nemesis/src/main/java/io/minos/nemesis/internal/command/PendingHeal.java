@@ -16,7 +16,6 @@ final class PendingHeal {
     /** What the command starts must not inherit ignored signals, or write to a connection that is gone. */
     private static final String HEAL = "trap - INT HUP TERM PIPE; sh -c \"$1\" >/dev/null 2>&1";
 
-    private final String line;
     private final Optional<Held> onHost;
     private final LastWill here;
     private boolean revoked;
@@ -28,7 +27,6 @@ final class PendingHeal {
      * @throws IOException the host cannot be reached, so nothing may be broken there
      */
     PendingHeal(Host host, String line, Path output, Duration within) throws IOException {
-        this.line = line;
         here = new LastWill(host.commandLine(line), output, within);
         try {
             onHost = host.heartbeatTimeout().isZero() ? Optional.empty() : Optional.of(Held.on(host, "", HEAL, line));
@@ -36,10 +34,6 @@ final class PendingHeal {
             here.revoke();
             throw e;
         }
-    }
-
-    String line() {
-        return line;
     }
 
     /** Notes that the inject command has ended. */

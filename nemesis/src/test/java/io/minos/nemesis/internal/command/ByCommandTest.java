@@ -96,7 +96,8 @@ final class ByCommandTest {
 
         assertThat(seen(seen)).containsExactly("FOR evidence n2: n2.broken", "NOTE inject n2: exit status 0");
         assertThat(late.effective()).as("looked for again").isTrue();
-        assertThat(Files.readString(directory.resolve("commands/f1-n2.txt"))).contains("$ touch ", "$ ls ", "\nn2.broken\n");
+        assertThat(Files.readString(directory.resolve("commands/f1-n2.txt"))).contains("$ touch ");
+        assertThat(Files.readString(directory.resolve("commands/f1-n2-evidence.txt"))).contains("$ ls ", "\nn2.broken\n");
         nemesis.healAll();
     }
 
@@ -183,7 +184,7 @@ final class ByCommandTest {
     @Test
     void a_command_that_fails_or_hangs_proves_nothing_and_what_it_left_is_mended_all_the_same() {
         ActiveFault failed = nemesis.inject(breaking("n1", "inject", "touch " + directory + "/{node}.broken; echo no such host >&2; exit 3"));
-        ActiveFault hung = nemesis.inject(breaking("n2", "inject", "touch " + directory + "/{node}.broken; sleep 50", "timeout", "300ms"));
+        ActiveFault hung = nemesis.inject(breaking("n2", "inject", "sleep 50; touch " + directory + "/{node}.broken", "timeout", "300ms"));
         nemesis.healAll();
 
         assertThat(failed.effective()).isFalse();
@@ -208,7 +209,7 @@ final class ByCommandTest {
     @Test
     void a_command_that_is_interrupted_while_it_breaks_something_is_ended_and_mended() throws Exception {
         Thread aborted = new Thread(() -> {
-            nemesis.inject(breaking("n1", "inject", "touch " + directory + "/{node}.broken; sleep 50"));
+            nemesis.inject(breaking("n1", "inject", "touch " + directory + "/{node}.broken; sleep 50", "evidence", "false"));
             nemesis.healAll();
         });
         aborted.start();
@@ -238,7 +239,7 @@ final class ByCommandTest {
         nemesis.inject(breaking("n1", "evidence", "host=own pid=2; echo {node} on {host}, ${host} ${pid}, pid {pid}"));
         nemesis.healAll();
 
-        assertThat(Files.readString(directory.resolve("commands/f1-n1.txt"))).contains("\nn1 on 127.0.0.1, own 2, pid 1\n");
+        assertThat(Files.readString(directory.resolve("commands/f1-n1-evidence.txt"))).contains("\nn1 on 127.0.0.1, own 2, pid 1\n");
     }
 
     @Test

@@ -207,6 +207,12 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
                 .with(DataFiles.class, nodes)
                 .with(NodeInspection.class, this)
                 .with(CommandAccess.class, this)
+                .with(DirectAccess.class, new DirectAccess() {
+                    @Override
+                    public <T> T during(Supplier<T> access) {
+                        return directAccess.during(access);
+                    }
+                })
                 .with(Processes.class, processes)
                 .with(StuckMembers.class, processes.stuckMembers())
                 .with(Restarts.class, new PlannedRestarts(roster, store, processes::launch, build))
