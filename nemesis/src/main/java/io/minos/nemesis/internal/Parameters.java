@@ -1,6 +1,7 @@
 package io.minos.nemesis.internal;
 
 import io.minos.nemesis.fault.Parameter;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,10 @@ import java.util.regex.Pattern;
 
 /** Creates the common types of {@link Parameter}. */
 public final class Parameters {
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s)");
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(ms|s|m|h)");
+    private static final Map<String, Integer> MILLIS = Map.of("ms", 1, "s", 1_000, "m", 60_000, "h", 3_600_000);
+    /** Sums of durations must not overflow a count of nanoseconds. */
+    private static final BigDecimal MILLIS_MAX = BigDecimal.TEN.pow(12);
     private static final Pattern SIZE = Pattern.compile("(\\d{1,15})(KiB|MiB|GiB)?");
     private static final Pattern RATE = Pattern.compile("\\d(\\.\\d{1,9})?");
     private static final Pattern PERCENT = Pattern.compile("-?\\d{1,4}%");
@@ -50,11 +54,12 @@ public final class Parameters {
                 text -> text.startsWith("-") ? duration(text.substring(1)).map(Duration::negated) : duration(text));
     }
 
+    /** Faults count in whole milliseconds, so a finer duration is refused and not rounded to nothing. */
     private static Optional<Duration> duration(String text) {
-        return Optional.of(DURATION.matcher(text)).filter(Matcher::matches).map(matcher -> {
-            long number = Long.parseLong(matcher.group(1));
-            return matcher.group(2).equals("s") ? Duration.ofSeconds(number) : Duration.ofMillis(number);
-        });
+        return Optional.of(DURATION.matcher(text)).filter(Matcher::matches)
+                .map(parts -> new BigDecimal(parts.group(1)).multiply(BigDecimal.valueOf(MILLIS.get(parts.group(2)))))
+                .filter(millis -> millis.stripTrailingZeros().scale() <= 0 && millis.compareTo(MILLIS_MAX) <= 0)
+                .map(millis -> Duration.ofMillis(millis.longValueExact()));
     }
 
     public static Parameter<Long> bytes(String name, String otherwise) {

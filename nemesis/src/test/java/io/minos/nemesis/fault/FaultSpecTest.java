@@ -21,6 +21,18 @@ final class FaultSpecTest {
     }
 
     @Test
+    void a_duration_may_have_a_fraction_and_any_unit_but_is_whole_milliseconds() {
+        Map.of("0.5s", 500, "1.001s", 1_001, "2.0ms", 2, "1.5m", 90_000, "1h", 3_600_000).forEach((text, millis) ->
+                assertThat(spec(FaultKind.LATENCY).with("latency", text).value("latency", Duration.class))
+                        .hasMillis(millis));
+        assertThat(spec(FaultKind.CLOCK_JUMP).with("by", "-0.25s").value("by", Duration.class)).hasMillis(-250);
+        for (String text : List.of("0.5ms", ".5s", "1.s", "999999999h")) {
+            assertThatThrownBy(() -> spec(FaultKind.LATENCY).with("latency", text))
+                    .hasMessage("latency must look like 200ms or 2s, not: " + text);
+        }
+    }
+
+    @Test
     void kinds_are_named_as_in_files() {
         for (FaultKind kind : FaultKind.values()) {
             assertThat(FaultKind.parse(kind.text())).isEqualTo(kind);
