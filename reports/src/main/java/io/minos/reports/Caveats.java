@@ -3,6 +3,7 @@ package io.minos.reports;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.evidence.ShapeEvidence;
 import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.plan.ArrivalAccount;
 import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.internal.state.PlayedRound;
 import io.minos.checker.judge.Judge;
@@ -48,6 +49,7 @@ public final class Caveats {
                 .ifPresent(sentence -> caveats.add(new Caveat("fail-fast", String.valueOf(sentence))));
         Optional.ofNullable(judgement.run().get(PlayedRound.FACT))
                 .ifPresent(storm -> caveats.add(new Caveat("storm", "The storm had " + RunFacts.text(storm) + ".")));
+        ArrivalAccount.shortfallsIn(judgement.run()).forEach(sentence -> caveats.add(new Caveat("arrivals", sentence)));
         Optional.ofNullable(judgement.run().get(BYPASS)).ifPresent(traffic -> caveats.add(new Caveat("network",
                 "Minos started the nodes again in network namespaces, because they bypassed the proxies: "
                         + RunFacts.text(traffic) + ".")));

@@ -8,6 +8,7 @@ import io.minos.checker.internal.events.EmptiedNodes;
 import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.plan.ArrivalAccount;
 import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.checker.internal.state.PlayedEpisode;
@@ -44,7 +45,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
             NodeLogs.ROUTINE_TRACES, RunHeader.REMOTE, Judgement.HARNESS_FAILURES, EmptiedNodes.JOIN,
             RunHeader.CRASH_STATE, RunHeader.CRASH_POINT, StateReach.FACT, PlayedEpisode.FACT, PlayedRound.FACT, PlanAccount.FACT,
             RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, Judge.FAIL_FAST, SegmentedJudgement.GROWTH,
-            ExcusingCheck.EXCUSED_COUNT, "targetBuild", "finalTargetBuild",
+            ExcusingCheck.EXCUSED_COUNT, ArrivalAccount.FACT, "targetBuild", "finalTargetBuild",
             Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS, Baseline.FACT, "skipReasons");
     private static final String FORMAT = "historyVersion";
     private static final String SCENARIO = "scenario";

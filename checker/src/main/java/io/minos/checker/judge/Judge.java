@@ -18,6 +18,7 @@ import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.evidence.MissingEvidence;
 import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.plan.ArrivalAccount;
 import io.minos.checker.internal.plan.PlanAccounting;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.internal.relaxation.RelaxationSearch;
@@ -315,6 +316,7 @@ public final class Judge {
         Map<String, Object> run = PlainJson.map(history.run());
         run.remove(StoreProfile.FIELD);
         run.putAll(BuildNote.facts(history));
+        ArrivalAccount.copy(history, run);
         history.notes(F.RATE).stream().findFirst().map(Event::value).ifPresent(rate -> run.put(RATE_REACHED, rate.path("reached").asDouble()));
         List<String> weaknesses = Guarantees.of(history).weaknesses();
         if (!weaknesses.isEmpty()) run.put(WEAKER_PROMISES, String.join("; ", weaknesses));

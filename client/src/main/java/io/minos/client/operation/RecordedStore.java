@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,10 +64,23 @@ public final class RecordedStore {
 
     /** The caller must not use {@code process} again once an outcome was {@code Info}. */
     public CompletableFuture<Outcome<Answer>> perform(String process, Operation operation) {
+        return perform(process, operation,
+                request -> recorder.record(process, node, Type.INVOKE, request.f(), request.asked(), null, null));
+    }
+
+    /** Performs one attempt of a request that has a planned arrival; see {@link Recorder#recordAttempt}. */
+    public CompletableFuture<Outcome<Answer>> perform(String process, Operation operation, long arrivedNanos,
+            int attempt) {
+        return perform(process, operation,
+                request -> recorder.recordAttempt(process, node, request.f(), request.asked(), arrivedNanos, attempt));
+    }
+
+    private CompletableFuture<Outcome<Answer>> perform(String process, Operation operation,
+            Consumer<Operation> recordInvocation) {
         if (operation.asked() instanceof CustomAction custom && custom.request() instanceof ArgumentDraw) {
-            return drawAndPerform(process, custom);
+            return drawAndPerform(process, custom, recordInvocation);
         }
-        recorder.record(process, node, Type.INVOKE, operation.f(), operation.asked(), null, null);
+        recordInvocation.accept(operation);
         CompletableFuture<Outcome<Answer>> sent = operation.asked() instanceof WorkloadAction own
                 ? proceed(process + "-requests", own, List.of()) : store.perform(operation);
         return sent.thenApply(outcome -> {
@@ -76,16 +90,18 @@ public final class RecordedStore {
     }
 
     /** The invocation must have its arguments, so the client is asked for them first. */
-    private CompletableFuture<Outcome<Answer>> drawAndPerform(String process, CustomAction undrawn) {
+    private CompletableFuture<Outcome<Answer>> drawAndPerform(String process, CustomAction undrawn,
+            Consumer<Operation> recordInvocation) {
         var draw = new CustomAction(undrawn.workload(), ArgumentDraw.REQUEST, undrawn.key(), true, undrawn.request(),
                 null);
         return store.perform(Operation.request(draw)).thenCompose(drawn -> {
             if (drawn instanceof Outcome.Ok<Answer> ok && ok.value().told() instanceof CustomAction arguments) {
-                return perform(process, Operation.request(undrawn.withRequest(CustomJson.of(arguments.result()))));
+                return perform(process, Operation.request(undrawn.withRequest(CustomJson.of(arguments.result()))),
+                        recordInvocation);
             }
             Outcome<Answer> failed =
                     Outcome.of(new CallError(ArgumentDraw.FAILED, true, drawn.problem().orElseThrow().toString()));
-            recorder.record(process, node, Type.INVOKE, undrawn.f(), undrawn, null, null);
+            recordInvocation.accept(Operation.request(undrawn));
             complete(process, Operation.request(undrawn), failed);
             return CompletableFuture.completedFuture(failed);
         });

@@ -35,6 +35,7 @@ import io.minos.nemesis.internal.process.Pause;
 import io.minos.nemesis.internal.process.RollingRestart;
 import io.minos.nemesis.internal.process.ThreadStall;
 import io.minos.nemesis.internal.process.Upgrade;
+import io.minos.nemesis.internal.surge.Surge;
 import io.minos.nemesis.network.HostNetwork;
 import io.minos.nemesis.network.SlowLane;
 import io.minos.nemesis.process.Host;
@@ -149,7 +150,9 @@ public enum FaultKind {
     /** The targets lose their replicas and keep running; healing gives them new ones. */
     DROP_REPLICA(DroppedReplica.DEFINITION),
     /** The cluster is told to prepare for its previous version; healing cancels that. */
-    BEGIN_DOWNGRADE(BegunDowngrade.DEFINITION);
+    BEGIN_DOWNGRADE(BegunDowngrade.DEFINITION),
+    /** Requests arrive at the targets {@code factor} times as fast as usual. */
+    SURGE(Surge.DEFINITION);
 
     /** By kind; found out once, since many runs may ask. */
     private static final Map<FaultKind, Optional<String>> MISSING = new ConcurrentHashMap<>();
@@ -254,12 +257,12 @@ public enum FaultKind {
                         + Arrays.stream(values()).map(FaultKind::text).collect(Collectors.joining(", "))));
     }
 
-    /** Whom it is for if nobody says: any node, or all where one after the other has its turn. */
+    /** Whom it is for if nobody says: any node, or all for a surge and where one after the other has its turn. */
     public Target usualTarget() {
         if (needs().contains(Capability.STANDBYS)) {
             return new Target.Leader();
         }
-        return needs().contains(Capability.RESTARTS) ? new Target.All() : new Target.Any();
+        return this == SURGE || needs().contains(Capability.RESTARTS) ? new Target.All() : new Target.Any();
     }
 
     /** Returns all that Minos's own code knows of this kind. The type is internal and may change. */

@@ -37,6 +37,7 @@ import io.minos.nemesis.internal.crash.RecordedDisk;
 import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.nemesis.internal.members.DeclaredOperators;
 import io.minos.nemesis.internal.members.StuckMembers;
+import io.minos.nemesis.internal.surge.Surges;
 import io.minos.nemesis.internal.trigger.MomentSources;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.network.internal.PortLedger;
@@ -223,6 +224,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         Capabilities all = place
                 .with(LeaderQuery.class, new StoreLeaders(store))
                 .with(Shapes.class, RunShapes.acceptedBy(spec.program()))
+                .with(Surges.class, new Surges())
                 .with(WallClocks.class, store::wallClock)
                 .with(AdapterStarts.class, store instanceof AdapterStarts starts ? starts : Optional::empty)
                 .with(LogFormat.class,

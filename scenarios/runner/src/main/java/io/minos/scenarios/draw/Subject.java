@@ -206,7 +206,7 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
             workloads().forEach(workload -> reasons.put(workload.kind(), "Maelstrom's workload runs instead"));
         } else {
             reasons.putAll(Plan.of(new Scenario(scenario.name(), "", scenario.cluster(), workloads(),
-                    List.of(), scenario.duration(), scenario.rate(), scenario.concurrency(), scenario.timeout(),
+                    List.of(), scenario.duration(), scenario.rate(), 1, scenario.timeout(),
                     Duration.ZERO, List.of(), Map.of(), OptionalLong.empty(), Experiment.NONE, promises(), false),
                     offer).skippedWorkloads());
         }

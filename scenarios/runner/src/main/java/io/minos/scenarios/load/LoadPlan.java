@@ -8,6 +8,8 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.WorkloadAction;
 import io.minos.checker.internal.etcd.api.ApiCheck;
 import io.minos.checker.internal.etcd.auth.AuthCheck;
+import io.minos.checker.internal.plan.ArrivalAccount;
+import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
@@ -21,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -33,6 +36,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which client does what next, and when.
@@ -47,6 +51,9 @@ public final class LoadPlan<C> {
     private static final Duration ARREARS_MAX = Duration.ofMillis(200);
     private static final Duration ASK_AGAIN_AFTER = Duration.ofMillis(2);
     private static final int DRAWS_MAX = 100_000;
+    /** A retry misses an operation that makes up 2% of the load less than once in 50 times. */
+    private static final int DRAWS_FOR_RETRY_MAX = 200;
+    private static final Outcome<Answer> PASSED_OVER = Outcome.of(new CallError(ArrivalAccount.NOT_SENT, true, ""));
     /** A higher rate is meant to keep every client busy. */
     private static final double RESERVES_UP_TO_RATE = 2_000;
 
@@ -60,7 +67,10 @@ public final class LoadPlan<C> {
     private Pace pace;
     private boolean paused;
     private final CompactionSchedule compactions;
+    /** Whether the caller decides when the working clients send, by {@link #assign}. They then never rest. */
+    private final boolean openLoop;
     private final List<C> working;
+    private final Map<C, Integer> numbers = new HashMap<>();
     private final Deque<C> idle;
     private final PriorityQueue<Resting<C>> resting = new PriorityQueue<>(Comparator.comparingLong(Resting::untilNanos));
     private final Readers<C> readers;
@@ -116,7 +126,9 @@ public final class LoadPlan<C> {
         this.random = random;
         this.pace = new Pace(scenario.rate());
         this.generator = mix(scenario, supports);
+        this.openLoop = scenario.openLoop();
         this.working = clients.working();
+        working.forEach(client -> numbers.putIfAbsent(client, numbers.size()));
         this.followUps = new FollowUps(scenario);
         this.nodes = scenario.cluster().nodes();
         this.spotReads = new SpotReads<>(scenario);
@@ -180,8 +192,8 @@ public final class LoadPlan<C> {
                 .or(() -> spotReads.next(nowNanos, node -> takeIdle(other -> other == node)))
                 .or(() -> readers.next(nowNanos, random))
                 .or(() -> paused ? Optional.empty() : sessions.next(nowNanos, random));
-        if (order.isEmpty() && !paused && nowNanos >= dueNanos && !idle.isEmpty()) {
-            order = work(nowNanos);
+        if (order.isEmpty() && !paused && !openLoop && nowNanos >= dueNanos && !idle.isEmpty()) {
+            order = work(client -> maySend(client, nowNanos), null, nowNanos);
             dueNanos = order.isEmpty() && idle.stream().anyMatch(client -> maySend(client, nowNanos))
                     ? nowNanos + ASK_AGAIN_AFTER.toNanos()
                     : Math.max(dueNanos, nowNanos - ARREARS_MAX.toNanos()) + pace.intervalNanos(random);
@@ -191,8 +203,39 @@ public final class LoadPlan<C> {
         return order;
     }
 
+    /** Returns whether one of these working clients has no open request. */
+    public boolean hasIdle(Predicate<C> among) {
+        for (C client : idle) {
+            if (among.test(client)) return true;
+        }
+        return false;
+    }
+
+    /**
+     * Gives a request of an open loop to one of these clients; empty if the workloads have none for the idle ones.
+     *
+     * @param retried the name of the operation that the request retries, if it is a retry
+     */
+    public Optional<Order<C>> assign(Predicate<C> among, @Nullable String retried, long nowNanos) {
+        Optional<Order<C>> order = work(among, retried, nowNanos);
+        underWay += order.isPresent() ? 1 : 0;
+        return order;
+    }
+
+    /** Draws a request of an open loop that no client is free for, and tells its workload that it has failed. */
+    public Optional<Operation> reject(@Nullable String retried, CallError error, long nowNanos) {
+        Optional<Operation> operation = draw(nowNanos, random.nextInt(working.size()), retried);
+        operation.ifPresent(failed -> generator = generator.observe(failed, new Outcome.Fail<>(error)));
+        return operation;
+    }
+
+    /** Returns the client's place among the working ones, or -1. */
+    private int number(C client) {
+        return numbers.getOrDefault(client, -1);
+    }
+
     private Optional<ClientReserve<C>> reserve(C client) {
-        int index = reserves.isEmpty() ? -1 : working.indexOf(client);
+        int index = reserves.isEmpty() ? -1 : number(client);
         return index < 0 ? Optional.empty() : Optional.of(reserves.get(index % nodes));
     }
 
@@ -202,18 +245,19 @@ public final class LoadPlan<C> {
 
     /** Takes an idle client of such a node, for a request of which no generator learns. */
     private Optional<C> takeIdle(IntPredicate node) {
-        Optional<C> taken = idle.stream().filter(client -> node.test(working.indexOf(client) % nodes)).findFirst();
+        Optional<C> taken = idle.stream().filter(client -> node.test(number(client) % nodes)).findFirst();
         taken.ifPresent(idle::remove);
         taken.ifPresent(followingUp::add);
         return taken;
     }
 
     /** Returns an order for the first idle client that the generators have a request for. */
-    private Optional<Order<C>> work(long nowNanos) {
+    private Optional<Order<C>> work(Predicate<C> among, @Nullable String retried, long nowNanos) {
         for (Iterator<C> clients = idle.iterator(); clients.hasNext(); ) {
             C client = clients.next();
-            if (!maySend(client, nowNanos)) continue;
-            Optional<Operation> operation = operation(nowNanos, working.indexOf(client));
+            if (!among.test(client)) continue;
+            Optional<Operation> operation = retried == null ? operation(nowNanos, number(client))
+                    : draw(nowNanos, number(client), retried);
             if (operation.isPresent()) {
                 clients.remove();
                 return Optional.of(new Order<>(client, operation.get()));
@@ -224,9 +268,26 @@ public final class LoadPlan<C> {
 
     private Optional<Operation> operation(long nowNanos, int client) {
         Optional<Action.Compact> compaction = compactions.next(nowNanos, revision, random);
-        if (compaction.isPresent()) {
-            return compaction.map(Operation::request);
+        return compaction.isPresent() ? compaction.map(Operation::request) : draw(nowNanos, client, null);
+    }
+
+    /**
+     * A retry is drawn anew until it is the same kind of operation. Sending the old one again would write a value
+     * twice, and the checks rely on a value to name the one write that made it.
+     */
+    private Optional<Operation> draw(long nowNanos, int client, @Nullable String retried) {
+        Optional<Generator.Step> step = supportedStep(nowNanos, client);
+        for (int draws = 1; retried != null && draws < DRAWS_FOR_RETRY_MAX && step.isPresent()
+                && !step.get().operation().f().equals(retried); draws++) {
+            // Most generators are immutable, and forget a step that is not taken. The others wait for its outcome.
+            step.get().next().observe(step.get().operation(), PASSED_OVER);
+            step = supportedStep(nowNanos, client);
         }
+        step.ifPresent(taken -> generator = taken.next());
+        return step.map(Generator.Step::operation);
+    }
+
+    private Optional<Generator.Step> supportedStep(long nowNanos, int client) {
         Optional<Generator.Step> step = generator.next(random, nowNanos, client);
         for (int draws = 1; step.isPresent() && !isSupported(step.get().operation()); draws++) {
             if (draws == DRAWS_MAX) {
@@ -235,8 +296,7 @@ public final class LoadPlan<C> {
             }
             step = generator.next(random, nowNanos, client);
         }
-        step.ifPresent(taken -> generator = taken.next());
-        return step.map(Generator.Step::operation);
+        return step;
     }
 
     private boolean isSupported(Operation operation) {
@@ -254,7 +314,7 @@ public final class LoadPlan<C> {
     public long nextDueNanos() {
         if (paused) return readers.nextDueNanos(Long.MAX_VALUE);
         long woken = resting.isEmpty() ? Long.MAX_VALUE : resting.peek().untilNanos();
-        return readers.nextDueNanos(sessions.nextDueNanos(Math.min(idle.isEmpty() ? Long.MAX_VALUE : dueNanos, woken)));
+        return readers.nextDueNanos(sessions.nextDueNanos(Math.min(idle.isEmpty() || openLoop ? Long.MAX_VALUE : dueNanos, woken)));
     }
 
     /** An order was carried out, with this outcome. */
@@ -281,13 +341,15 @@ public final class LoadPlan<C> {
         if (!followingUp.remove(client)) {
             generator = generator.observe(operation, outcome);
             if (!reserves.isEmpty()) outcome.success().ifPresent(answer -> spotReads.observe(operation, answer.told()));
-            outcome.success().flatMap(answer -> followUps.after(answer, random)).map(Operation::request).filter(answers)
-                    .ifPresent(followUp -> sendElsewhere(followUp, client));
+            if (!openLoop) {
+                outcome.success().flatMap(answer -> followUps.after(answer, random)).map(Operation::request)
+                        .filter(answers).ifPresent(followUp -> sendElsewhere(followUp, client));
+            }
         }
         if (outcome instanceof Outcome.Ok<Answer> ok) {
             revision = Math.max(revision, ok.value().facts().revision());
             idle.add(client);
-        } else if (rest(outcome).isZero()) {
+        } else if (openLoop || rest(outcome).isZero()) {
             idle.add(client);
         } else {
             resting.add(new Resting<>(goOnNanos, client));
@@ -296,7 +358,7 @@ public final class LoadPlan<C> {
 
     /** Gives the request to an idle client of another node, in place of the next request that is due. */
     private void sendElsewhere(Operation request, C acknowledged) {
-        int node = working.indexOf(acknowledged) % nodes;
+        int node = number(acknowledged) % nodes;
         takeIdle(other -> other != node).ifPresent(client -> {
             immediate.add(new Order<>(client, request));
             dueNanos += pace.intervalNanos(random);

@@ -285,6 +285,9 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
     /** @throws ScenarioException if the run is refused; one line says why and what to do */
     public static Plan of(Scenario asked, Offer offer) {
         EpisodeNeeds.require(asked, offer);
+        if (asked.openLoop() && !offer.hasRealClients()) {
+            throw new ScenarioException(asked.name() + ": the simulator has no open-loop arrivals; use 'minos run'");
+        }
         Map<String, String> workloads = SkippedParts.unsupportedWorkloads(asked, offer);
         Map<String, String> faults = SkippedParts.impossibleFaults(asked, offer);
         Scenario possible = EpisodeNeeds.without(faults.keySet(), asked)

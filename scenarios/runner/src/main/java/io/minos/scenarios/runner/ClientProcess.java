@@ -8,6 +8,7 @@ import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.Store;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.load.internal.Attempt;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -61,6 +62,11 @@ final class ClientProcess implements AutoCloseable {
         return clients;
     }
 
+    /** Returns the node of a client that has only one. */
+    String node() {
+        return nodes.get(0);
+    }
+
     /** Closes its connections while it has nothing to do. It continues as a new process. */
     void hangUp() {
         if (!disconnected) {
@@ -71,10 +77,15 @@ final class ClientProcess implements AutoCloseable {
 
     /** Only while it has nothing to do. */
     void perform(Operation operation) {
+        perform(operation, null);
+    }
+
+    /** @param attempt null unless the operation belongs to an open loop */
+    void perform(Operation operation, @Nullable Attempt attempt) {
         if (anyStore(RecordedStore::mayBlock)) {
-            thread.execute(() -> send(operation));
+            thread.execute(() -> send(operation, attempt));
         } else {
-            send(operation);
+            send(operation, attempt);
         }
     }
 
@@ -88,7 +99,7 @@ final class ClientProcess implements AutoCloseable {
         return false;
     }
 
-    private void send(Operation operation) {
+    private void send(Operation operation, @Nullable Attempt attempt) {
         long startNanos = System.nanoTime();
         try {
             if (disconnected || indeterminate || anyStore(RecordedStore::lostSession)) {
@@ -97,7 +108,9 @@ final class ClientProcess implements AutoCloseable {
                 stores = connected();
                 disconnected = false;
             }
-            stores.get(turn++ % stores.size()).perform(process, operation)
+            RecordedStore store = stores.get(turn++ % stores.size());
+            (attempt == null ? store.perform(process, operation)
+                    : store.perform(process, operation, attempt.arrivedNanos(), attempt.number()))
                     .whenComplete((outcome, failure) -> ended(operation, startNanos, outcome, failure));
         } catch (RuntimeException | Error e) {
             // perhaps a thread root: the failure goes to the scheduling thread, which ends the run

@@ -10,12 +10,15 @@ import java.lang.management.ManagementFactory;
 final class DriverGauge {
     private final OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     private final int clients;
+    private final boolean rests;
     private final long startNanos = System.nanoTime();
     private final long startProcessorNanos = system.getProcessCpuTime();
     private long waitedNanos;
     private long restedNanos;
 
-    DriverGauge(int clients) {
+    /** @param rests whether a client rests after an error */
+    DriverGauge(int clients, boolean rests) {
+        this.rests = rests;
         this.clients = clients;
         system.getCpuLoad(); // the next call tells of the time since this one
     }
@@ -23,7 +26,7 @@ final class DriverGauge {
     /** An operation of one of the clients. */
     void ended(long nanos, Outcome<?> outcome) {
         waitedNanos += nanos;
-        restedNanos += LoadPlan.rest(outcome).toNanos();
+        restedNanos += rests ? LoadPlan.rest(outcome).toNanos() : 0;
     }
 
     /** So far, as {@link io.minos.checker.verdict.Experiment.Driver} explains it; to be asked once. */

@@ -63,6 +63,9 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         public void describe(ObjectNode facts) {
             system.notJudged().forEach(check -> facts.withArray(CheckSelection.NOT_JUDGED).add(check));
             WorkloadAnswers.await(scenario.definitions(), facts);
+            if (scenario.openLoop()) {
+                facts.put("arrivals", "open-loop");
+            }
             if (!system.answers(F.READ)) {
                 facts.put(FinalReads.NO_KEYS, true);
             }

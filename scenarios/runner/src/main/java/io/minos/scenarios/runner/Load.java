@@ -4,14 +4,21 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.liveness.VanishingWorkload;
+import io.minos.checker.internal.plan.ArrivalAccount;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.workload.CustomWorkload;
+import io.minos.client.CallError;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
+import io.minos.client.operation.Operation;
+import io.minos.nemesis.internal.surge.Surges;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.generator.Audit;
 import io.minos.scenarios.load.LoadPlan;
+import io.minos.scenarios.load.internal.Attempt;
+import io.minos.scenarios.load.internal.OpenLoop;
+import io.minos.scenarios.runner.internal.OpenLoopNotes;
 import io.minos.scenarios.runner.internal.companion.UnansweredRequests;
 import io.minos.scenarios.runner.internal.companion.VanishingClients;
 import io.minos.scenarios.runner.internal.episode.SteeredClients;
@@ -34,7 +41,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The load: one thread, the caller's, carries out a {@link LoadPlan}; {@link ClientProcess}es do the work. */
+/**
+ * The load: one thread, the caller's, carries out a {@link LoadPlan}; {@link ClientProcess}es do the work. If the
+ * scenario has open-loop arrivals, an {@link OpenLoop} decides when the working clients send.
+ */
 final class Load implements AutoCloseable {
     private static final long ASK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     /** Beyond their own timeout; a busy machine may tell of it late. */
@@ -54,6 +64,8 @@ final class Load implements AutoCloseable {
     private final DriverGauge gauge;
     private final List<FinalOperations> finalOperations;
     private final long startNanos;
+    private final Surges surges;
+    private final @Nullable OpenLoop<ClientProcess> openLoop;
     private @Nullable SteeredClients steering;
     private boolean steered;
     private long steeredNanos;
@@ -84,13 +96,44 @@ final class Load implements AutoCloseable {
                 .limit(LoadPlan.sessions(scenario).map(Workload.Sessions::clients).orElse(0)).toList();
         clients.addAll(reading);
         clients.addAll(roaming);
-        gauge = new DriverGauge(asked.size());
+        gauge = new DriverGauge(asked.size(), !scenario.openLoop());
         startNanos = System.nanoTime();
         this.plan = new LoadPlan<>(scenario, new LoadPlan.Clients<>(asked, reading, roaming), system::answers, system::answers, random, startNanos);
         system.capability(Shapes.class).ifPresent(accepted -> {
             plan.decorate(plain -> ShapedGenerator.around(plain, scenario, accepted, random));
             plan.decorate(inner -> ScriptedGenerator.around(inner, scenario, accepted, random));
         });
+        surges = system.capability(Surges.class).orElseGet(Surges::new);
+        openLoop = !scenario.openLoop() ? null : new OpenLoop<>(scenario, nodes, plan, ClientProcess::node,
+                new Attempts(new OpenLoopNotes(recorder, ids.next(), asked.size(), progress::notice)), random);
+    }
+
+    /** Carries out the decisions of the open loop. */
+    private final class Attempts implements OpenLoop.Driver<ClientProcess> {
+        private final OpenLoopNotes notes;
+
+        Attempts(OpenLoopNotes notes) {
+            this.notes = notes;
+        }
+
+        @Override
+        public void send(LoadPlan.Order<ClientProcess> order, Attempt attempt) {
+            progress.invoked(1);
+            worked += !steered && attempt.number() == 1 && attempt.surge() == null ? 1 : 0;
+            order.client().perform(order.operation(), attempt);
+        }
+
+        @Override
+        public void reject(String node, Operation operation, Attempt attempt, CallError error) {
+            progress.invoked(1);
+            notes.reject(node, operation, attempt, error);
+            progress.completed(new Outcome.Fail<>(error));
+        }
+
+        @Override
+        public void stall(long nanos) {
+            notes.stall(nanos, arrivals().orElseThrow().lateMillisMax());
+        }
     }
 
     private ClientProcess client(List<String> nodes, SystemUnderTest system, Recorder recorder, ProcessIds ids) {
@@ -124,9 +167,23 @@ final class Load implements AutoCloseable {
                 progress.invoked(1);
                 worked += !steered && working.contains(order.get().client()) ? 1 : 0;
                 order.get().client().perform(order.get().operation());
-            } else {
+            } else if (openLoop == null) {
                 take(Math.min(Math.min(end, plan.nextDueNanos()) - now, ASK_NANOS));
+            } else {
+                step(openLoop, end);
             }
+        }
+    }
+
+    /** Completions come first, so that no request is rejected for want of a client that is in fact free. */
+    private void step(OpenLoop<ClientProcess> loop, long endNanos) throws InterruptedException {
+        takeAll(news.poll());
+        long nowNanos = System.nanoTime();
+        loop.follow(steering == null ? scenario.rate() : steering.rate().orElse(scenario.rate()), surges.inForce(),
+                nowNanos);
+        if (!loop.step(nowNanos)) {
+            long dueNanos = Math.min(endNanos, Math.min(plan.nextDueNanos(), loop.nextDueNanos()));
+            take(Math.min(dueNanos - nowNanos, ASK_NANOS));
         }
     }
 
@@ -140,7 +197,11 @@ final class Load implements AutoCloseable {
 
     /** Takes completions: waits for the first, then all that are there. */
     private void take(long waitNanos) throws InterruptedException {
-        for (Runnable next = news.poll(Math.max(1, waitNanos), TimeUnit.NANOSECONDS); next != null; next = news.poll()) {
+        takeAll(news.poll(Math.max(1, waitNanos), TimeUnit.NANOSECONDS));
+    }
+
+    private void takeAll(@Nullable Runnable first) {
+        for (Runnable next = first; next != null; next = news.poll()) {
             next.run();
         }
     }
@@ -165,9 +226,11 @@ final class Load implements AutoCloseable {
             gauge.ended(completion.nanos(), outcome);
         }
         plan.ended(completion.by(), completion.operation(), outcome, System.nanoTime());
+        if (openLoop != null) openLoop.ended(completion.by(), completion.operation(), outcome, System.nanoTime());
     }
 
     void finish() throws InterruptedException {
+        if (openLoop != null) openLoop.follow(0, List.of(), System.nanoTime());
         long deadline = System.nanoTime() + scenario.timeout().plus(OUTSTANDING_WITHIN).toNanos();
         while (plan.underWay() > 0 && failure == null) {
             if (System.nanoTime() > deadline) {
@@ -213,7 +276,13 @@ final class Load implements AutoCloseable {
     ObjectNode rate() {
         ObjectNode rate = JsonNodeFactory.instance.objectNode().put("reached", Math.round(worked * 1e10 / (System.nanoTime() - startNanos - steeredNanos)) / 10.0);
         gauge.tell(rate);
+        arrivals().ifPresent(account -> account.writeTo(rate));
         return rate;
+    }
+
+    /** Returns what has become of the arrivals so far; empty for a closed loop. */
+    Optional<ArrivalAccount> arrivals() {
+        return Optional.ofNullable(openLoop).map(OpenLoop::account);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.internal.RetryPolicy;
 import io.minos.scenarios.scenario.internal.StormTable;
 import io.minos.scenarios.scenario.internal.SweepAim;
 import java.time.Duration;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
  * @param description one line for people
  * @param duration of the load, faults included
  * @param rate operations a second, all clients together; or {@link Rate#MAX}
- * @param concurrency client processes
+ * @param concurrency client processes, each of which has one open request at a time
  * @param timeout of one operation; after it its outcome is unknown
  * @param compactEvery how often the history is compacted during the load; zero: never
  * @param faults in no particular order; each says when
@@ -53,6 +54,8 @@ import java.util.stream.Stream;
  * @param swept the ids of the crash points that earlier sweeps have tried, and which its sweep tries last
  * @param episodes played in turn under load, before the duration and the times of the faults begin to count
  * @param sweepAt the only kind of crash state that its sweep tries
+ * @param openLoop whether requests arrive at the rate whatever the store does, and not only when a client is free
+ * @param retry how the requests of an open loop are retried
  */
 public record Scenario(
         String name,
@@ -77,11 +80,15 @@ public record Scenario(
         Optional<List<String>> shapes,
         List<String> swept,
         List<Episode> episodes,
-        Optional<SweepAim> sweepAt) {
+        Optional<SweepAim> sweepAt,
+        boolean openLoop,
+        RetryPolicy retry) {
     public static final int NODES_MAX = 9;
     /** The key of scenario and suite files. */
     public static final String AVOID_KNOWN_BUGS = "avoidKnownBugs";
     public static final int CONCURRENCY_MAX = 200;
+    /** The most open requests of an open loop, unless the store's clients may be adapters, which are processes. */
+    public static final int OPEN_LOOP_CONCURRENCY_MAX = 5_000;
     private static final int MAELSTROM_CONCURRENCY_MAX = 10_000;
     private static final int NAME_LENGTH_MAX = 200;
     private static final Duration AROUND_LOAD = Duration.ofSeconds(15);
@@ -144,13 +151,28 @@ public record Scenario(
         require(workloads.stream().map(Workload::kind).distinct().count() == workloads.size(), "workloads must not name a kind twice");
         require(!duration.isNegative() && !duration.isZero(), "duration must be positive");
         require(rate > 0 || (cluster.isMaelstrom() && rate == 0), "rate must be positive, not " + rate);
-        int clientsMax = cluster.isMaelstrom() ? MAELSTROM_CONCURRENCY_MAX : CONCURRENCY_MAX;
+        require(!openLoop || rate != Rate.MAX, "arrivals: open-loop needs a number as its rate, not max");
+        require(!openLoop || !cluster.isMaelstrom(), "arrivals: open-loop does not apply to a Maelstrom program");
+        require(openLoop || retry.equals(RetryPolicy.NONE), "retry needs arrivals: open-loop");
+        int clientsMax = cluster.isMaelstrom() ? MAELSTROM_CONCURRENCY_MAX
+                : openLoop && !cluster.target().contains(Programs.TARGET) ? OPEN_LOOP_CONCURRENCY_MAX : CONCURRENCY_MAX;
         require(concurrency >= 1 && concurrency <= clientsMax, "concurrency must be 1 to " + clientsMax + ", not " + concurrency);
         require(!timeout.isNegative() && !timeout.isZero(), "timeout must be positive");
         require(sweepAt.isEmpty() || !sweep.isZero(), SweepAim.FIELD + " needs sweep, such as sweep: 20s");
         require(!compactEvery.isNegative(), "compactEvery must not be negative");
         limits.forEach((measure, limit) -> require(limit.toMillis() > 0 && limit.equals(Duration.ofMillis(limit.toMillis())), "limits." + measure.text() + " must be whole milliseconds, at least 1ms"));
         require(limits.isEmpty() || checks.isEmpty() || checks.contains(AvailabilityCheck.NAME), "limits need the check " + AvailabilityCheck.NAME + ", which checks does not name");
+    }
+
+    /** Creates a scenario with a closed loop of clients. */
+    public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults,
+            Duration duration, double rate, int concurrency, Duration timeout, Duration compactEvery,
+            List<String> checks, Map<Measure, Duration> limits, OptionalLong seed, Experiment experiment,
+            Guarantees promises, boolean avoidKnownBugs, boolean majorityFirst, boolean leaks, Duration sweep,
+            Optional<List<String>> shapes, List<String> swept, List<Episode> episodes, Optional<SweepAim> sweepAt) {
+        this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks,
+                limits, seed, experiment, promises, avoidKnownBugs, majorityFirst, leaks, sweep, shapes, swept,
+                episodes, sweepAt, false, RetryPolicy.NONE);
     }
 
     /** Creates a scenario whose sweep tries every kind of crash state. */

@@ -13,6 +13,7 @@ import io.minos.nemesis.fault.Trigger;
 import io.minos.nemesis.internal.crash.CrashState;
 import io.minos.reports.FileProblem;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
+import io.minos.scenarios.scenario.internal.RetryPolicy;
 import io.minos.scenarios.scenario.internal.ScenarioParameters;
 import io.minos.scenarios.scenario.internal.SweepAim;
 import io.minos.scenarios.store.AttachableStore;
@@ -29,6 +30,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -50,6 +52,10 @@ public final class ScenarioFile {
 
     static final String HEAL = "heal";
     static final String MAJORITY_FIRST = "majority-first";
+    static final String ARRIVALS = "arrivals";
+    static final String OPEN_LOOP = "open-loop";
+    private static final String CLOSED_LOOP = "closed-loop";
+    private static final List<String> OF_RETRY = List.of("attempts", "backoff", "maxBackoff", "budget");
     static final String LEAKS = "leaks";
     static final String SHAPES = "shapes";
     static final String SWEEP = "sweep";
@@ -63,6 +69,7 @@ public final class ScenarioFile {
 
     private static final List<String> TOP = Stream.of(List.of("name", "description", "cluster", "workloads", "faults", "duration",
             "rate", "concurrency", "timeout", "compactEvery", "checks", Scenario.AVOID_KNOWN_BUGS, Guarantees.FIELD, LIMITS),
+            List.of(ARRIVALS, RetryPolicy.FIELD),
             List.of(HEAL, LEAKS, SWEEP, SWEPT, SweepAim.FIELD, SHAPES, EpisodeForm.FIELD, StormForm.FIELD),
             Experiment.FIELDS, List.of("seed", REPEAT, REPEAT_RATE, ScenarioParameters.FIELD, SIMULATION)).flatMap(List::stream).toList();
     private static final String ATTACH = "attach";
@@ -227,7 +234,30 @@ public final class ScenarioFile {
                 top.list(SWEPT, Fields.Element::text),
                 top.list(EpisodeForm.FIELD, EpisodeForm::read),
                 Optional.of(SweepAim.FIELD).filter(top::has)
-                        .map(field -> sweepAim(top.mapping(field, SweepAim.FIELDS)))));
+                        .map(field -> sweepAim(top.mapping(field, SweepAim.FIELDS))),
+                isOpenLoop(top),
+                top.has(RetryPolicy.FIELD) ? top.mapping(RetryPolicy.FIELD, OF_RETRY).made(ScenarioFile::retry)
+                        : RetryPolicy.NONE));
+    }
+
+    private static RetryPolicy retry(Fields retry) {
+        return new RetryPolicy(retry.integer("attempts", 3), retry.duration("backoff", Duration.ZERO),
+                retry.duration("maxBackoff", RetryPolicy.NONE.maxBackoff()),
+                retry.optional("budget", "a share from 1% to 1000%", ScenarioFile::budget).orElse(OptionalInt.empty()));
+    }
+
+    private static OptionalInt budget(String text) {
+        if (!text.matches("(1000|[1-9]\\d{0,2})%")) throw new IllegalArgumentException(text);
+        return OptionalInt.of(Integer.parseInt(text.substring(0, text.length() - 1)));
+    }
+
+    private static boolean isOpenLoop(Fields top) {
+        String loop = top.oneOf(ARRIVALS, top.text(ARRIVALS, CLOSED_LOOP), List.of(CLOSED_LOOP, OPEN_LOOP), word -> word);
+        if (loop.equals(OPEN_LOOP) && !top.has("concurrency")) {
+            throw top.complaint(ARRIVALS, "open-loop needs concurrency, the limit of open requests; rate times timeout"
+                    + " is enough for a load without surges and retries");
+        }
+        return loop.equals(OPEN_LOOP);
     }
 
     private static SweepAim sweepAim(Fields aim) {

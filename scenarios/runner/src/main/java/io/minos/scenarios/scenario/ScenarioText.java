@@ -3,6 +3,7 @@ package io.minos.scenarios.scenario;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.scenarios.scenario.internal.RetryPolicy;
 import io.minos.scenarios.scenario.internal.StormTable;
 import io.minos.scenarios.scenario.internal.SweepAim;
 import java.util.LinkedHashMap;
@@ -40,6 +41,10 @@ public final class ScenarioText {
         text.field("rate", Rate.text(s.rate()));
         text.field("concurrency", Integer.toString(s.concurrency()));
         text.field("timeout", YamlText.duration(s.timeout()));
+        if (s.openLoop()) {
+            text.field(ScenarioFile.ARRIVALS, ScenarioFile.OPEN_LOOP);
+        }
+        text.mapping(RetryPolicy.FIELD, retry(s.retry()));
         if (!brief || !s.compactEvery().isZero()) {
             text.field("compactEvery", YamlText.duration(s.compactEvery()));
         }
@@ -71,6 +76,17 @@ public final class ScenarioText {
         s.seed().ifPresent(seed -> text.field("seed", Long.toString(seed)));
         EpisodeForm.write(s.episodes(), text);
         return withFaults(s.faults(), text);
+    }
+
+    private static Map<String, String> retry(RetryPolicy retry) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        if (!retry.equals(RetryPolicy.NONE)) fields.put("attempts", Integer.toString(retry.attempts()));
+        if (!retry.backoff().isZero()) fields.put("backoff", YamlText.duration(retry.backoff()));
+        if (!retry.maxBackoff().equals(RetryPolicy.NONE.maxBackoff())) {
+            fields.put("maxBackoff", YamlText.duration(retry.maxBackoff()));
+        }
+        retry.budgetPercent().ifPresent(percent -> fields.put("budget", percent + "%"));
+        return fields;
     }
 
     private static YamlText withFaults(List<FaultSpec> faults, YamlText text) {

@@ -90,6 +90,9 @@ public final class ScenarioValidator {
     }
 
     private void check(FaultSpec fault, String path) {
+        if (fault.kind() == FaultKind.SURGE && !scenario.openLoop()) {
+            throw new ScenarioException(file, path, "is a surge, which needs arrivals: open-loop");
+        }
         fault.target().named().forEach(node -> requireNode(node, path + ".target", CHOSEN));
         fault.namedNodes().forEach(node -> requireNode(node, path + ".parameters", List.of()));
         int hit = BlastRadius.nodes(fault, nodes.size());

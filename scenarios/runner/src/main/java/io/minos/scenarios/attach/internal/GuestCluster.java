@@ -3,6 +3,7 @@ package io.minos.scenarios.attach.internal;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Recorder;
 import io.minos.nemesis.fault.Nemesis;
+import io.minos.nemesis.internal.surge.Surges;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.cluster.internal.CommandAccess;
 import io.minos.scenarios.store.internal.RunKeys;
@@ -15,13 +16,16 @@ import java.util.stream.Stream;
 
 /** A cluster that somebody else runs. Minos neither starts nor stops its nodes, and removes what the run has left. */
 public abstract class GuestCluster implements SystemUnderTest, CommandAccess {
+    private final Surges surges = new Surges();
+
     public Nemesis nemesis(Recorder recorder, RandomGenerator random) {
-        return new Nemesis(capabilities(), recorder, random);
+        return new Nemesis(capabilities().with(Surges.class, surges), recorder, random);
     }
 
     @Override
     public <T> Optional<T> capability(Class<T> type) {
-        return type == CommandAccess.class ? Optional.of(type.cast(this)) : capabilities().find(type);
+        return type == CommandAccess.class ? Optional.of(type.cast(this))
+                : capabilities().with(Surges.class, surges).find(type);
     }
 
     @Override

@@ -38,6 +38,10 @@ public final class TimeLine {
                 .orElseGet(() -> scenario.cluster().nodes() + " " + scenario.cluster().target() + " nodes");
         String rate = scenario.rate() == Rate.MAX ? "send requests as fast as the store answers"
                 : "ask for " + YamlText.number(scenario.rate()) + " operations a second";
+        if (scenario.openLoop()) {
+            rate += " in an open loop" + (scenario.retry().attempts() == 1 ? ""
+                    : ", with up to " + scenario.retry().attempts() + " attempts each");
+        }
         out.printf(Locale.ROOT, "%s: %s; %d clients %s: %s%n",
                 scenario.name(), nodes, scenario.concurrency(), rate, workloads);
         plan.differences().forEach(out::println);

@@ -16,6 +16,8 @@ public record MaelstromOffer() implements Offer {
     public Optional<Lack> lacks(FaultKind kind) {
         if (MessageFault.covers(kind)) {
             return Optional.empty();
+        } else if (kind == FaultKind.SURGE) {
+            return Lack.byNature("needs open-loop arrivals, and Maelstrom's workloads have clients of their own");
         }
         // A node that has lost its files is healed by replacing it.
         return kind.needs().contains(Capability.FILES) ? lacks(Capability.MEMBERS) : Offer.super.lacks(kind);

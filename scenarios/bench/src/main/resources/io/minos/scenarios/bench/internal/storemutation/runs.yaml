@@ -50,6 +50,7 @@ control:
     member-remove: *members
     transfer-leader: &primary the primary is fixed
     failover: *primary
+    surge: the load is a closed loop
     upgrade: the store has one version
     failpoint: adapters have no failpoints
     restore: adapters have no backups
