@@ -16,6 +16,7 @@ final class ChaosResource {
     private static final YAMLMapper YAML = new YAMLMapper();
 
     private final Path file;
+    private final String namespace;
     private final String text;
     private final String apiVersion;
     private final String kind;
@@ -23,6 +24,7 @@ final class ChaosResource {
     /** @param namespace that of the Job, if it is known */
     ChaosResource(Path file, String namespace) {
         this.file = file;
+        this.namespace = namespace;
         text = ScenarioFile.text(file);
         JsonNode resource = parsed("pod");
         apiVersion = resource.path("apiVersion").asText();
@@ -53,6 +55,10 @@ final class ChaosResource {
         return apiVersion.replaceFirst("/?[^/]*$", "");
     }
 
+    String kind() {
+        return kind;
+    }
+
     /** Asks the cluster what roles call this kind. No rule gives the plural of kinds such as NetworkChaos. */
     String plural(ExperimentJob.Discovery discovery) {
         JsonNode served;
@@ -78,9 +84,21 @@ final class ChaosResource {
         return Commands.run(List.of("kubectl", "get", "--raw", path), Duration.ofSeconds(30));
     }
 
-    /** Returns the resource for one pod, as JSON. kube-fault fills in the UID of the timer. */
+    /**
+     * Returns the resource for one pod, as JSON. kube-fault fills in the UID of the timer.
+     *
+     * @throws ScenarioException if the resource may hit another pod
+     */
     String forPod(String pod, String name, String timer) {
         ObjectNode resource = parsed(pod);
+        PodSelection.requireOnly(pod, file, apiGroup(), resource).ifPresent(selected -> {
+            if (!namespace.isEmpty() && !selected.equals(namespace)) {
+                throw new ScenarioException(file + " selects pods in the namespace " + selected + ", but cluster.attach"
+                        + " names " + namespace + "; make them agree");
+            }
+            // A Job that is applied in another namespace then lacks the right to create the resource.
+            resource.withObjectProperty("metadata").put("namespace", selected);
+        });
         resource.withObjectProperty("metadata").put("name", name).putArray("ownerReferences").addObject()
                 .put("apiVersion", "batch/v1").put("kind", "Job").put("name", timer).put("uid", "TIMER_UID");
         return resource + "\n";

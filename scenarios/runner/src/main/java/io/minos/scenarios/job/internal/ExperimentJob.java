@@ -65,6 +65,7 @@ public final class ExperimentJob {
     private final Map<Right, Set<String>> rights = new LinkedHashMap<>();
     private final Map<String, String> files = new LinkedHashMap<>();
     private final Set<String> chaosFiles = new TreeSet<>();
+    private final Set<String> unknownKinds = new TreeSet<>();
     private final Set<String> usersFiles = new TreeSet<>();
 
     ExperimentJob(Path file, Discovery discovery) {
@@ -138,6 +139,7 @@ public final class ExperimentJob {
         var resource = new ChaosResource(file.resolveSibling(source), pods.namespace());
         String plural = resource.plural(discovery);
         chaosFiles.add(source);
+        if (!PodSelection.isKnown(resource.apiGroup())) unknownKinds.add(resource.kind());
         grant("batch", "jobs", "get, patch", name + "-timer");
         for (String pod : targets) {
             String own = name + "-" + label(source.replaceFirst("\\.ya?ml$", "")) + "-" + pod;
@@ -221,6 +223,8 @@ public final class ExperimentJob {
                 + String.join(", ", pods.byNode().values()) + ", without another question.");
         TimeLine.faults(out, scenario);
         TimeLine.experiment(out, scenario);
+        unknownKinds.forEach(kind -> out.println("Minos does not know the kind " + kind + ". The blast radius holds"
+                + " only if your tool hits no pod but the one that the resource names."));
         String kubectl = "kubectl" + (pods.namespace().isEmpty() ? "" : " -n " + pods.namespace());
         if (pods.namespace().isEmpty()) {
             out.println("The pods must be in kubectl's current namespace; otherwise write POD.SERVICE.NAMESPACE.");
