@@ -1,6 +1,6 @@
 # A hunt on eight pods, which share a volume. Name your image of Minos in both places. When the Job is complete:
-#   kubectl exec minos-hunt-files -- minos merge /hunt/out --out /hunt/whole
-#   kubectl cp minos-hunt-files:whole whole
+#   kubectl exec minos-hunt-files-0 -- minos merge /hunt/out --out /hunt/whole
+#   kubectl cp minos-hunt-files-0:whole whole
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -34,17 +34,23 @@ metadata:
   name: minos-hunt
 spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 50Gi}}}
 ---
-apiVersion: v1
-kind: Pod
+# A pod without a controller would block the drain of its node.
+apiVersion: apps/v1
+kind: StatefulSet
 metadata:
   name: minos-hunt-files
 spec:
-  automountServiceAccountToken: false
-  terminationGracePeriodSeconds: 1
-  containers:
-    - name: minos
-      image: registry.example/minos
-      command: [sleep, infinity]
-      workingDir: /hunt
-      volumeMounts: [{name: hunt, mountPath: /hunt}]
-  volumes: [{name: hunt, persistentVolumeClaim: {claimName: minos-hunt}}]
+  serviceName: minos-hunt-files
+  selector: {matchLabels: {app: minos-hunt-files}}
+  template:
+    metadata: {labels: {app: minos-hunt-files}}
+    spec:
+      automountServiceAccountToken: false
+      terminationGracePeriodSeconds: 1
+      containers:
+        - name: minos
+          image: registry.example/minos
+          command: [sleep, infinity]
+          workingDir: /hunt
+          volumeMounts: [{name: hunt, mountPath: /hunt}]
+      volumes: [{name: hunt, persistentVolumeClaim: {claimName: minos-hunt}}]

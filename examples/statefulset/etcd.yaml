@@ -10,6 +10,14 @@ spec:
   selector: {app: etcd}
   ports: [{name: client, port: 2379}, {name: peer, port: 2380}]
 ---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: etcd
+spec:
+  maxUnavailable: 1
+  selector: {matchLabels: {app: etcd}}
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

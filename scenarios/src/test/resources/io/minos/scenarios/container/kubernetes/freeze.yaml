@@ -1,6 +1,9 @@
-apiVersion: chaos.test/v1
-kind: FreezeChaos
+apiVersion: chaos-mesh.org/v1alpha1
+kind: PodChaos
 metadata:
-  finalizers: [chaos.test/resume]
+  # Chaos Mesh adds its finalizer itself.
+  finalizers: [chaos-mesh/records]
 spec:
-  pod: {pod}
+  action: pod-failure
+  mode: all
+  selector: {labelSelectors: {statefulset.kubernetes.io/pod-name: {pod}}}

@@ -19,7 +19,7 @@ spec:
           image: localhost/minos:test
           command: [python3, /code/store.py, --name=n1, --host=0.0.0.0, --port=7000, --peer-port=7001, "--cluster=n1=localhost:7001", --data=/data]
           readinessProbe: {tcpSocket: {port: 7000}, periodSeconds: 1}
-          resources: {requests: {cpu: 50m}}
+          resources: {requests: {cpu: 50m, memory: 32Mi}, limits: {cpu: "1", memory: 256Mi}}
           volumeMounts: [{name: code, mountPath: /code}, {name: data, mountPath: /data}]
       volumes: [{name: code, configMap: {name: kv}}, {name: data, emptyDir: {}}]
   volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]

@@ -2,7 +2,6 @@ package io.minos.scenarios.job.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -17,12 +16,13 @@ import io.minos.scenarios.scenario.ScenarioFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,15 +43,16 @@ public final class ExperimentJob {
 
     private record Right(String apiGroup, String resource, String verbs) {}
 
-    /** A name must leave room for "-report" within a label's 63 characters. */
+    /** A name must leave room for "-timer" within a label's 63 characters. */
     private static final int NAME_CHARACTERS_MAX = 56;
-    private static final int CONFIG_MAP_BYTES_MAX = 1 << 20;
+    /** The pods of a StatefulSet get a label with its name and a hash. */
+    private static final int STATEFUL_SET_NAME_CHARACTERS_MAX = 52;
+    private static final int START_WITHIN_SECONDS = 600;
     private static final String FILE = "\\w[\\w.-]*";
     private static final Pattern INJECT =
             Pattern.compile("kube-fault (?:delete|kill|apply (" + FILE + ")) \\{host}");
     private static final Pattern EXEC = Pattern.compile("kubectl exec (?:-\\w+ )*(?:pods?/)?([a-z0-9-]+) .*");
-    private static final YAMLMapper YAML = YAMLMapper.builder().disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
-            .enable(YAMLGenerator.Feature.LITERAL_BLOCK_STYLE).build();
+    private static final YAMLMapper YAML = new YAMLMapper();
     private static final List<String> COMMANDS =
             List.of("adapter", "teardown", "ready", "leader", "version", "inject", "heal", "evidence");
     private static final Pattern IMPORT = Pattern.compile("^\\s*(import|from|source|\\.) |\\brequire");
@@ -62,8 +63,9 @@ public final class ExperimentJob {
     private final Pods pods;
     private final String name;
     private final Discovery discovery;
+    /** The names to which each right is limited; a right without names holds for the whole namespace. */
     private final Map<Right, Set<String>> rights = new LinkedHashMap<>();
-    private final Map<String, String> files = new LinkedHashMap<>();
+    private final JobFiles files = new JobFiles();
     private final Set<String> chaosFiles = new TreeSet<>();
     private final Set<String> unknownKinds = new TreeSet<>();
     private final Set<String> usersFiles = new TreeSet<>();
@@ -86,14 +88,18 @@ public final class ExperimentJob {
             throw new ScenarioException("the Job's name " + name + " is longer than " + NAME_CHARACTERS_MAX
                     + " characters; give the scenario a shorter name");
         }
+        // job.sh lifts the Job's deadline.
+        grant("batch", "jobs", "get, patch", name);
+        files.add("job.sh", Resources.text(ExperimentJob.class, "job.sh"));
+        files.add("kube-fault", Resources.text(ExperimentJob.class, "kube-fault.sh"));
         scenario.allFaults().stream().filter(fault -> fault.kind() == FaultKind.COMMAND).forEach(this::provideFor);
         scenario.cluster().hosts().map(Hosts::places).orElse(List.of()).forEach(this::provideFor);
         addFiles();
     }
 
     /** @throws ScenarioException if the scenario cannot run as a Job; one line says why */
-    public static String manifests(Path scenario, String image) {
-        return new ExperimentJob(scenario, ChaosResource::askKubectl).manifests(image);
+    public static String manifests(Path scenario, String image, List<String> pullSecrets) {
+        return new ExperimentJob(scenario, ChaosResource::askKubectl).manifests(image, pullSecrets);
     }
 
     private static String label(String text) {
@@ -127,11 +133,18 @@ public final class ExperimentJob {
             String undo = "kube-fault " + (call.group(1) == null ? "ready" : "remove " + call.group(1)) + " {host}";
             if (!heal.contains(undo)) {
                 throw new ScenarioException("a fault with \"" + call.group() + "\" needs heal: " + undo);
-            } else if (call.group(1) == null) {
-                pods.hitBy(fault.target()).forEach(pod -> grant("", "pods", "get, delete", pod));
-            } else {
-                provideChaos(call.group(1), pods.hitBy(fault.target()));
             }
+            provideSafetyChecks(pods.hitBy(fault.target()));
+            if (call.group(1) != null) provideChaos(call.group(1), pods.hitBy(fault.target()));
+        }
+    }
+
+    /** Before each fault, kube-fault reads every member's readiness, and tries the target's eviction as a dry run. */
+    private void provideSafetyChecks(List<String> targets) {
+        pods.byNode().values().forEach(member -> grant("", "pods", "get", member));
+        for (String pod : targets) {
+            grant("apps", "statefulsets", "get", pod.substring(0, pod.lastIndexOf('-')));
+            grant("", "pods/eviction", "create", pod);
         }
     }
 
@@ -141,34 +154,31 @@ public final class ExperimentJob {
         chaosFiles.add(source);
         if (!PodSelection.isKnown(resource.apiGroup())) unknownKinds.add(resource.kind());
         grant("batch", "jobs", "get, patch", name + "-timer");
+        if (resource.apiGroup().equals(PodSelection.CHAOS_MESH)) {
+            // Chaos Mesh's webhook (pkg/webhook/validate_auth.go) asks whether the user may create any of this kind.
+            rights.putIfAbsent(new Right(resource.apiGroup(), plural, "create"), Set.of());
+        }
         for (String pod : targets) {
             String own = name + "-" + label(source.replaceFirst("\\.ya?ml$", "")) + "-" + pod;
             grant(resource.apiGroup(), plural, "get, create, patch, delete", own);
-            files.put(pod + "." + source + ".json", resource.forPod(pod, own, name + "-timer"));
+            files.add(pod + "." + source + ".json", resource.forPod(pod, own, name + "-timer"));
         }
     }
 
-    /** Adds the scenario, the scripts, and the files beside the scenario that its commands name, such as an adapter. */
+    /** Adds the scenario, and the files beside the scenario that its commands name, such as an adapter. */
     private void addFiles() {
         String text = ScenarioFile.text(file);
-        files.put(scenarioName(), text);
-        files.put("job.sh", Resources.text(ExperimentJob.class, "job.sh"));
-        files.put("kube-fault", Resources.text(ExperimentJob.class, "kube-fault.sh"));
+        files.add(scenarioName(), text);
         for (String word : String.join(" ", commands(text)).split("[^\\w./-]+")) {
             String beside = word.replaceFirst("^\\./", "");
             if (beside.matches(FILE) && !chaosFiles.contains(beside)) addWithImports(beside);
-        }
-        if (String.join("", files.values()).getBytes(StandardCharsets.UTF_8).length > CONFIG_MAP_BYTES_MAX) {
-            throw new ScenarioException("the files " + files.keySet() + " exceed the 1 MiB of a ConfigMap; put the"
-                    + " large ones into the image");
         }
     }
 
     /** Adds a file if it exists, and the files of its language that its imports name. */
     private void addWithImports(String beside) {
-        if (files.containsKey(beside) || !Files.isRegularFile(file.resolveSibling(beside))) return;
-        String text = ScenarioFile.text(file.resolveSibling(beside));
-        files.put(beside, text);
+        if (files.has(beside) || !Files.isRegularFile(file.resolveSibling(beside))) return;
+        String text = files.copy(file.resolveSibling(beside));
         usersFiles.add(beside);
         String extension = beside.replaceFirst("^.*?(\\.\\w+)?$", "$1");
         if (extension.isEmpty()) return;
@@ -190,7 +200,7 @@ public final class ExperimentJob {
         return label(scenario.name()) + ".scenario.yaml";
     }
 
-    String manifests(String image) {
+    String manifests(String image, List<String> pullSecrets) {
         if (!image.matches("\\w[\\w.:/@-]*")) {
             throw new ScenarioException("--image must name an image, and not \"" + image + "\"");
         }
@@ -200,10 +210,44 @@ public final class ExperimentJob {
                 "POD_SECURITY", "{runAsNonRoot: true, runAsUser: 65534, runAsGroup: 65534, fsGroup: 65534,"
                         + " seccompProfile: {type: RuntimeDefault}}",
                 "CONTAINER_SECURITY", "{allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}",
-                "RULES", rules(), "FILES", data()));
+                "SMALL_RESOURCES", "{requests: {cpu: 10m, memory: 16Mi}, limits: {cpu: 500m, memory: 128Mi}}",
+                "RULES", rules(), "REPORT", reportName()));
+        values.put("PULL_SECRETS", references(pullSecrets));
+        values.put("START_WITHIN_SECONDS", Integer.toString(START_WITHIN_SECONDS));
+        values.put("MEMBER_PODS", quoted(String.join(" ", new LinkedHashSet<>(pods.byNode().values()))));
+        putConfigMaps(values, namespace);
         values.put("TIMER", chaosFiles.isEmpty() ? "" : filled("timer.yaml", values).strip());
-        values.put("TIMER_VARIABLE", chaosFiles.isEmpty() ? "" : ", {name: TIMER, value: " + name + "-timer}");
+        values.put("TIMER_VARIABLE",
+                chaosFiles.isEmpty() ? "" : "\n            - {name: TIMER, value: " + name + "-timer}");
         return header() + filled("job.yaml", values);
+    }
+
+    private static String references(List<String> pullSecrets) {
+        for (String secret : pullSecrets) {
+            if (!secret.matches("[a-z0-9]([a-z0-9.-]*[a-z0-9])?")) {
+                throw new ScenarioException(quoted(secret) + " is not the name of a Secret; give the name that"
+                        + " kubectl get secrets shows to --pull-secret");
+            }
+        }
+        return pullSecrets.stream().distinct().map(secret -> "{name: " + quoted(secret) + "}")
+                .collect(Collectors.joining(", ", "[", "]"));
+    }
+
+    private void putConfigMaps(Map<String, String> values, String namespace) {
+        List<String> manifests = new ArrayList<>();
+        List<String> sources = new ArrayList<>();
+        files.configMaps(name).forEach((own, data) -> {
+            manifests.add("---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: " + own + namespace + "}\n" + data);
+            sources.add("{configMap: {name: " + own + "}}");
+        });
+        values.put("CONFIG_MAPS", String.join("\n", manifests));
+        values.put("FILE_SOURCES", String.join(", ", sources));
+    }
+
+    private String reportName() {
+        if ((name + "-report").length() <= STATEFUL_SET_NAME_CHARACTERS_MAX) return name + "-report";
+        String end = "-" + HexFormat.of().toHexDigits(name.hashCode()) + "-report";
+        return name.substring(0, STATEFUL_SET_NAME_CHARACTERS_MAX - end.length()) + end;
     }
 
     private static String filled(String template, Map<String, String> values) {
@@ -231,7 +275,10 @@ public final class ExperimentJob {
         }
         if (!usersFiles.isEmpty()) out.println("It has copies of " + String.join(", ", usersFiles) + ".");
         out.println("Its output: " + kubectl + " logs -f job/" + name);
-        out.println("Its report: " + kubectl + " cp " + name + "-report:run report");
+        out.println("Its report: " + kubectl + " cp " + reportName() + "-0:run report");
+        out.println("To stop it, heal and keep the report: " + kubectl + " delete job/" + name
+                + " --cascade=foreground");
+        out.println("It expires unless it starts within " + START_WITHIN_SECONDS / 60 + " minutes.");
         out.println("A Job runs once. Before you apply it again, delete it and its report: kubectl delete -f FILE");
         return text.toString().lines().map(line -> "# " + line + "\n").collect(Collectors.joining());
     }
@@ -239,16 +286,8 @@ public final class ExperimentJob {
     private String rules() {
         List<String> rules = new ArrayList<>();
         rights.forEach((right, names) -> rules.add("  - {apiGroups: [" + quoted(right.apiGroup()) + "], resources: ["
-                + right.resource() + "], verbs: [" + right.verbs() + "], resourceNames: [" + String.join(", ", names)
-                + "]}"));
-        return rules.isEmpty() ? "  []" : String.join("\n", rules);
-    }
-
-    private String data() {
-        try {
-            return YAML.writeValueAsString(Map.of("data", files)).replaceFirst("\\n\\z", "");
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
+                + right.resource() + "], verbs: [" + right.verbs() + "]"
+                + (names.isEmpty() ? "" : ", resourceNames: [" + String.join(", ", names) + "]") + "}"));
+        return String.join("\n", rules);
     }
 }

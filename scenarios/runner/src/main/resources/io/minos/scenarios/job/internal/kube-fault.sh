@@ -2,6 +2,7 @@
 # The commands of faults. HOST is POD.SERVICE, and FILE has a resource of a chaos tool.
 #   kube-fault delete|kill|gone|ready HOST
 #   kube-fault apply|remove FILE HOST
+# MEMBER_PODS lists the pods that the experiment attaches to.
 set -eu
 verb=$1
 for host; do :; done
@@ -19,28 +20,68 @@ has_gone() {
   now=$(look "pod/$pod" '{.metadata.uid}') && [ "$now" != "$(cat "$deleted")" ]
 }
 
-# A member that has not come back from one fault counts towards the blast radius of the next.
-require_recovery() {
-  for file in "$marks"/crashed-*; do
-    [ ! -e "$file" ] || [ "$(look "pod/${file##*/crashed-}" "$ready")" = True ] ||
-      fail "the pod ${file##*/crashed-} has not recovered from an earlier fault, so $pod was not hit"
+# is_under_fault POD: succeeds if this experiment has hit the pod, and has not healed it yet
+is_under_fault() {
+  for mark in "$marks/deleted-$1" "$marks/applied-$1".*; do [ ! -e "$mark" ] || return 0; done
+  return 1
+}
+
+# evict OPTIONS: unlike a deletion, an eviction obeys the pod's PodDisruptionBudget
+evict() {
+  # Only kubectl's log of the response has the budget's name.
+  response=$(printf '{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "%s"},
+    "deleteOptions": {"preconditions": {"uid": "%s"}%s}}' "$pod" "$uid" "$1" |
+    kubectl create --raw "/api/v1/namespaces/$namespace/pods/$pod/eviction" --filename - --v=8 2>&1) && return
+  budget=$(printf '%s\n' "$response" | sed -n 's/.*The disruption budget \([^"\\]*\).*/\1/p' | tail -n 1)
+  [ -z "$budget" ] || fail "the PodDisruptionBudget $budget"
+  fail "the API server did not allow its eviction: $(printf '%s\n' "$response" | tail -n 1)"
+}
+
+# Fails with the reason if a member is down that this experiment has not hit, or if the budget allows no disruption.
+check_safety() {
+  excused=0
+  for member in ${MEMBER_PODS:-$pod}; do
+    readiness=$(look "pod/$member" "$ready") || exit 1
+    [ "$readiness" != True ] || continue
+    is_under_fault "$member" || fail "the pod $member is not ready"
+    [ "${member%-*}" != "${pod%-*}" ] || excused=$((excused + 1))
   done
+  # The StatefulSet may have more members than the experiment attaches to.
+  if [ "$owner" = StatefulSet ]; then
+    counts=$(kubectl get "statefulset/${pod%-*}" --output 'jsonpath={.spec.replicas} {.status.readyReplicas}') || exit 1
+    replicas=${counts% *} available=${counts#* }
+    [ $((${available:-0} + excused)) -ge "$replicas" ] ||
+      fail "only ${available:-0} of the $replicas pods of the StatefulSet ${pod%-*} are ready"
+  fi
+  evict ', "dryRun": ["All"]'
+}
+
+# Readiness and budgets lag behind the heal of an earlier fault, by a probe's period.
+require_safety() {
+  end=$(($(date +%s) + 15))
+  until reason=$(check_safety 2>&1); do
+    [ "$(date +%s)" -lt "$end" ] || fail "$pod was not hit, because $reason"
+    sleep 1
+  done
+}
+
+read_target() {
+  seen=$(look "pod/$pod" \
+    '{.metadata.uid}/{.metadata.namespace}/{.metadata.ownerReferences[?(@.controller==true)].kind}/{.spec.subdomain}')
+  [ -n "$seen" ] || fail "there is no pod $pod"
+  IFS=/ read -r uid namespace owner subdomain <<END
+$seen
+END
 }
 
 case $verb in
   delete | kill)
-    require_recovery
-    seen=$(look "pod/$pod" "{.metadata.uid} {.metadata.ownerReferences[?(@.controller==true)].kind} {.spec.subdomain} $ready")
-    uid=${seen%% *}
-    case ${seen#* } in
-      '') fail "there is no pod $pod" ;;
-      "StatefulSet ${service%%.*} True") ;;
-      "StatefulSet ${service%%.*} "*) fail "the pod $pod is not ready, so it was not deleted" ;;
-      *) fail "the pod $pod is not that of a StatefulSet at $host, so it was not deleted" ;;
-    esac
+    read_target
+    [ "$owner $subdomain" = "StatefulSet ${service%%.*}" ] ||
+      fail "the pod $pod is not that of a StatefulSet at $host, so it was not deleted"
+    require_safety
     # With a grace period of 0, the next pod could start while this one still runs.
-    if [ "$verb" = kill ]; then grace=1; else grace=-1; fi
-    kubectl delete "pod/$pod" --grace-period=$grace --wait=false >/dev/null
+    if [ "$verb" = kill ]; then evict ', "gracePeriodSeconds": 1'; else evict ''; fi
     echo "$uid" >"$deleted"
     until has_gone; do sleep 1; done
     ;;
@@ -57,7 +98,7 @@ case $verb in
       case $(look "pod/$pod" "$ready/{.status.containerStatuses[*].restartCount}") in
         True/*) echo "it is ready"; break ;;
         # The fault is over, and it is for the checks to say whether the store recovers.
-        */*[1-9]*) echo "it has started, and crashed"; touch "$marks/crashed-$pod"; break ;;
+        */*[1-9]*) echo "it has started, and crashed"; break ;;
       esac
     done
     rm "$deleted"
@@ -67,7 +108,8 @@ case $verb in
     state=$marks/applied-$pod.$2
     present() { kubectl get --filename "$manifest" --ignore-not-found --output 'jsonpath=present{.metadata.deletionTimestamp}'; }
     if [ "$verb" = apply ]; then
-      require_recovery
+      read_target
+      require_safety
       seen=$(present)
       [ -z "$seen" ] || fail "the resource of $2 exists already, so it was not applied"
       echo applying >"$state"

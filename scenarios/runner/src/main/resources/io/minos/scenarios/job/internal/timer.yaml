@@ -12,4 +12,9 @@ spec:
       restartPolicy: Never
       automountServiceAccountToken: false
       securityContext: @POD_SECURITY@
-      containers: [{name: none, image: @IMAGE@, command: ["true"], securityContext: @CONTAINER_SECURITY@}]
+      containers:
+        - name: none
+          image: @IMAGE@
+          command: ["true"]
+          securityContext: @CONTAINER_SECURITY@
+          resources: @SMALL_RESOURCES@

@@ -6,10 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.minos.scenarios.scenario.ScenarioException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,17 +36,25 @@ class ExperimentJobTest {
     private static final String CHAOS = "apiVersion: chaos.test/v1\nkind: Cut\nspec:\n  pods: [{pod}]\n";
     private static final String SERVED = """
             {"resources": [{"name": "cutchaos/status", "kind": "Cut", "namespaced": true},
-              {"name": "cutchaos", "kind": "Cut", "namespaced": true}, {"name": "wides", "kind": "Wide"}]}""";
+              {"name": "cutchaos", "kind": "Cut", "namespaced": true}, {"name": "wides", "kind": "Wide"},
+              {"name": "podchaos", "kind": "PodChaos", "namespaced": true}]}""";
+    private static final String POD_RULES = """
+            - {apiGroups: [batch], resources: [jobs], verbs: [get, patch], resourceNames: [minos-my-test%s]}
+            - {apiGroups: [''], resources: [pods], verbs: [get], resourceNames: [db-0, db-1, db-2]}
+            - {apiGroups: [apps], resources: [statefulsets], verbs: [get], resourceNames: [db]}
+            - {apiGroups: [''], resources: [pods/eviction], verbs: [create], resourceNames: [%s]}
+            """;
 
     @TempDir
     Path directory;
 
     private List<JsonNode> manifests(String scenario) throws IOException {
         var job = new ExperimentJob(Files.writeString(directory.resolve("s.yaml"), scenario), path -> {
-            if (!path.equals("/apis/chaos.test/v1")) throw new IOException("NotFound");
+            if (!path.endsWith("/v1") && !path.endsWith("/v1alpha1")) throw new IOException("NotFound");
             return SERVED;
         });
-        try (var all = YAML.readerFor(JsonNode.class).<JsonNode>readValues(YAML.createParser(job.manifests("m:1")))) {
+        String text = job.manifests("m:1", List.of("registry"));
+        try (var all = YAML.readerFor(JsonNode.class).<JsonNode>readValues(YAML.createParser(text))) {
             return all.readAll();
         }
     }
@@ -56,20 +69,94 @@ class ExperimentJobTest {
     }
 
     @Test
-    void the_role_covers_only_the_pods_that_a_fault_may_hit() throws IOException {
-        String rule = "[{apiGroups: [''], resources: [pods], verbs: [get, delete], resourceNames: [%s]}]";
+    void the_role_may_evict_only_the_pods_that_a_fault_may_hit() throws IOException {
+        assertRules(SCENARIO, POD_RULES.formatted("", "db-1"));
+        assertRules(SCENARIO.replace("n2", "leader"), POD_RULES.formatted("", "db-0, db-1, db-2"));
+        assertRules(SCENARIO.replaceFirst("(?s)faults:.*", ""), POD_RULES.formatted("", "").split("\n")[0]);
+    }
 
-        assertRules(SCENARIO, rule.formatted("db-1"));
-        assertRules(SCENARIO.replace("n2", "leader"), rule.formatted("db-0, db-1, db-2"));
-        assertRules(SCENARIO.replaceFirst("(?s)faults:.*", ""), "[]");
+    @Test
+    void the_role_may_create_a_kind_of_chaos_mesh_without_a_name_as_its_webhook_demands() throws IOException {
+        Files.writeString(directory.resolve("cut.yaml"), """
+                {apiVersion: chaos-mesh.org/v1alpha1, kind: PodChaos, spec: {selector: {pods: {db: ["{pod}"]}}}}""");
+
+        assertRules(WITH_CHAOS, POD_RULES.formatted(", minos-my-test-timer", "db-1") + """
+                - {apiGroups: [chaos-mesh.org], resources: [podchaos], verbs: [create]}
+                - {apiGroups: [chaos-mesh.org], resources: [podchaos], verbs: [get, create, patch, delete],
+                   resourceNames: [minos-my-test-cut-db-1]}
+                """);
+    }
+
+    @Test
+    void every_pod_has_a_controller_and_limits_and_the_job_has_a_deadline() throws IOException {
+        Files.writeString(directory.resolve("cut.yaml"), CHAOS);
+
+        List<JsonNode> all = manifests(WITH_CHAOS);
+
+        assertThat(all).noneMatch(one -> one.path("kind").asText().equals("Pod") || one.findValue("emptyDir") != null);
+        assertThat(all).flatMap(one -> one.findValues("containers")).hasSize(3).allSatisfy(containers ->
+                assertThat(containers.at("/0/resources/limits").fieldNames()).toIterable().contains("cpu", "memory"));
+        assertThat(all).flatMap(one -> one.findValues("imagePullSecrets")).hasSize(2)
+                .containsOnly(YAML.readTree("[{name: registry}]"));
+        assertThat(all.get(all.size() - 1).at("/spec/activeDeadlineSeconds").asInt()).isEqualTo(600);
+    }
+
+    @Test
+    void the_longest_name_leaves_the_report_a_name_that_a_stateful_set_may_have() throws IOException {
+        assertThat(manifest(SCENARIO.replace("My-test", "x".repeat(50)), "StatefulSet").at("/metadata/name").asText())
+                .hasSize(52).startsWith("minos-xxx").endsWith("-report");
+    }
+
+    @Test
+    void large_and_binary_files_come_in_parts_that_kubectl_apply_takes() throws IOException {
+        byte[] jar = new byte[1_500_000];
+        new Random(1).nextBytes(jar);
+        Files.write(directory.resolve("adapter.jar"), jar);
+        // kubectl writes each of these characters as six.
+        Files.writeString(directory.resolve("data.xml"), "<>".repeat(30_000));
+        Map<String, ByteArrayOutputStream> joined = new HashMap<>();
+
+        List<JsonNode> all = manifests(withAdapter("java -jar adapter.jar data.xml"));
+
+        for (JsonNode one : all) {
+            assertThat(one.toString().replaceAll("[<>&]", "escape")).hasSizeLessThan(256 << 10);
+            one.path("binaryData").properties().forEach(part -> joined
+                    .computeIfAbsent(part.getKey().replaceFirst("-\\d{3}-", ""), name -> new ByteArrayOutputStream())
+                    .writeBytes(Base64.getDecoder().decode(part.getValue().asText())));
+        }
+        assertThat(joined.get("adapter.jar").toByteArray()).isEqualTo(jar);
+        assertThat(directory.resolve("data.xml")).hasBinaryContent(joined.get("data.xml").toByteArray());
+        assertThat(all.get(all.size() - 1).findValue("sources").findValuesAsText("name")).isEqualTo(all.stream()
+                .filter(one -> one.path("kind").asText().equals("ConfigMap"))
+                .map(one -> one.at("/metadata/name").asText()).toList());
+    }
+
+    @Test
+    void files_beyond_the_limit_are_refused() throws IOException {
+        Files.write(directory.resolve("adapter.jar"), new byte[8 << 20]);
+
+        assertThatThrownBy(() -> manifests(withAdapter("java -jar adapter.jar"))).isInstanceOf(ScenarioException.class)
+                .hasMessage("with adapter.jar, the Job's files exceed the limit of 8 MiB; put the large ones into the image");
+    }
+
+    @Test
+    void a_pull_secret_must_be_a_name() throws IOException {
+        Path scenario = Files.writeString(directory.resolve("s.yaml"), SCENARIO);
+
+        assertThatThrownBy(() -> ExperimentJob.manifests(scenario, "m:1", List.of("~/.docker/config.json")))
+                .isInstanceOf(ScenarioException.class).hasMessageContaining("is not the name of a Secret");
+    }
+
+    private static String withAdapter(String command) {
+        return SCENARIO.replace("cluster:",
+                "cluster:\n  adapter: " + command + " {host} {port}\n  teardown: clean {prefix}");
     }
 
     @Test
     void a_chaos_resource_is_named_in_the_role_and_owned_by_the_timer() throws IOException {
         Files.writeString(directory.resolve("cut.yaml"), CHAOS);
 
-        assertRules(WITH_CHAOS, """
-                - {apiGroups: [batch], resources: [jobs], verbs: [get, patch], resourceNames: [minos-my-test-timer]}
+        assertRules(WITH_CHAOS, POD_RULES.formatted(", minos-my-test-timer", "db-1") + """
                 - {apiGroups: [chaos.test], resources: [cutchaos], verbs: [get, create, patch, delete],
                    resourceNames: [minos-my-test-cut-db-1]}
                 """);
@@ -101,7 +188,7 @@ class ExperimentJobTest {
         JsonNode data = manifest(scenario, "ConfigMap").path("data");
 
         assertThat(data.fieldNames()).toIterable()
-                .containsExactly("my-test.scenario.yaml", "job.sh", "kube-fault", "adapter.py");
+                .containsExactly("job.sh", "kube-fault", "my-test.scenario.yaml", "adapter.py");
         assertThat(data.path("my-test.scenario.yaml").asText()).isEqualTo(scenario);
         assertThat(data.path("adapter.py").asText()).isEqualTo(adapter);
     }
@@ -111,12 +198,11 @@ class ExperimentJobTest {
         Files.writeString(directory.resolve("adapter.py"), "import json, carts\nprint('other')\n");
         Files.writeString(directory.resolve("carts.py"), "from wire import send\nimport adapter\n");
         for (String name : List.of("wire.py", "other.py", "json")) Files.writeString(directory.resolve(name), "");
-        String scenario = SCENARIO.replace("cluster:",
-                "cluster:\n  adapter: python3 adapter.py {host} {port}\n  teardown: clean {prefix}");
+        String scenario = withAdapter("python3 adapter.py");
 
         assertThat(manifest(scenario, "ConfigMap").path("data").fieldNames()).toIterable()
-                .endsWith("kube-fault", "adapter.py", "carts.py", "wire.py");
-        assertThat(ExperimentJob.manifests(directory.resolve("s.yaml"), "m:1"))
+                .endsWith("my-test.scenario.yaml", "adapter.py", "carts.py", "wire.py");
+        assertThat(ExperimentJob.manifests(directory.resolve("s.yaml"), "m:1", List.of()))
                 .contains("# It has copies of adapter.py, carts.py, wire.py.\n", "kubectl's current namespace");
     }
 

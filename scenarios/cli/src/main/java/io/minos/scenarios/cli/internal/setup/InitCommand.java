@@ -88,13 +88,17 @@ public final class InitCommand extends Subcommand {
     @Option(names = "--image", paramLabel = "IMAGE", description = "With --kubernetes: the image of Minos.")
     private @Nullable String image;
 
+    @Option(names = "--pull-secret", paramLabel = "SECRET",
+            description = "With --kubernetes: a Secret with the credentials of the image's registry. Repeatable.")
+    private List<String> pullSecrets = new ArrayList<>();
+
     @Override
     public Integer call() {
-        if (kubernetes != null || image != null) {
+        if (kubernetes != null || image != null || !pullSecrets.isEmpty()) {
             if (kubernetes == null || image == null || compose != null || !directory.toString().isEmpty()) {
                 throw new ScenarioException("give both --kubernetes and --image, and neither NAME nor --compose");
             }
-            ExperimentJob.manifests(kubernetes, image).lines().forEach(terminal()::println);
+            ExperimentJob.manifests(kubernetes, image, pullSecrets).lines().forEach(terminal()::println);
             return 0;
         } else if (compose != null) {
             return forCompose(compose);
