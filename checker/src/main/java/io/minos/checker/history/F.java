@@ -109,6 +109,12 @@ public final class F {
     public static final String PROBE = "probe";
     public static final String FAIL_FAST = "fail-fast";
     public static final String ABORT = "abort";
+    /** {@code {"node","agoNanos"}}: a member that Minos did not hit is down, and last served so long before. */
+    public static final String MEMBER_DOWN = "member-down";
+    /** {@code {"node"}}: a member that was down serves again. */
+    public static final String MEMBER_UP = "member-up";
+    /** {@code {"kind","waitedNanos"}}: the steady state is back, after a fault has waited for so long. */
+    public static final String STEADY_STATE = "steady-state";
     public static final String HARNESS_FAILURE = "harness-failure";
     /**
      * {@code {"reached"}}: operations a second that the clients came to, of those that the run's {@code rate} asked for; and how busy they were:

@@ -52,6 +52,8 @@ final class NoteFields {
             Map.entry(F.LEADER, List.of(NODE, optional("term", Type.INTEGER))),
             Map.entry(F.NODE_STATE, List.of(NODE, required("state", Type.STRING), optional("requested", Type.BOOLEAN),
                     optional("status", Type.INTEGER), optional("signal", Type.STRING))),
+            Map.entry(F.MEMBER_DOWN, List.of(NODE, required("agoNanos", Type.INTEGER))),
+            Map.entry(F.MEMBER_UP, List.of(NODE)),
             Map.entry(F.COVERAGE, List.of(required("rows", Type.OBJECT))),
             Map.entry(F.ASSERTION, List.of(required("type", Type.STRING), required("message", Type.STRING),
                     required("hit", Type.BOOLEAN), required("condition", Type.BOOLEAN))),

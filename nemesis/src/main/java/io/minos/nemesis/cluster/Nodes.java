@@ -16,6 +16,11 @@ public interface Nodes {
     /** Returns whether the node answers a request that needs no other node, sent past all network faults. */
     boolean answers(String node, Duration deadline);
 
+    /** Returns false if {@link #answers} has only an ordinary read for this node, which may wait for its peers. */
+    default boolean answersAlone(String node) {
+        return true;
+    }
+
     /** Returns those of the nodes that have no clients; empty in most stores. */
     default List<String> backends() {
         return List.of();

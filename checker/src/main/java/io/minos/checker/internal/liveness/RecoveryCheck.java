@@ -25,6 +25,7 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.AnomalyKind;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Verdict;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -116,8 +117,39 @@ public final class RecoveryCheck implements Check {
 
     @Override
     public CheckResult check(History history, Budget budget) {
-        Ruling ruling = new Ruling(NAME, "Within " + BOUND.toSeconds() + " s after the last fault is healed, every node accepts writes "
-                + "and answers reads.", history);
+        CheckResult result = judge(history);
+        List<String> down = downOutsideFaults(history, result);
+        if (result.verdict() != Verdict.INVALID || down.isEmpty()) return result;
+        Ruling ruling = ruling(history);
+        ruling.doubt(String.join(", ", down) + " went down outside Minos's faults, so this outage may not be the"
+                + " store's: " + result.reason());
+        return ruling.result("");
+    }
+
+    /**
+     * Returns the members that an experiment found down although it had not hit them, if they have stayed down or a
+     * violation names them. Somebody else may have stopped such a member. A member that has crashed is the store's.
+     */
+    private static List<String> downOutsideFaults(History history, CheckResult result) {
+        Map<String, Long> balance = new LinkedHashMap<>();
+        for (String f : List.of(F.MEMBER_DOWN, F.MEMBER_UP)) {
+            history.notes(f).forEach(note -> balance.merge(LivenessNotes.value(note).path("node").asText(),
+                    f.equals(F.MEMBER_DOWN) ? 1L : -1L, Long::sum));
+        }
+        return balance.keySet().stream()
+                .filter(node -> EventIndex.of(history).exits(node).stream().noneMatch(NodeExit::isUnexpected))
+                .filter(node -> balance.get(node) > 0
+                        || result.anomalies().stream().anyMatch(anomaly -> anomaly.nodes().equals(List.of(node))))
+                .toList();
+    }
+
+    private static Ruling ruling(History history) {
+        return new Ruling(NAME, "Within " + BOUND.toSeconds() + " s after the last fault is healed, every node accepts"
+                + " writes and answers reads.", history);
+    }
+
+    private CheckResult judge(History history) {
+        Ruling ruling = ruling(history);
         EventIndex events = EventIndex.of(history);
         long healed = events.allHealedNanos();
         Optional<String> unhealed = unhealed(history, events);

@@ -81,6 +81,22 @@ class UnseenRecoveriesTest {
         assertThat(result.reason()).contains(reason == null ? "served again" : reason);
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = ';', textBlock = """
+            somebody else may have stopped it; phase note;                  UNKNOWN; n3 went down outside Minos's faults
+            no experiment found it down;       +1;                          INVALID; n3 answered no request
+            it has crashed;                    node n3 exited | phase note; INVALID; n3 answered no request
+            """)
+    void a_member_that_went_down_outside_the_faults_is_not_held_against_the_store(String name, String before,
+            Verdict verdict, String reason) {
+        String outage = " | 3:n3! r x 1 | 1 w x 1 | +5000".repeat(14);
+        CheckResult result = check(history(START + HEALED + " | " + before + outage, F.MEMBER_DOWN,
+                object().put("node", "n3").put("agoNanos", 0)));
+
+        assertThat(result.verdict()).isEqualTo(verdict);
+        assertThat(result.reason()).contains(reason);
+    }
+
     @ParameterizedTest
     @CsvSource({"5, true", "2, false"})
     void a_history_that_is_cut_off_during_a_long_outage_has_something_to_confirm(int rounds, boolean suspected) {

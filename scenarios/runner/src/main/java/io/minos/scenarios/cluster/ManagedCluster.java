@@ -214,6 +214,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
                         return directAccess.during(access);
                     }
                 })
+                .with(SystemUnderTest.class, this)
                 .with(Processes.class, processes)
                 .with(StuckMembers.class, processes.stuckMembers())
                 .with(Restarts.class, new PlannedRestarts(roster, store, processes::launch, build))

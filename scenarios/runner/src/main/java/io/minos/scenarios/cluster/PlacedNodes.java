@@ -36,6 +36,11 @@ record PlacedNodes(ClusterSpec spec, Roster roster, StoreNodes store, Placement 
     }
 
     @Override
+    public boolean answersAlone(String node) {
+        return store.answersAlone(node);
+    }
+
+    @Override
     public Optional<String> spare() {
         return roster.spare();
     }

@@ -13,8 +13,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends an experiment that has gone too far, whose heal command has failed, or whose cluster has died: heals at once,
- * whatever the load still waits for, and says so. For the thread of the load, which begins now.
+ * Ends an experiment that has gone too far, whose heal command has failed, or whose cluster has died or lost a member
+ * that Minos did not hit. It heals at once, whatever the load still waits for, and says so. For the thread of the load,
+ * which begins now.
  */
 final class Brake {
     /** How long a majority must have been dead, with no fault whose heal would restart it. */
@@ -40,6 +41,7 @@ final class Brake {
     /** Whether the load has to end; to be asked many times a second. */
     boolean isPulled() {
         Optional<String> reason = pulled ? Optional.empty() : run.progress.tooFar(watch).or(this::died).or(this::healFailed)
+                .or(run.gate()::abortReason)
                 .or(() -> GracePeriod.hasBegun() ? Optional.of("Minos was interrupted") : Optional.empty());
         reason.ifPresent(this::pull);
         return pulled;

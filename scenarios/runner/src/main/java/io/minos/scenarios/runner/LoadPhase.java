@@ -16,6 +16,7 @@ import io.minos.scenarios.runner.internal.schedule.PlannedInjections;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
 import io.minos.scenarios.runner.internal.schedule.StateSensors;
 import io.minos.scenarios.runner.internal.schedule.TimedLanes;
+import io.minos.scenarios.runner.internal.steady.MemberMonitor;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.StormTable;
@@ -52,6 +53,7 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
                 .map(monitor -> new LeakRounds(monitor, run.progress::because));
         if (scenario.experiment().isBounded()) heal.faults().keepTo(scenario.experiment().nodesMax());
         load.connect(random);
+        MemberMonitor.Subject.of(scenario, run.cluster).ifPresent(run::monitorMembers);
         // The load draws from the same generator, so a run without rounds must leave it alone.
         var dice = new SplittableRandom(scenario.episodes().isEmpty() && !scenario.hasStorm() ? 0 : random.nextLong());
         Result result = play(run, load, heal, scenario.episodes(), scenario.faults(), dice);
@@ -79,7 +81,7 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
     private Result play(RunContext run, TimedLoad load, HealPhase heal, List<Episode> episodes, List<FaultSpec> specs,
             RandomGenerator dice) throws InterruptedException {
         recordPlan(run, episodes, specs);
-        var scheduler = new FaultScheduler(heal.faults(), clock, run.progress::faults);
+        var scheduler = new FaultScheduler(heal.faults(), run.gate(), clock, run.progress::faults);
         heal.follow(scheduler, () -> specs);
         try (FailFast failFast = failsFast ? new FailFast(run, scenario) : null) {
             ClusterState state = load.state();
@@ -134,8 +136,12 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
             scheduler.until(EPISODES_MAX, LOOK_MILLIS, timed::arePlayed);
             playing.rounds().playStorm(storm, end, !isAttached);
         });
-        BooleanSupplier isThrough = () -> (timed.areThrough() && stormed.getAsBoolean()) || playing.isOver()
-                || playing.brake().isScheduleBlocked();
+        // The load makes up for the time that faults have waited, so that as much of it follows them as was planned.
+        long endWithoutWaits = end - run.gate().waitedNanos();
+        BooleanSupplier isMadeUp = () -> !scheduler.awaitsSteadyState()
+                && clock.nanos() - (endWithoutWaits + run.gate().waitedNanos()) >= 0;
+        BooleanSupplier isThrough = () -> (timed.areThrough() && stormed.getAsBoolean() && isMadeUp.getAsBoolean())
+                || playing.isOver() || playing.brake().isScheduleBlocked();
         load.workUntil(end, playing::isOver);
         if (!isThrough.getAsBoolean()) {
             run.phases.enter(Phase.OVERTIME);

@@ -11,6 +11,8 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.runner.internal.steady.FaultGate;
+import io.minos.scenarios.runner.internal.steady.MemberMonitor;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +32,7 @@ final class RunContext implements Closeable {
     private final AssertionCollector assertions;
     private final boolean ownsAssertions;
     private @Nullable StatusProbe probe;
+    private @Nullable MemberMonitor members;
     private boolean stopped;
     private boolean recording = true;
 
@@ -60,6 +63,15 @@ final class RunContext implements Closeable {
 
     void startProbe() {
         probe = new StatusProbe(cluster, recorder, progress);
+    }
+
+    /** Probes the members until {@link #stopProbe}, and lets only a steady cluster have faults. */
+    void monitorMembers(MemberMonitor.Subject subject) {
+        members = new MemberMonitor(subject, recorder, progress::notice);
+    }
+
+    FaultGate gate() {
+        return members == null ? FaultGate.OPEN : members.gate();
     }
 
     boolean hasBegunLoad() {
@@ -106,6 +118,9 @@ final class RunContext implements Closeable {
     void stopProbe() {
         if (probe != null) {
             probe.close();
+        }
+        if (members != null) {
+            members.close();
         }
     }
 

@@ -190,6 +190,11 @@ final class SimpleNodes<C> implements StoreNodes, RunKeys.Clients {
                 .filter(isTimeout).isEmpty();
     }
 
+    @Override
+    public boolean answersAlone(String node) {
+        return store.tellsLeader();
+    }
+
     private Optional<CallError> status(String node, Duration within) {
         Optional<CallError> error = store.tellsLeader()
                 ? direct.get(node).call(within, store::isLeader).join().problem() : probe(node, within);

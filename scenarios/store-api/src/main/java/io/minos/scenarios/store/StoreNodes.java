@@ -95,6 +95,14 @@ public interface StoreNodes extends Closeable {
     /** Whether the node itself answers what needs no other node. */
     boolean answers(String node, Duration within);
 
+    /**
+     * Returns false if {@link #answers(String, Duration)} has only an ordinary read for this node, which may wait for
+     * its peers. An experiment then does not take the node's silence during a fault for its failure.
+     */
+    default boolean answersAlone(String node) {
+        return true;
+    }
+
     /** The second since 1970 that the node's own wall clock is in, as it shows it now. About a second. Empty: it does not answer, or shows it to nobody. */
     default OptionalLong wallClock(String node) {
         return OptionalLong.empty();

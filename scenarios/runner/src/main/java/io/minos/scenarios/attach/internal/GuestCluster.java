@@ -24,8 +24,8 @@ public abstract class GuestCluster implements SystemUnderTest, CommandAccess {
 
     @Override
     public <T> Optional<T> capability(Class<T> type) {
-        return type == CommandAccess.class ? Optional.of(type.cast(this))
-                : capabilities().with(Surges.class, surges).find(type);
+        boolean isOwn = type == CommandAccess.class || type == SystemUnderTest.class;
+        return isOwn ? Optional.of(type.cast(this)) : capabilities().with(Surges.class, surges).find(type);
     }
 
     @Override

@@ -186,7 +186,9 @@ public final class PlugInCluster extends GuestCluster {
 
     /** If the load took the last connections that the store allows, Minos's own requests would report an outage. */
     private void requireRoomForClients() {
-        int own = (OWN_CLIENTS_PER_NODE + scenario.workloads(Workload.Readers.class).toList().size()) * nodes().size();
+        int steadyStateProbes = scenario.allFaults().isEmpty() ? 0 : 1;
+        int readers = scenario.workloads(Workload.Readers.class).toList().size();
+        int own = (OWN_CLIENTS_PER_NODE + steadyStateProbes + readers) * nodes().size();
         Operation read = Operation.request(new Action.Read(OWN_PREFIX + "setup"));
         List<Store> clients = new ArrayList<>();
         try {
@@ -307,6 +309,11 @@ public final class PlugInCluster extends GuestCluster {
         @Override
         public boolean answers(String node, Duration deadline) {
             return store.answers(node, deadline);
+        }
+
+        @Override
+        public boolean answersAlone(String node) {
+            return store.answersAlone(node);
         }
 
         @Override

@@ -88,7 +88,7 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
 
     @Override
     public <T> Optional<T> capability(Class<T> type) {
-        return Optional.of(build).filter(type::isInstance).map(type::cast);
+        return Optional.of(type == Nodes.class ? this : build).filter(type::isInstance).map(type::cast);
     }
 
     Capabilities capabilities() {

@@ -269,6 +269,11 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts {
                 .filter(AdapterStore::isSilence).isEmpty();
     }
 
+    @Override
+    public boolean answersAlone(String node) {
+        return false;
+    }
+
     /** A request in a protocol that the store does not speak could crash it, so the skew is read from its memory. */
     @Override
     public OptionalLong wallClock(String node) {

@@ -92,6 +92,11 @@ final class KubernetesNodes implements StoreNodes {
                         .completeOnTimeout(false, within.toNanos(), TimeUnit.NANOSECONDS).join();
     }
 
+    @Override
+    public boolean answersAlone(String node) {
+        return !Backends.includes(node) || backends.answersAlone(node);
+    }
+
     /** A single backend leads, whether or not its store has elections. */
     @Override
     public Optional<Leader> leader() {

@@ -119,7 +119,7 @@ final class StormPlay {
         long aim = dice.nextLong();
         // A fault that has no target even while no other is in force is dropped.
         if (!await(endNanos, () -> targets.begin(fault, isBrief, new SplittableRandom(aim)).isPresent()
-                || targets.faults().isEmpty())) {
+                || (targets.faults().isEmpty() && !scheduler.awaitsSteadyState()))) {
             return;
         }
         drawn++;

@@ -8,6 +8,7 @@ import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.liveness.internal.MajorityHeal;
 import io.minos.scenarios.runner.Faults;
+import io.minos.scenarios.runner.internal.steady.FaultGate;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,6 +37,7 @@ public final class FaultScheduler implements Faults {
     private static final Duration OBSERVE_EVERY = Duration.ofSeconds(1);
 
     private final Faults faults;
+    private final FaultGate gate;
     private final RunClock clock;
     private final Consumer<String> display;
     private final Set<Thread> lanes = ConcurrentHashMap.newKeySet();
@@ -51,7 +53,13 @@ public final class FaultScheduler implements Faults {
 
     /** @param display takes a few words on what the lanes do, whenever that changes */
     public FaultScheduler(Faults faults, RunClock clock, Consumer<String> display) {
+        this(faults, FaultGate.OPEN, clock, display);
+    }
+
+    /** @param gate holds back every fault while the cluster is not well enough for it */
+    public FaultScheduler(Faults faults, FaultGate gate, RunClock clock, Consumer<String> display) {
         this.faults = faults;
+        this.gate = gate;
         this.clock = clock;
         this.display = display;
         supervisor = clock.newThread("nemesis", () -> guard(this::supervise));
@@ -118,9 +126,21 @@ public final class FaultScheduler implements Faults {
         return new ScheduledFault(spec, this, writes, atReturn);
     }
 
+    /**
+     * Every lane asks this immediately before it injects a fault. The wait for the steady state is here and not in
+     * {@link #inject}, because a lane that waits must still heal its other faults on time.
+     */
     @Override
     public boolean hasTarget(FaultSpec spec) {
-        return faults.hasTarget(spec) && !stopped; // Asking who leads takes a while.
+        boolean hasTarget = faults.hasTarget(spec); // Asking who leads takes a while, so this comes first.
+        if (stopped) return false;
+        if (!hasTarget) gate.lacksTarget(spec);
+        return hasTarget && gate.admits(spec);
+    }
+
+    /** Returns whether a fault waits for the steady state. */
+    public boolean awaitsSteadyState() {
+        return gate.holdsBack();
     }
 
     @Override

@@ -39,7 +39,8 @@ public final class TimedLanes {
             LongSupplier operations) {
         this.scheduler = scheduler;
         BiFunction<List<FaultSpec>, ClusterState, Timetable> timetable = (own, seen) ->
-                new Timetable(own, scheduler, seen, load, scheduler::nanos, operations, scheduler::show);
+                new Timetable(own, scheduler, seen, load, scheduler::nanos, operations, scheduler::show)
+                        .standingStillWhile(scheduler::awaitsSteadyState);
         List<FaultSpec> inTurns = new ArrayList<>();
         for (FaultSpec spec : specs) {
             if (specs.stream().allMatch(TimedLanes::isIndependent)) {

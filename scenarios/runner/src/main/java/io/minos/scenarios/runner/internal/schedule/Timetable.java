@@ -49,6 +49,8 @@ final class Timetable {
     private Optional<FaultSpec> awaitingRecovery = Optional.empty();
     private Optional<Moment.Seen> moment = Optional.empty();
     private FaultClock.Reading lookedAt;
+    private BooleanSupplier awaitsSteadyState = () -> false;
+    private boolean isHeldBack;
     private boolean keepsRate;
     private long waitedNanos;
     /** How long the next fault that needs a recovery has waited for it. */
@@ -78,11 +80,19 @@ final class Timetable {
         return this;
     }
 
+    /** Stops the clock while any fault waits for the steady state, so that each keeps its length and its distance. */
+    Timetable standingStillWhile(BooleanSupplier faultWaits) {
+        awaitsSteadyState = faultWaits;
+        return this;
+    }
+
     /** Heals and injects what is due, in the order in which it is; to be called many times a second. */
     void next(BooleanSupplier ended) {
         Optional<String> waitedBefore = waiting();
         if (awaitingRecovery.isPresent()) {
             recoveryNanos += waitOn();
+        } else if (isHeldBack) {
+            waitOn();
         } else if (withoutTarget.isPresent() && waitedNanos < WAITED_FOR_MAX_NANOS) {
             waitedNanos += waitOn();
         }
@@ -90,6 +100,7 @@ final class Timetable {
         while (something && !ended.getAsBoolean()) {
             something = step();
         }
+        isHeldBack = awaitsSteadyState.getAsBoolean();
         if (!waiting().equals(waitedBefore)) {
             show();
         }
@@ -205,6 +216,7 @@ final class Timetable {
 
     private Optional<String> waiting() {
         return awaitingRecovery.map(spec -> spec.kind().text() + " waits for recovery")
+                .or(() -> isHeldBack ? Optional.of("waiting for the steady state") : Optional.empty())
                 .or(() -> withoutTarget.map(spec -> spec.kind().text() + " waits for a target"));
     }
 
