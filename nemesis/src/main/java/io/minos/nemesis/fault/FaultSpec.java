@@ -32,6 +32,10 @@ public record FaultSpec(FaultKind kind, Target target, Map<String, String> param
     public FaultSpec {
         parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
         kind.check(parameters);
+        Optional<String> group = target.choices().flatMap(choice -> choice.group().stream()).findFirst();
+        if (group.isPresent() && kind.definition().isForOneNode()) {
+            throw new IllegalArgumentException(kind.text() + " takes one node, so its target cannot be " + group.get());
+        }
         if (duration.isNegative()) {
             throw new IllegalArgumentException(kind.text() + ": a duration cannot be negative: " + duration);
         }

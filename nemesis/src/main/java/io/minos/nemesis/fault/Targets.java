@@ -6,6 +6,7 @@ import io.minos.nemesis.internal.FaultDefinition.Part;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -24,12 +25,14 @@ record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Pre
 
     /** Whether there is somebody; not asked of what names its links, nor of names that no node has, about which there is a complaint when it is injected. */
     boolean any(FaultSpec spec, List<String> leaders) {
-        return spec.namesItsNodes() ? allowed.test(spec.namedNodes()) : any(spec.target(), free(spec.kind()), leaders);
+        return spec.namesItsNodes() ? allowed.test(spec.namedNodes()) : any(spec.kind(), spec.target(), free(spec.kind()), leaders);
     }
 
-    private boolean any(Target target, List<String> free, List<String> leaders) {
+    private boolean any(FaultKind kind, Target target, List<String> free, List<String> leaders) {
         if (target instanceof Target.OneOf one) {
-            return one.targets().stream().allMatch(choice -> any(choice, free, leaders));
+            return one.targets().stream().allMatch(choice -> any(kind, choice, free, leaders));
+        } else if (target instanceof NodeGroup group) {
+            return !draw(group, kind, free, leaders, new SplittableRandom(0)).isEmpty();
         } else if (target instanceof Target.Named named) {
             return free.containsAll(named.nodes()) && allowed.test(named.nodes()) || !cluster.names().containsAll(named.nodes());
         } else if (target instanceof Target.Leader) {
@@ -47,6 +50,9 @@ record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Pre
             target = one.targets().get(random.nextInt(one.targets().size()));
         }
         List<String> free = free(spec.kind());
+        if (target instanceof NodeGroup group) {
+            return group.require(draw(group, spec.kind(), free, leaders, random));
+        }
         boolean allAreMeant = target instanceof Target.Named || target instanceof Target.All && spec.kind().definition().part() != Part.PROCESS;
         List<String> among = target instanceof Target.Named ? cluster.names()
                 : allAreMeant || free.isEmpty() ? eligible(spec.kind()) : free;
@@ -55,6 +61,16 @@ record Targets(Capabilities cluster, BiPredicate<FaultKind, String> inForce, Pre
             throw new IllegalStateException("with " + String.join(", ", chosen) + " more nodes would be under faults than the blast radius allows");
         }
         return chosen;
+    }
+
+    /** A group is of backends if the fault needs their data or their leader, and otherwise of the other nodes. */
+    private List<String> draw(NodeGroup group, FaultKind kind, List<String> free, List<String> leaders,
+            RandomGenerator random) {
+        List<String> backends = cluster.nodes().backends();
+        boolean ofBackends = group.needsLeader() ? !leaders.isEmpty() && backends.containsAll(leaders)
+                : kind.needsData() && backends.containsAll(cluster.nodes().withData());
+        List<String> tier = cluster.names().stream().filter(node -> backends.contains(node) == ofBackends).toList();
+        return group.draw(tier.size(), free.stream().filter(tier::contains).toList(), leaders, allowed, random);
     }
 
     /** A backend is no follower of a node that has clients. */

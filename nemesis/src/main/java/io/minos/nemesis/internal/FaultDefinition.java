@@ -87,6 +87,7 @@ public final class FaultDefinition {
         private HostNeed need = HostNeed.NONE;
         private Optional<DrawRule> drawRule = Optional.empty();
         private String whyNotDrawn = "";
+        private boolean forOneNode;
 
         private Builder(Part part, boolean breaks, Making making, List<Parameter<?>> parameters) {
             this.part = part;
@@ -133,6 +134,12 @@ public final class FaultDefinition {
         /** Puts it on other ways than those between the targets and the other nodes. */
         public Builder on(Reach ways) {
             reach = ways;
+            return this;
+        }
+
+        /** States that it acts on one node or on the cluster as a whole, so that a group is no target for it. */
+        public Builder forOneNode() {
+            forOneNode = true;
             return this;
         }
 
@@ -205,6 +212,10 @@ public final class FaultDefinition {
     /** Returns whether it can have an effect only in a cluster of several nodes. */
     public boolean needsPeers() {
         return stated.part == Part.LINKS || stated.capabilities.contains(Capability.LEADER);
+    }
+
+    public boolean isForOneNode() {
+        return stated.forOneNode;
     }
 
     public Optional<DrawRule> drawRule() {

@@ -8,10 +8,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +114,70 @@ final class TargetsTest {
         assertThat(chosen(spec(FaultKind.POWER_CUT, "random"))).containsExactly("n1");
         assertThat(chosen(spec(FaultKind.CLIENT_PARTITION, "all"))).containsExactly("n2", "n3");
         assertThat(chosen(spec(FaultKind.KILL, "random"))).containsExactly("n1", "n2", "n3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,0,1,0", "2,0,2,2", "3,1,2,2", "4,1,3,2", "5,2,3,2", "6,2,4,2", "7,3,4,2"})
+    void a_group_has_the_size_that_it_states(int members, int minority, int majority, int pair) {
+        List<String> nodes = IntStream.rangeClosed(1, members).mapToObj(i -> "n" + i).toList();
+        Map.of("minority", minority, "majority", majority, "leader-and-follower", pair).forEach((word, size) -> {
+            Target group = Target.parse(word);
+            assertThat(group.nodesMax(members)).isEqualTo(size);
+            assertThat(group.missingGroup(members).isPresent()).isEqualTo(size == 0);
+            if (size > 0) {
+                assertThat(group.choose(nodes, Optional.of("n1"), new SplittableRandom(3)))
+                        .hasSize(size).doesNotHaveDuplicates();
+            }
+        });
+    }
+
+    private Set<List<String>> groups(Targets among, FaultKind kind, String target) {
+        var random = new SplittableRandom(3);
+        return Stream.generate(() -> among.choose(spec(kind, target), List.of("n1"), random)).limit(50)
+                .collect(Collectors.toSet());
+    }
+
+    @Test
+    void a_group_is_drawn_among_the_free_nodes_and_waits_until_all_of_it_can_be_hit() {
+        assertThat(groups(targets, FaultKind.KILL, "majority")).hasSize(3);
+        assertThat(groups(targets, FaultKind.KILL, "leader-and-follower"))
+                .containsOnly(List.of("n1", "n2"), List.of("n1", "n3"));
+        assertThat(targets.any(spec(FaultKind.KILL, "leader-and-follower"), List.of())).isFalse();
+
+        hit(FaultKind.PAUSE, "n1");
+        assertThat(groups(targets, FaultKind.KILL, "majority")).containsOnly(List.of("n2", "n3"));
+        assertThat(targets.any(spec(FaultKind.KILL, "leader-and-follower"), List.of("n1"))).isFalse();
+
+        hit(FaultKind.PAUSE, "n2");
+        assertThat(groups(targets, FaultKind.KILL, "minority")).containsOnly(List.of("n3"));
+        assertThat(targets.any(spec(FaultKind.KILL, "majority"), List.of())).isFalse();
+        assertThatThrownBy(() -> groups(targets, FaultKind.KILL, "majority"))
+                .hasMessage("too few nodes can be hit for the target majority");
+    }
+
+    @Test
+    void a_group_keeps_to_the_blast_radius_by_including_a_node_that_is_under_a_fault_already() {
+        IntFunction<Targets> within = radius -> new Targets(cluster.capabilities(), (kind, node) -> false,
+                nodes -> Stream.concat(nodes.stream(), Stream.of("n3")).distinct().count() <= radius);
+
+        assertThat(groups(within.apply(2), FaultKind.KILL, "majority"))
+                .containsOnly(List.of("n1", "n3"), List.of("n2", "n3"));
+        assertThat(groups(within.apply(2), FaultKind.KILL, "leader-and-follower")).containsOnly(List.of("n1", "n3"));
+        assertThat(within.apply(1).any(spec(FaultKind.KILL, "majority"), List.of())).isFalse();
+    }
+
+    @Test
+    void a_group_does_not_mix_backends_with_other_nodes() {
+        cluster.backends = List.of("n1");
+
+        assertThat(groups(targets, FaultKind.KILL, "majority")).containsOnly(List.of("n2", "n3"));
+        assertThat(groups(targets, FaultKind.POWER_CUT, "majority")).containsOnly(List.of("n1"));
+    }
+
+    @Test
+    void a_kind_for_one_node_refuses_a_group() {
+        assertThatThrownBy(() -> spec(FaultKind.FAILOVER, "minority"))
+                .hasMessage("failover takes one node, so its target cannot be minority");
     }
 
     @Test

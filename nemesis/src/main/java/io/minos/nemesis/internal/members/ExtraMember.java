@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 public final class ExtraMember implements Fault {
     private static final Parameter<Boolean> PROMOTE = Parameters.flag("promote", "true");
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, ExtraMember::new, PROMOTE)
+            .forOneNode()
             .needs(Capability.MEMBERS, Capability.SPARE_NODE).performs(OperatorAction.ADD_LEARNER)
             .traits(FaultTrait.CHANGES_MEMBERS, FaultTrait.ADDS_NODE)
             .drawn(Role.EXCLUSIVE.of(1.5, RANDOM).with("promote", "true", "false"))

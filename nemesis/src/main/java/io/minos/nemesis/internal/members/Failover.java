@@ -27,6 +27,7 @@ import java.util.function.Consumer;
  */
 public final class Failover implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, Failover::new)
+            .forOneNode()
             .needs(Capability.PROCESSES, Capability.FILES, Capability.LEADER, Capability.STANDBYS)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
             .drawn(Role.EXCLUSIVE.of(6, Aim.LEADER))

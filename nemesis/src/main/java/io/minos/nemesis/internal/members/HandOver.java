@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 /** The leader is asked to hand over, to the target if that is another node. There is nothing to heal. */
 public record HandOver(Capabilities cluster, String target) implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, it -> new HandOver(it.cluster(), it.targets().get(0)))
+            .forOneNode()
             .needs(Capability.LEADER, Capability.OPERATORS).performs(OperatorAction.TRANSFER_LEADER)
             .drawn(Role.OPERATION.of(3, FOLLOWER))
             .says("Leadership moves to the target, or away from it if it already leads.");

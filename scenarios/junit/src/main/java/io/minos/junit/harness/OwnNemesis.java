@@ -106,8 +106,12 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
     private Target target(String text) {
         Target target = Target.parse(text);
         if (target instanceof Target.Named named && !nodes.containsAll(named.nodes())) {
-            throw new IllegalArgumentException("there is no target \"" + text + "\"; there are leader, follower, random, all, " + String.join(", ", nodes));
+            throw new IllegalArgumentException("there is no target \"" + text + "\"; there are "
+                    + String.join(", ", Target.WORDS) + ", " + String.join(", ", nodes));
         }
+        target.missingGroup(nodes.size()).ifPresent(why -> {
+            throw new IllegalArgumentException("the target " + why);
+        });
         return target;
     }
 

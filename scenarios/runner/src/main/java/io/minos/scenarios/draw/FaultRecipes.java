@@ -58,6 +58,7 @@ final class FaultRecipes {
 
     private static boolean fits(FaultSpec fault, Setup setup) {
         return (setup.nodes() > 1 || !(fault.target() instanceof Target.Follower))
+                && fault.target().missingGroup(setup.nodes()).isEmpty()
                 && RECIPES.stream().allMatch(recipe -> recipe.kind() != fault.kind() || recipe.applies().test(setup))
                 && fault.trigger().moment().stream().allMatch(moment ->
                         setup.offer().reveals(moment) && (setup.hasLeases() || !(moment instanceof Moment.LeaseEnds)));

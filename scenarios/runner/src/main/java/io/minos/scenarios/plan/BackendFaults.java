@@ -20,8 +20,14 @@ final class BackendFaults {
                     throw new ScenarioException(scenario.name() + ": a fault names " + node + ", and the cluster has "
                             + (count == 0 ? "no backends; its nodes are n1, n2 and so on" : "the backends " + String.join(", ", backends)));
                 });
+        scenario.allFaults().stream().filter(fault -> stateless && count > 0)
+                .filter(fault -> fault.kind().needsData() || fault.target().needsLeader())
+                .forEach(fault -> FaultNeeds.requireGroup(scenario, fault, count));
         return !stateless ? scenario : scenario.withFaults(scenario.faults().stream()
-                .map(fault -> hasNoTarget(fault, count) ? fault.withTarget(new Target.Any()) : fault).toList());
+                .map(fault -> hasNoTarget(fault, count) ? fault.withTarget(new Target.Any()) : fault)
+                .map(fault -> fault.kind().needsClients() && fault.target().needsLeader()
+                        && fault.target().group().isPresent() ? fault.withTarget(Target.parse("n1,n2")) : fault)
+                .toList());
     }
 
     /** The leader is a backend, so it has no clients, and a single backend has no follower with data. */

@@ -44,6 +44,14 @@ final class FaultNeeds {
         });
     }
 
+    /** Refuses a fault for a group that so few nodes do not have, such as a minority of two. */
+    static void requireGroup(Scenario asked, FaultSpec fault, int nodes) {
+        fault.target().missingGroup(nodes).ifPresent(why -> {
+            throw new ScenarioException(asked.name() + ": " + fault.kind().text() + " cannot have its target: " + why
+                    + "; add nodes, or choose another target");
+        });
+    }
+
     static void requireContainers(Scenario asked, FaultSpec fault) {
         if (fault.parameters().values().stream().anyMatch(line -> Placeholders.has(line, "container"))
                 && ByCommand.CONTAINERS.in(fault.parameters()).size() != asked.cluster().nodes()) {

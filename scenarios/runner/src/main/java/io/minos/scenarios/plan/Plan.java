@@ -300,6 +300,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         Scenario left = supported;
         left.allFaults().forEach(fault -> FaultNeeds.requireInputs(asked.name(), fault, offer));
         left.allFaults().forEach(fault -> FaultNeeds.requireContainers(asked, fault));
+        left.allFaults().forEach(fault -> FaultNeeds.requireGroup(asked, fault, asked.cluster().nodes()));
         if (Place.of(asked.cluster()) == Place.ATTACHED && left.faults().stream().anyMatch(FaultSpec::runsOnHost)) {
             throw new ScenarioException(asked.name() + ": a command with where: host needs the members' hosts:"
                     + " add --hosts");

@@ -40,9 +40,7 @@ public record BlastRadius(int nodes, int ofNodes, int clients, int ofClients, bo
     }
 
     private static int nodes(Target target, int all) {
-        if (target.equals(Episode.PEERS)) return all - 1;
-        return target instanceof Target.All ? all : target instanceof Target.Named named ? named.nodes().size()
-                : target instanceof Target.OneOf one ? one.targets().stream().mapToInt(each -> nodes(each, all)).max().orElse(1) : 1;
+        return target.equals(Episode.PEERS) ? all - 1 : target.nodesMax(all);
     }
 
     /** Of faults that repeat there is one at a time, besides those that may overlap; one that waits for operations or for a moment may come at any time. */

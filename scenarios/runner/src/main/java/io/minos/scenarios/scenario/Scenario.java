@@ -383,9 +383,17 @@ public record Scenario(
     /** The same with faults for any node in place of those for the leader or a follower: for a store that does not tell who leads. */
     public Scenario withoutLeader() {
         return withFaults(faults.stream()
-                .map(fault -> fault.target().needsLeader() ? fault.withTarget(new Target.Any()) : fault)
+                .map(fault -> fault.withTarget(withoutLeader(fault.target())))
                 .toList()).withEpisodes(episodes.stream()
-                .map(episode -> episode.retargeted(target -> target.needsLeader() ? new Target.Any() : target)).toList());
+                .map(episode -> episode.retargeted(Scenario::withoutLeader)).toList());
+    }
+
+    /** The leader with a follower becomes two other nodes, so that the fault keeps its size. */
+    private static Target withoutLeader(Target target) {
+        if (!target.needsLeader()) return target;
+        if (target.choices().allMatch(choice -> choice.group().isEmpty())) return new Target.Any();
+        return target instanceof Target.OneOf
+                ? new Target.OneOf(target.choices().map(Scenario::withoutLeader).toList()) : Target.parse("n1,n2");
     }
 
     /** Puts into the run event what promises are judged by, beside the answers. */

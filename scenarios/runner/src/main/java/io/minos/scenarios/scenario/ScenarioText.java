@@ -172,6 +172,7 @@ public final class ScenarioText {
         } else if (target instanceof Target.Named named) {
             return String.join(",", named.nodes());
         }
-        throw new IllegalArgumentException("a choice within a choice cannot be written: " + target);
+        return target.group().orElseThrow(() ->
+                new IllegalArgumentException("a choice within a choice cannot be written: " + target));
     }
 }

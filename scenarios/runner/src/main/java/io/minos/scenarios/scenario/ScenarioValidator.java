@@ -18,8 +18,6 @@ import java.util.stream.IntStream;
 
 /** Finds the contradictions within a scenario for real processes. What a cluster lacks is for the plan to find. */
 public final class ScenarioValidator {
-    private static final List<String> CHOSEN = List.of("leader", "follower", "random", "all");
-
     private final Scenario scenario;
     private final String file;
     private final List<String> nodes;
@@ -63,10 +61,11 @@ public final class ScenarioValidator {
     }
 
     private void check(Episode episode, String path) {
-        if (episode.node() instanceof Target.All || episode.node().named().count() > 1) {
+        if (episode.node() instanceof Target.All || episode.node().group().isPresent()
+                || episode.node().named().count() > 1) {
             throw new ScenarioException(file, path + ".node", "must be one node: leader, follower, random or a name");
         }
-        episode.node().named().forEach(node -> requireNode(node, path + ".node", CHOSEN.subList(0, 3)));
+        episode.node().named().forEach(node -> requireNode(node, path + ".node", Target.WORDS.subList(0, 3)));
         List<FaultKind> open = new ArrayList<>();
         for (int i = 0; i < episode.steps().size(); i++) {
             String place = path + ".steps[" + i + "]";
@@ -93,7 +92,7 @@ public final class ScenarioValidator {
         if (fault.kind() == FaultKind.SURGE && !scenario.openLoop()) {
             throw new ScenarioException(file, path, "is a surge, which needs arrivals: open-loop");
         }
-        fault.target().named().forEach(node -> requireNode(node, path + ".target", CHOSEN));
+        fault.target().named().forEach(node -> requireNode(node, path + ".target", Target.WORDS));
         fault.namedNodes().forEach(node -> requireNode(node, path + ".parameters", List.of()));
         int hit = BlastRadius.nodes(fault, nodes.size());
         if (hit > scenario.experiment().nodesMax()) {

@@ -63,7 +63,9 @@ public final class Upgrades {
                 .sorted(Comparator.comparing(fault -> fault.trigger().first())).toList();
         for (FaultSpec upgrade : lasting) {
             String to = upgrade.parameters().get(TO);
-            if (upgrade.target() instanceof Target.All) {
+            int nodes = scenario.cluster().nodes();
+            if (upgrade.target() instanceof Target.All
+                    || (upgrade.target().group().isPresent() && upgrade.target().nodesMax(nodes) == nodes)) {
                 running.replaceAll((node, before) -> to);
             } else if (upgrade.target() instanceof Target.Named named) {
                 named.nodes().forEach(node -> running.put(node, to));

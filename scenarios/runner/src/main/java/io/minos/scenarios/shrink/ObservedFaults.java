@@ -80,7 +80,9 @@ final class ObservedFaults {
     private static Target pinned(FaultSpec planned, Injection injection, int nodes) {
         Target target = planned.target();
         List<String> hit = injection.targets();
-        if (!(target instanceof Target.Any || target instanceof Target.OneOf) || hit.isEmpty()) {
+        if (target.group().isPresent() && !target.needsLeader() && !hit.isEmpty()) {
+            return new Target.Named(hit);
+        } else if (!(target instanceof Target.Any || target instanceof Target.OneOf) || hit.isEmpty()) {
             return target;
         } else if (hit.size() == nodes) {
             return new Target.All();

@@ -49,6 +49,7 @@ public record ScenarioSize(long faults, long loadMillis, int nodes, int workload
                 + 0.2 * scenario.shapes().map(List::size).orElse(0);
         for (FaultSpec fault : scenario.allFaults()) {
             boolean drawn = fault.target() instanceof Target.Any || fault.target() instanceof Target.OneOf
+                    || (fault.target().group().isPresent() && !fault.target().needsLeader())
                     || fault.trigger().repetition().isPresent();
             weight += 0.5 + injections(fault, scenario) * (4 + (drawn ? 1 : 0) + 0.3 * seconds(fault.duration()));
         }

@@ -201,7 +201,8 @@ final class ShrinkCandidates {
     static boolean isValid(Scenario scenario) {
         try {
             ScenarioValidator.checked(scenario, scenario.name());
-            return true;
+            return scenario.allFaults().stream()
+                    .allMatch(fault -> fault.target().missingGroup(scenario.cluster().nodes()).isEmpty());
         } catch (ScenarioException contradiction) {
             return false;
         }

@@ -14,6 +14,7 @@ import io.minos.reports.Caveats;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.scenario.ApiWorkload;
 import io.minos.scenarios.scenario.AuthWorkload;
+import io.minos.scenarios.scenario.BlastRadius;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.KnownBugTriggers;
@@ -21,6 +22,7 @@ import io.minos.scenarios.scenario.MaintenanceWorkload;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.Stores;
@@ -36,6 +38,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlanTest {
 
@@ -57,6 +61,34 @@ class PlanTest {
 
         assertThat(plan.scenario()).isEqualTo(asked);
         assertThat(plan.differences()).isEmpty();
+    }
+
+    private static Scenario killing(String target, int nodes) {
+        return ScenarioFile.parse("f.yaml", "name: s\ncluster: {nodes: " + nodes + "}\nworkloads: [{kind: register}]\n"
+                + "faults: [{kind: kill, target: " + target + ", for: 1s}]\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"minority|4|1", "minority|5|2", "majority|1|1", "majority|2|2", "majority|4|3",
+        "leader-and-follower|2|2", "[leader, majority]|5|3"})
+    void a_group_counts_with_its_size_and_is_written_as_it_was_read(String target, int nodes, int hit) {
+        Scenario planned = Plan.of(killing(target, nodes), Place.LOCAL).scenario();
+
+        assertThat(BlastRadius.of(planned).nodes()).isEqualTo(hit);
+        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.of(planned).toString())).isEqualTo(planned);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"minority|1|minority needs at least 3",
+        "[leader, minority]|2|minority needs at least 3", "leader-and-follower|1|leader-and-follower needs at least 2"})
+    void a_group_that_the_cluster_is_too_small_for_is_refused(String target, int nodes, String why) {
+        assertThatThrownBy(() -> Plan.of(killing(target, nodes), Place.LOCAL)).hasMessage("s: kill cannot have its"
+                + " target: " + why + " nodes, and the cluster has " + nodes + "; add nodes, or choose another target");
+    }
+
+    @Test
+    void without_a_leader_the_leader_and_a_follower_are_still_two_nodes() {
+        assertThat(killing("leader-and-follower", 3).withoutLeader()).isEqualTo(killing("'n1,n2'", 3));
     }
 
     private static Plan avoiding(String version) {

@@ -170,8 +170,8 @@ class ScenarioFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "faults: [{kind: kill, target: leadr, at: 3s}]| line 4, column 23: faults[0].target cannot name \"leadr\"; allowed are leader, follower, random, all, n1, n2, n3 (did you mean leader?)",
-        "faults: [{kind: pause, target: [leader, n4]}]| line 4, column 24: faults[0].target cannot name \"n4\"; allowed are leader, follower, random, all, n1, n2, n3",
+        "faults: [{kind: kill, target: leadr, at: 3s}]| line 4, column 23: faults[0].target cannot name \"leadr\"; allowed are leader, follower, random, all, minority, majority, leader-and-follower, n1, n2, n3 (did you mean leader?)",
+        "faults: [{kind: pause, target: [leader, n4]}]| line 4, column 24: faults[0].target cannot name \"n4\"; allowed are leader, follower, random, all, minority, majority, leader-and-follower, n1, n2, n3",
         "faults: [{kind: kill}, {kind: kill, at: 30s}]| line 4, column 37: faults[1].at is 30s, and the load ends after 10s",
         "faults: [{kind: partition, parameters: {links: n1-n7}}]| line 4, column 28: faults[0].parameters cannot name \"n7\"; allowed are n1, n2, n3",
         "faults: [{kind: duplicate}]| line 4, column 11: faults[0].kind cannot be duplicate, which needs an address for each node: add --hosts namespaces",

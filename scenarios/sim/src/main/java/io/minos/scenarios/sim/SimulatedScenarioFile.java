@@ -66,6 +66,9 @@ public final class SimulatedScenarioFile {
         Scenario scenario = ScenarioFile.scenario(top);
         requireSimulable(file, scenario);
         requireChecks(top, scenario.checks());
+        for (int i = 0; i < scenario.faults().size(); i++) {
+            refuseGroupForOne(top, "faults[" + i + "].target", scenario.faults().get(i), scenario.cluster().nodes());
+        }
         WorldOptions base = top.made(fields -> EtcdFlags.world(scenario.cluster()));
         return top.section(ScenarioFile.SIMULATION, SECTION).made(section -> new SimulatedScenario(
                 scenario,
@@ -104,6 +107,14 @@ public final class SimulatedScenarioFile {
             if (absent.isPresent() && !grows) {
                 throw top.complaint("faults[" + i + "]", "cannot name " + absent.get() + ": the cluster has " + Quantity.of(scenario.cluster().nodes(), "node"));
             }
+        }
+    }
+
+    private static void refuseGroupForOne(Fields top, String path, FaultSpec fault, int nodes) {
+        if (fault.target().choices().anyMatch(choice -> choice.group().isPresent() && choice.nodesMax(nodes) > 1)
+                && SimulatedKinds.of(fault.kind()).aim().isForOne()) {
+            throw top.complaint(path, "must be one node, because the simulator gives " + fault.kind().text()
+                    + " to one node at a time");
         }
     }
 

@@ -45,7 +45,8 @@ final class SimulatedTargets {
         }
         Optional<String> leader = roster.leader();
         try {
-            return spec.target().choose(possible, leader, random(spec)).stream().filter(possible::contains).toList();
+            return spec.target().chooseAmong(possible, world.cluster().options().members(), leader.stream().toList(),
+                    random(spec)).stream().filter(possible::contains).toList();
         } catch (IllegalStateException nobody) {
             return List.of();
         }

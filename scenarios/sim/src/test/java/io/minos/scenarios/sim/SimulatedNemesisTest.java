@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class SimulatedNemesisTest {
@@ -78,6 +79,23 @@ class SimulatedNemesisTest {
             List<Event> healed = events(F.FAULT_HEALED);
             return !healed.isEmpty() && healed.stream().allMatch(event -> event.value().path("effective").asBoolean());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"minority,4,1", "minority,5,2", "majority,4,3", "majority,2,2", "leader-and-follower,5,2"})
+    void a_group_has_its_size_even_if_a_member_cannot_be_hit(String target, int members, int size) {
+        String down = members > size ? "{kind: kill, target: follower, at: 500ms}, " : "";
+        World world = new World("[" + down + "{kind: pause, target: " + target + ", at: 1s, for: 1s}]",
+                WorldOptions.quiet(members));
+        String leader = SimulatedSystem.name(world.leader().id());
+
+        List<Event> injected = world.after(1.5).events(F.FAULT_INJECT);
+
+        List<String> hit = injected.get(injected.size() - 1).value().path("target").valueStream()
+                .map(node -> node.asText()).toList();
+        assertThat(injected).hasSize(down.isEmpty() ? 1 : 2);
+        assertThat(hit).hasSize(size);
+        if (target.startsWith("leader")) assertThat(hit).contains(leader);
     }
 
     static Stream<Arguments> kinds() {

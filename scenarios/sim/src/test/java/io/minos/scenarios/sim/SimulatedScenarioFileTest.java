@@ -137,6 +137,9 @@ class SimulatedScenarioFileTest {
                         + "experimental-snapshot-catchup-entries"),
                 Arguments.of(SMALL + "cluster: {flags: {auto-compaction-retention: 1h}}\n",
                         "cluster.flags.auto-compaction-mode must be revision: the simulator does not compact by age"),
+                Arguments.of(SMALL + "faults: [{kind: member-remove, target: majority}]\n",
+                        "faults[0].target must be one node, because the simulator gives member-remove to one node"
+                                + " at a time"),
                 Arguments.of(SMALL + "faults: [{kind: command, inject: a, heal: b}]\n", "faults[0].kind cannot be command, which needs real processes, since the simulator has no model of it: use 'minos run f.yaml'"),
                 Arguments.of(SMALL + "faults: [{kind: kill, target: [random, etcd-1]}]\n", "in the simulator the nodes of faults are called n1, n2 and so on"),
                 Arguments.of(SMALL + "faults: [{kind: partition, parameters: {links: n1-x}}]\n", "in the simulator the nodes of faults are called n1, n2 and so on"),

@@ -152,12 +152,25 @@ final class StormTargets {
     private List<String> targets(FaultSpec fault, List<String> free, boolean several, RandomGenerator dice) {
         if (!(fault.target() instanceof Target.Any)) {
             boolean lacksRoles = fault.target().needsLeader() && (leaders().isEmpty() || leaders.containsAll(nodes));
-            return lacksRoles ? List.of() : fault.target().chooseAmong(nodes, leaders, dice);
+            return lacksRoles ? List.of() : chosen(fault, fault.target(), dice);
         }
         List<String> order = shuffled(free, Odds.FAULT_AT_LEADER.draw(dice) ? leaders() : List.of(), dice);
         int most = fault.kind().isBetweenNodes() ? nodes.size() / 2 : nodes.size();
         if (several && Odds.SEVERAL_ARE_ALL.draw(dice)) return order.stream().limit(Math.max(1, most)).toList();
         return order.stream().limit(several && most > 1 ? dice.nextInt(2, most + 1) : 1).toList();
+    }
+
+    /** A group is of one tier: that of the leader, the backends if the fault needs their data, or the other nodes. */
+    private List<String> chosen(FaultSpec fault, Target target, RandomGenerator dice) {
+        if (target instanceof Target.OneOf choice) {
+            return chosen(fault, choice.targets().get(dice.nextInt(choice.targets().size())), dice);
+        } else if (target.group().isEmpty()) {
+            return target.chooseAmong(nodes, leaders, dice);
+        }
+        List<String> tier = target.needsLeader() ? stage.tierOf(leaders.get(0))
+                : fault.kind().needsData() && !stage.backends().isEmpty() ? stage.backends() : stage.cluster().nodes();
+        boolean exists = target.nodesMax(tier.size()) > 0 && !(target.needsLeader() && leaders.containsAll(tier));
+        return exists ? target.chooseAmong(tier, leaders, dice) : List.of();
     }
 
     static List<String> shuffled(List<String> all, List<String> first, RandomGenerator dice) {
