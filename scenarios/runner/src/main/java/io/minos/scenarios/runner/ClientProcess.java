@@ -77,13 +77,19 @@ final class ClientProcess implements AutoCloseable {
 
     /** Only while it has nothing to do. */
     void perform(Operation operation) {
-        perform(operation, null);
+        perform(operation, null, () -> {});
     }
 
-    /** @param attempt null unless the operation belongs to an open loop */
-    void perform(Operation operation, @Nullable Attempt attempt) {
+    /**
+     * @param attempt null unless the operation belongs to an open loop
+     * @param takenOver runs in the client's own thread, if it has one, when that thread gets to the operation
+     */
+    void perform(Operation operation, @Nullable Attempt attempt, Runnable takenOver) {
         if (anyStore(RecordedStore::mayBlock)) {
-            thread.execute(() -> send(operation, attempt));
+            thread.execute(() -> {
+                takenOver.run();
+                send(operation, attempt);
+            });
         } else {
             send(operation, attempt);
         }

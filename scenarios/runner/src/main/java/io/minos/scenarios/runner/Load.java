@@ -30,6 +30,7 @@ import io.minos.scenarios.workload.internal.FinalOperations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -120,7 +121,13 @@ final class Load implements AutoCloseable {
         public void send(LoadPlan.Order<ClientProcess> order, Attempt attempt) {
             progress.invoked(1);
             worked += !steered && attempt.number() == 1 && attempt.surge() == null ? 1 : 0;
-            order.client().perform(order.operation(), attempt);
+            long handedNanos = System.nanoTime();
+            order.client().perform(order.operation(), attempt, () -> {
+                // A client's thread that waits for a processor is a delay of Minos, and not of the store.
+                if (System.nanoTime() - handedNanos >= OpenLoop.STALL_MIN.toNanos()) {
+                    news.add(() -> Objects.requireNonNull(openLoop).noteLateness(handedNanos, System.nanoTime()));
+                }
+            });
         }
 
         @Override

@@ -93,6 +93,20 @@ class LoadClientsTest {
     }
 
     @Test
+    void a_client_thread_says_when_it_takes_an_operation_over_and_before_it_sends() throws Exception {
+        var steps = new LinkedBlockingQueue<String>();
+        try (var history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode());
+                var client = new ClientProcess(List.of("n1"), history, new ProcessIds(), node -> connect(true),
+                        completion -> steps.add("ended"))) {
+            client.perform(READ, null, () -> steps.add(Thread.currentThread().getName() + " has sent "
+                    + connections.get(0).senders.size()));
+
+            assertThat(steps.take()).startsWith("client-").endsWith(" has sent 0");
+            assertThat(steps.take()).isEqualTo("ended");
+        }
+    }
+
+    @Test
     void a_client_is_a_new_process_after_it_lost_its_session() throws Exception {
         var lost = new AtomicBoolean();
         Store refusing = new Store() {

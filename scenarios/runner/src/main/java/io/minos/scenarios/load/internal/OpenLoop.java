@@ -32,7 +32,7 @@ import java.util.random.RandomGenerator;
  */
 public final class OpenLoop<C> {
     /** A shorter delay is ordinary scheduling noise. */
-    static final Duration STALL_MIN = Duration.ofMillis(20);
+    public static final Duration STALL_MIN = Duration.ofMillis(20);
     /** The store gets as long to work off the arrears of a stall as they took to pile up. */
     static final Duration WAIT_MAX = ArrivalSchedule.ARREARS_MAX;
 
@@ -132,8 +132,11 @@ public final class OpenLoop<C> {
         return client -> attempt.nodes().contains(nodeOf.apply(client));
     }
 
-    /** The stalls do not overlap, so their lengths add up to the time that Minos was behind. */
-    private void noteLateness(long dueNanos, long nowNanos) {
+    /**
+     * Notes that Minos does only now what was due earlier. The stalls do not overlap, so their lengths add up to the
+     * time that Minos was behind.
+     */
+    public void noteLateness(long dueNanos, long nowNanos) {
         lateNanosMax = Math.max(lateNanosMax, nowNanos - dueNanos);
         long unreportedNanos = nowNanos - Math.max(dueNanos, stalledUntilNanos);
         if (unreportedNanos >= STALL_MIN.toNanos()) {

@@ -179,6 +179,17 @@ class OpenLoopTest {
     }
 
     @Test
+    void client_threads_that_are_late_together_make_one_stall() {
+        var world = new World("rate: 100; concurrency: 10").run(1);
+
+        world.loop.noteLateness(world.nowNanos - 150 * MILLI, world.nowNanos);
+        world.loop.noteLateness(world.nowNanos - 140 * MILLI, world.nowNanos + MILLI);
+
+        assertThat(world.stalls).containsExactly(new Stall(world.nowNanos, 150 * MILLI));
+        assertThat(world.loop.account().shortfalls()).containsExactly("Minos fell behind its schedule by up to 150 ms.");
+    }
+
+    @Test
     void a_load_that_was_paused_begins_anew_without_a_stall_or_old_retries() {
         World world = withDeadServer("rate: 50; concurrency: 200; retry: {attempts: 2, backoff: 10s}").run(2);
         world.loop.follow(0, List.of(), world.nowNanos);
