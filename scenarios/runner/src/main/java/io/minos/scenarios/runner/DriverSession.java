@@ -1,6 +1,7 @@
 package io.minos.scenarios.runner;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.history.Event;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.scenario.Scenario;
 import java.io.Closeable;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * The driver of a run without its faults, final reads and judgement, for measuring it: the same clients, watchers,
@@ -44,10 +46,25 @@ public final class DriverSession implements Closeable {
     public Count work(Duration duration) throws InterruptedException {
         long invokedBefore = progress.invocations();
         long okBefore = progress.successes();
-        load.workUntil(System.nanoTime() + duration.toNanos(), () -> false);
-        load.finish();
+        send(duration);
+        finish();
         long ok = progress.successes() - okBefore;
         return new Count(ok, progress.invocations() - invokedBefore - ok);
+    }
+
+    /** Runs the workloads for so long. Requests may still be open on return, until {@link #finish}. */
+    public void send(Duration duration) throws InterruptedException {
+        load.workUntil(System.nanoTime() + duration.toNanos(), () -> false);
+    }
+
+    /** Returns when every operation has ended. */
+    public void finish() throws InterruptedException {
+        load.finish();
+    }
+
+    /** Passes on each further event of the history, in the thread that records it. */
+    public void listen(Consumer<Event> listener) {
+        run.recorder.tell(listener);
     }
 
     /** Stops the clients and the cluster. */

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli.internal.bench;
 
 import io.minos.scenarios.bench.grpc.DriverBench;
+import io.minos.scenarios.bench.internal.arrivals.ArrivalBench;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.scenario.Overrides;
@@ -20,13 +21,16 @@ import picocli.CommandLine.Parameters;
         description = {
             "Measures the overhead of the load driver that 'minos run' uses.",
             "It compares the driver, including its proxy and history recording, with a plain gRPC put load in "
-                    + "alternating rounds, and reports throughput and CPU time per operation."
+                    + "alternating rounds, and reports throughput and CPU time per operation.",
+            "With the store 'none', which does nothing, it measures how well open-loop arrivals keep their schedule, "
+                    + "and the memory that open requests take."
         },
-        footer = {"  minos bench driver", "  minos bench driver etcd:/opt/etcd/etcd --clients 8 --workload register"})
+        footer = {"  minos bench driver", "  minos bench driver etcd:/opt/etcd/etcd --clients 8 --workload register",
+            "  minos bench driver none --rate 5000 --open 2000"})
 final class BenchDriverCommand extends Subcommand {
     @Parameters(arity = "0..1", defaultValue = "etcd", paramLabel = "STORE",
-            description = "Store to run against: node (the reference node), etcd (from the PATH) or etcd:PATH "
-                    + "(default: ${DEFAULT-VALUE}).")
+            description = "Store to run against: node (the reference node), etcd (from the PATH), etcd:PATH or "
+                    + "none (default: ${DEFAULT-VALUE}).")
     private String store;
 
     @Option(names = "--nodes", defaultValue = "3", paramLabel = "N",
@@ -41,6 +45,14 @@ final class BenchDriverCommand extends Subcommand {
             description = "Comma-separated workloads for the driver, as for 'minos run' (default: those of the smoke "
                     + "scenario).")
     private List<String> workloads = List.of();
+
+    @Option(names = "--rate", defaultValue = "5000", paramLabel = "N",
+            description = "Arrivals per second, with the store none (default: ${DEFAULT-VALUE}).")
+    private int rate;
+
+    @Option(names = "--open", defaultValue = "2000", paramLabel = "N",
+            description = "Requests that the store none keeps open (default: ${DEFAULT-VALUE}).")
+    private int open;
 
     @Option(names = "--rounds", defaultValue = "5", paramLabel = "N",
             description = "Rounds per load; the median throughput is reported (default: ${DEFAULT-VALUE}).")
@@ -69,6 +81,20 @@ final class BenchDriverCommand extends Subcommand {
         }
         Duration eachRound = Overrides.duration(round);
         Duration eachWarmUp = Overrides.duration(warmUp);
+        boolean isNone = store.equals(ArrivalBench.STORE);
+        for (String option : isNone ? List.of("--nodes", "--clients", "--workload") : List.of("--rate", "--open")) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new ScenarioException(option + (isNone ? " does not apply to" : " applies only to")
+                        + " the store " + ArrivalBench.STORE);
+            }
+        }
+        if (isNone) {
+            try (var scratch = new ScratchDirectory(out)) {
+                new ArrivalBench(rate, open, eachRound.multipliedBy(rounds), eachWarmUp, scratch.path, seed)
+                        .run(terminal()::println);
+            }
+            return 0;
+        }
         Scenario scenario = new RunRequest(ENVIRONMENT).nodes(nodes).rate(Rate.MAX).concurrency(clients)
                 .workloads(workloads).scenario("smoke");
         PrintWriter terminal = terminal();
