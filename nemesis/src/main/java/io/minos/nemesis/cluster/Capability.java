@@ -14,7 +14,7 @@ public enum Capability {
     RESTARTS,
     /** The links between nodes can be cut. */
     LINKS,
-    /** The links between clients and nodes can be cut. */
+    /** The links between clients and nodes can be cut and delayed. */
     CLIENT_LINKS,
     /** Connections between nodes run through proxies, which delay, throttle and reset them. */
     PROXIES,

@@ -152,7 +152,11 @@ public enum FaultKind {
     /** The cluster is told to prepare for its previous version; healing cancels that. */
     BEGIN_DOWNGRADE(BegunDowngrade.DEFINITION),
     /** Requests arrive at the targets {@code factor} times as fast as usual. */
-    SURGE(Surge.DEFINITION);
+    SURGE(Surge.DEFINITION),
+    /** The targets' responses reach the clients {@code latency} ± {@code jitter} late. */
+    CLIENT_LATENCY(Delay.OF_CLIENTS),
+    /** Requests reach the targets and take effect, and no response reaches the clients. */
+    RESPONSE_LOSS(Cut.OF_RESPONSES);
 
     /** By kind; found out once, since many runs may ask. */
     private static final Map<FaultKind, Optional<String>> MISSING = new ConcurrentHashMap<>();

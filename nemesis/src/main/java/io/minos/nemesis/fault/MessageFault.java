@@ -20,6 +20,8 @@ public final class MessageFault implements Fault {
     /** How long {@code reorder} holds a message back. */
     private static final Duration HELD_BACK = Duration.ofMillis(100);
     private static final Kind CUT = new Kind("dropped", spec -> copies(1, 0));
+    private static final Kind DELAY = new Kind("delayed", spec -> new Messages.Effect(1, 1,
+            spec.value("latency", Duration.class), spec.value("jitter", Duration.class)));
     private static final Map<FaultKind, Kind> KINDS = Map.of(
             FaultKind.PARTITION, CUT,
             FaultKind.PARTITION_ONE_WAY, CUT,
@@ -29,8 +31,9 @@ public final class MessageFault implements Fault {
             FaultKind.DUPLICATE, new Kind("duplicated", spec -> copies(rate(spec), 2)),
             FaultKind.REORDER, new Kind("held back",
                     spec -> new Messages.Effect(rate(spec), 1, HELD_BACK, Duration.ZERO)),
-            FaultKind.LATENCY, new Kind("delayed", spec -> new Messages.Effect(1, 1,
-                    spec.value("latency", Duration.class), spec.value("jitter", Duration.class))));
+            FaultKind.LATENCY, DELAY,
+            FaultKind.CLIENT_LATENCY, DELAY,
+            FaultKind.RESPONSE_LOSS, CUT);
 
     private record Kind(String fate, Function<FaultSpec, Messages.Effect> effect) {}
 

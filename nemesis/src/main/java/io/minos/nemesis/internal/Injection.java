@@ -42,8 +42,15 @@ public record Injection(String id, Map<String, String> parameters, Trigger trigg
         return ways.stream().anyMatch(way -> cut.contains(way) || cut.contains(way.back()));
     }
 
+    /** The clients' proxies are all the network that a fault of their links needs, and all that some clusters have. */
     public Network network() {
+        if (isOfClients() && cluster.find(Fabric.class).isPresent()) return fabric();
         return cluster.get(Network.class);
+    }
+
+    /** Returns whether the fault is on the links between clients and nodes. */
+    public boolean isOfClients() {
+        return ways.stream().anyMatch(way -> way.from().equals(Way.CLIENTS) || way.to().equals(Way.CLIENTS));
     }
 
     public Fabric fabric() {

@@ -74,6 +74,12 @@ public final class Fabric implements Network, AutoCloseable {
     /** An embedded Toxiproxy shares the loop, so that bytes go from gate to outlet without a system call. */
     private Fabric(Optional<URI> toxiproxy, RandomGenerator random, Map<String, NodeAddress> nodes, NodePids pids,
             @Nullable Route route) throws IOException {
+        this(toxiproxy, random, nodes, pids, route, null);
+    }
+
+    /** @param existing returns the address of a node of an existing cluster, whose peers get no links */
+    private Fabric(Optional<URI> toxiproxy, RandomGenerator random, Map<String, NodeAddress> nodes, NodePids pids,
+            @Nullable Route route, @Nullable Function<String, InetSocketAddress> existing) throws IOException {
         this.nodes = nodes;
         loop = new EventLoop("fabric");
         try {
@@ -89,9 +95,9 @@ public final class Fabric implements Network, AutoCloseable {
                 Daemons.named("gate-finder"));
         try {
             version = toxics.version();
-            openLinks(route != null ? route : (link, port) -> nodes.get(link.to()).peers().get(port));
+            openLinks(route != null ? route : (link, port) -> nodes.get(link.to()).peers().get(port), existing);
             for (NodeAddress node : nodes.values()) {
-                gates.put(node.name(), route != null ? List.of() : openGates(node, pids));
+                gates.put(node.name(), route != null || existing != null ? List.of() : openGates(node, pids));
                 var forClients = new ClientGate(loop, toxics.untaken(), clients(node.name()));
                 clientGates.put(node.name(), loop.call(() -> forClients.accepting(true)));
             }
@@ -128,10 +134,11 @@ public final class Fabric implements Network, AutoCloseable {
         return nodes.stream().flatMap(node -> Stream.concat(node.peers().stream(), Stream.of(node.client()))).map(InetSocketAddress::getPort).collect(Collectors.toSet());
     }
 
-    private void openLinks(Route route) throws IOException {
+    private void openLinks(Route route, @Nullable Function<String, InetSocketAddress> existing) throws IOException {
+        Set<String> peers = existing == null ? nodes.keySet() : Set.of();
         for (NodeAddress to : nodes.values()) {
-            openLink(new Way(Way.CLIENTS, to.name()), port -> to.client());
-            for (Way way : Way.fromTo(nodes.keySet(), List.of(to.name()))) {
+            openLink(new Way(Way.CLIENTS, to.name()), port -> existing == null ? to.client() : existing.apply(to.name()));
+            for (Way way : Way.fromTo(peers, List.of(to.name()))) {
                 openLink(way, port -> route.to(way, port));
             }
         }
@@ -171,6 +178,18 @@ public final class Fabric implements Network, AutoCloseable {
      */
     public static Fabric external(URI toxiproxy, List<NodeAddress> nodes, NodePids pids) throws IOException {
         return new Fabric(Optional.of(toxiproxy), new SplittableRandom(0), byName(nodes), pids, null);
+    }
+
+    /**
+     * Opens only the clients' proxies, with an embedded Toxiproxy, in front of nodes that somebody else runs.
+     *
+     * @param address returns where a node listens. It is asked for each connection, since a node may move.
+     */
+    public static Fabric forClients(List<String> nodes, Function<String, InetSocketAddress> address,
+            RandomGenerator random) throws IOException {
+        List<NodeAddress> now = nodes.stream()
+                .map(node -> new NodeAddress(node, address.apply(node), address.apply(node))).toList();
+        return new Fabric(Optional.empty(), random, byName(now), Map::of, null, address);
     }
 
     /** Opens one whose nodes dial each other's real addresses; the caller brings those connections to {@link #gate}. */

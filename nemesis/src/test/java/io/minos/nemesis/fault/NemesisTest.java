@@ -537,7 +537,7 @@ final class NemesisTest {
             nemesis = new Nemesis(fabric, disks, cluster, history, new SplittableRandom(SEED));
             streamFrom1To2();
             for (FaultKind kind : List.of(FaultKind.PARTITION, FaultKind.PARTITION_ONE_WAY, FaultKind.CLIENT_PARTITION, FaultKind.LATENCY,
-                    FaultKind.SLOW_LINK, FaultKind.FLAPPING, FaultKind.RESET, FaultKind.CLOG)) {
+                    FaultKind.SLOW_LINK, FaultKind.FLAPPING, FaultKind.RESET, FaultKind.CLOG, FaultKind.RESPONSE_LOSS)) {
                 ActiveFault fault = nemesis.inject(spec(kind, "n1"));
                 nemesis.heal(fault);
                 assertThat(fault.effective()).as(kind.text()).isFalse();

@@ -58,6 +58,11 @@ public final class Cut implements Fault {
             .needs(Capability.CLIENT_LINKS)
             .drawn(Role.CONDITION.of(3, FOLLOWERS, FOLLOWERS, FOLLOWER, LEADER).fromNodes(2))
             .says("Clients cannot reach the targets; the nodes reach each other.");
+    public static final FaultDefinition OF_RESPONSES = FaultDefinition.breaking(Part.CLIENTS, Cut::fault)
+            .on((given, nodes, targets) -> Way.fromTo(targets, List.of(Way.CLIENTS)))
+            .needs(Capability.CLIENT_LINKS)
+            .notDrawn(Delay.FOR_EXPERIMENTS)
+            .says("Requests reach the targets and take effect, but their responses never reach the clients.");
 
     private static final Duration BEFORE = Duration.ofSeconds(5);
     /** So many times as long as the slowest probe took before, and at least this: on a busy machine a late probe is no lost one. */

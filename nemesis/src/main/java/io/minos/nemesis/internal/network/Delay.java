@@ -45,6 +45,15 @@ public final class Delay implements Fault {
                     Map.of("latency", dice.ofElection(3, 15))))
             .says("Traffic between the targets and the other nodes arrives late, each way.");
 
+    static final String FOR_EXPERIMENTS = "is not drawn, since it is meant for experiments";
+    private static final Parameter<String> DIRECTION = Parameters.oneOf("direction", "out", "out", "in", "both");
+    public static final FaultDefinition OF_CLIENTS =
+            FaultDefinition.straining(Part.CLIENTS, Delay::fault, LATENCY, JITTER, DIRECTION)
+            .on(Delay::clientWays)
+            .needs(Capability.CLIENT_LINKS)
+            .notDrawn(FOR_EXPERIMENTS)
+            .says("Responses of the targets reach the clients late.");
+
     private static final Parameter<Long> RATE = new Parameter<>("rate", "64KiB", "be 1KiB to 16MiB, bytes a second", Delay::rate);
     public static final FaultDefinition BY_RATE = FaultDefinition.straining(Part.LINKS, Delay::byRate, RATE, NamedWays.LINKS)
             .needs(Capability.PROXIES)
@@ -90,6 +99,15 @@ public final class Delay implements Fault {
         ownTraffic = new OwnTraffic(it, false);
     }
 
+    private static List<Way> clientWays(Map<String, String> given, List<String> nodes, List<String> targets) {
+        List<String> clients = List.of(Way.CLIENTS);
+        return switch (DIRECTION.in(given)) {
+            case "out" -> Way.fromTo(targets, clients);
+            case "in" -> Way.fromTo(clients, targets);
+            default -> Way.between(clients, targets);
+        };
+    }
+
     private static Duration jitter(Map<String, String> given) {
         Duration jitter = Parameters.duration("jitter", "0ms").in(given);
         if (jitter.compareTo(LATENCY.in(given)) > 0) {
@@ -127,8 +145,8 @@ public final class Delay implements Fault {
         if (ownTraffic.isProof()) return;
         Duration roundTripMax = lateness.latency().plus(lateness.jitter()).multipliedBy(2);
         probe(during, PROBES, SLACK.plus(roundTripMax), lane -> isCut(lane) || lateness.isLate(sorted(before, lane), sorted(during, lane)));
-        ownTraffic.observe(seen);
         lanes(during).forEach(lane -> seen.accept(judge(lane)));
+        ownTraffic.observe(seen);
     }
 
     @Override

@@ -27,6 +27,7 @@ final class OwnTraffic {
 
     private final Network network;
     private final List<Way> ways;
+    private final boolean ofClients;
     private final boolean stopsDials;
     private final boolean isProof;
     private final Duration patience;
@@ -39,6 +40,7 @@ final class OwnTraffic {
     OwnTraffic(Injection it, boolean stopsDials) {
         network = it.network();
         ways = List.copyOf(it.ways());
+        ofClients = it.isOfClients();
         this.stopsDials = stopsDials;
         isProof = it.probed() && !network.countsProbes(ways);
         // An optional fault may miss, unless it is the only chance of its kind so far.
@@ -84,7 +86,7 @@ final class OwnTraffic {
     synchronized void observe(Consumer<Evidence> seen) throws IOException {
         if (!reported && isHit()) {
             reported = true;
-            String whose = isOfClients() ? "the clients'" : "the nodes'";
+            String whose = ofClients ? "the clients'" : "the nodes'";
             seen.accept(new Evidence(WHAT, "the fault has hit " + hit.orElseThrow() + " of " + whose + " own traffic",
                     isProof ? Evidence.Weight.FOR : Evidence.Weight.NOTE));
         }
@@ -100,7 +102,7 @@ final class OwnTraffic {
             do {
                 observe(seen);
             } while (isPending() && System.nanoTime() - endNanos < 0 && Deadline.pause(LOOK_MILLIS));
-            giveUp(seen, isOfClients() ? "no client sent anything through the proxy that was cut; let clients use only"
+            giveUp(seen, ofClients ? "no traffic of a client passed the proxy on " + ways + "; let clients use only"
                     + " the address that Minos gives them" : "the nodes sent nothing on " + ways + " during the fault;"
                     + " aim it at links that they use, or, if their TCP bypasses the proxies, run with --hosts namespaces");
         } catch (IOException | RuntimeException e) {
@@ -117,9 +119,5 @@ final class OwnTraffic {
             reported = true;
             seen.accept(Evidence.against(WHAT, why));
         }
-    }
-
-    private boolean isOfClients() {
-        return ways.stream().anyMatch(way -> way.from().equals(Way.CLIENTS) || way.to().equals(Way.CLIENTS));
     }
 }

@@ -91,7 +91,8 @@ final class InContainers implements Placement {
                 var network = new HostNetwork(fabric, addresses.stream()
                         .map(node -> new HostedNode(node, machine(node.name()), true)).toList(), "run");
                 opened.push(network::close);
-                withNetwork = cluster -> cluster.with(Network.class, network).with(Packets.class, network::interference);
+                withNetwork = cluster -> cluster.with(Network.class, network).with(Packets.class, network::interference)
+                        .with(Fabric.class, fabric);
             }
         } catch (IOException | RuntimeException e) {
             close();

@@ -43,6 +43,7 @@ final class OtherHosts implements Placement {
     private final Map<String, Seat> seats = new LinkedHashMap<>();
     private final List<NodePlace> places = new ArrayList<>();
     private final HostPorts claimed = new HostPorts();
+    private final Fabric clients;
     private final HostNetwork network;
 
     /** @throws ScenarioException a host cannot be reached, or lacks something; one line */
@@ -60,7 +61,7 @@ final class OtherHosts implements Placement {
             Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
             addresses.forEach(address -> reached.put(address.name(), address.peers()));
             addresses.forEach(address -> places.add(new NodePlace(address.name(), data(address.name()), address.peers(), address.client(), reached, OptionalLong.empty())));
-            Fabric clients = plan.toxiproxy().isPresent() ? Fabric.external(plan.toxiproxy().get(), addresses, Map::of) : Fabric.embedded(addresses, Map::of, plan.random());
+            clients = plan.toxiproxy().isPresent() ? Fabric.external(plan.toxiproxy().get(), addresses, Map::of) : Fabric.embedded(addresses, Map::of, plan.random());
             network = new HostNetwork(clients, addresses.stream().map(address -> new HostedNode(address, machine(address.name()))).toList(), run);
         } catch (IOException | RuntimeException e) {
             leave();
@@ -162,7 +163,8 @@ final class OtherHosts implements Placement {
 
     @Override
     public Capabilities stackOn(Capabilities cluster) {
-        return cluster.with(Network.class, network).with(Packets.class, network::interference);
+        return cluster.with(Network.class, network).with(Packets.class, network::interference)
+                .with(Fabric.class, clients);
     }
 
     @Override

@@ -50,8 +50,8 @@ public enum Place implements Offer {
         @Override
         public Optional<Lack> lacks(Capability capability) {
             return switch (capability) {
-                case LINKS, PACKETS, NAMES, COMMANDS, LEADER -> Optional.empty();
-                case PROXIES, CLIENT_LINKS ->
+                case LINKS, PACKETS, NAMES, COMMANDS, LEADER, CLIENT_LINKS -> Optional.empty();
+                case PROXIES ->
                         Lack.byNature("needs Minos's proxies, and the addresses of an existing cluster are fixed");
                 case MEMBERS, OPERATORS, BACKUPS ->
                         Lack.byNature("reaches beyond the run's own keys, and others use this cluster");

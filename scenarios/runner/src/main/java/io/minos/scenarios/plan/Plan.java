@@ -279,7 +279,21 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                     + " give an existing one https:// URLs and --cacert");
         }
         Scenario adapted = existing.adapt(asked);
-        return of(adapted, store.and(Place.of(adapted.cluster())).and(new MachineOffer(adapted.cluster().hosts(), askHosts)));
+        return of(adapted, store.and(Place.of(adapted.cluster())).and(offerOfUrls(existing))
+                .and(new MachineOffer(adapted.cluster().hosts(), askHosts)));
+    }
+
+    /** A proxy has another address than the node, which neither a certificate nor a store's own URL allows. */
+    private static Offer offerOfUrls(Endpoints existing) {
+        return new Offer() {
+            @Override
+            public Optional<Lack> lacks(Capability capability) {
+                return capability != Capability.CLIENT_LINKS
+                        || existing.urls().stream().allMatch(url -> "http".equals(url.getScheme())) ? Optional.empty()
+                        : Lack.byNature("needs a proxy in front of each node, which an existing cluster can have only"
+                                + " at an http:// URL or at HOST:PORT");
+            }
+        };
     }
 
     /** @throws ScenarioException if the run is refused; one line says why and what to do */

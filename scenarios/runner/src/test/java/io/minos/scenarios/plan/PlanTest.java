@@ -236,6 +236,16 @@ class PlanTest {
                 + " No fault is left, so the run cannot be VALID.");
     }
 
+    @ParameterizedTest
+    @CsvSource({"client-latency", "response-loss", "client-partition"})
+    void an_existing_cluster_has_faults_of_its_clients_unless_a_url_needs_tls(String kind) {
+        Scenario asked = withFaults("{kind: " + kind + "}");
+
+        assertThat(Plan.of(asked, EXISTING, false).scenario().faults()).hasSize(1);
+        assertThat(Plan.of(asked, Endpoints.parse("http://a.invalid:1,https://b.invalid:1"), false).differences())
+                .singleElement().asString().startsWith("Skipped faults: " + kind + " (needs a proxy in front of");
+    }
+
     @Test
     void without_a_leader_its_faults_hit_any_node_and_the_plan_says_so() {
         Offer leaderless = new Offer() {

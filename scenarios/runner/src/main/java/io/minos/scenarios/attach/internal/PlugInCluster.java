@@ -59,7 +59,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** An existing cluster of an {@link AttachableStore} or a user's store. Its only faults are commands. Thread-safe. */
+/** An existing cluster of an {@link AttachableStore} or a user's store. Thread-safe. */
 public final class PlugInCluster extends GuestCluster {
     /** A connection may break during the setup, and a replica takes a while to show what the setup has created. */
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(10);
@@ -76,6 +76,7 @@ public final class PlugInCluster extends GuestCluster {
     private final Path directory;
     private final Map<String, InetSocketAddress> addresses = new LinkedHashMap<>();
     private final Map<String, Host> hosts = new HashMap<>();
+    private final ClientProxies proxies;
     private final StoreNodes store;
     private final LeaderRedirect redirect;
     private final WorkloadProbes probes;
@@ -100,7 +101,7 @@ public final class PlugInCluster extends GuestCluster {
         keys = endpoints.client().isEmpty() ? Optional.empty() : Optional.of(new RunKeys());
         Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
         for (String node : nodes()) {
-            InetSocketAddress named = entrance(node);
+            InetSocketAddress named = StoreUrls.address(endpoints.url(node));
             var resolved = keys.isEmpty() ? named : new InetSocketAddress(named.getHostString(), named.getPort());
             if (keys.isPresent() && resolved.isUnresolved()) {
                 throw new ScenarioException("the host " + named.getHostString() + " of " + node + " is unknown");
@@ -124,6 +125,7 @@ public final class PlugInCluster extends GuestCluster {
         probes = new WorkloadProbes(scenario.definitions());
         store.useProbes(probes);
         redirect = new LeaderRedirect(nodes(), LeaderRedirect.REFUSED);
+        proxies = ClientProxies.open(scenario, nodes(), addresses::get);
     }
 
     @Override
@@ -141,6 +143,7 @@ public final class PlugInCluster extends GuestCluster {
         if (ClusterShape.of(program).clientRouting()) {
             facts.put(RunHeader.CLIENT_ROUTING, "true");
         }
+        proxies.describe().ifPresent(words -> facts.put("network", words));
         facts.putAll(store.facts());
         if (!imposed.isEmpty()) {
             facts.put(Caveats.IMPOSED_SETTINGS,
@@ -235,13 +238,19 @@ public final class PlugInCluster extends GuestCluster {
 
     @Override
     public Store connect(String node, Duration timeout) {
-        Function<String, Store> connect = one -> store.connect(one, addresses, timeout);
+        Map<String, InetSocketAddress> entrances = new LinkedHashMap<>(addresses);
+        entrances.replaceAll((one, own) -> proxies.entrance(one).orElse(own));
+        return connect(node, entrances, timeout);
+    }
+
+    private Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
+        Function<String, Store> connect = one -> store.connect(one, entrances, timeout);
         return ReplicatedProgram.isLeaderOnly(program) ? redirect.client(node, connect) : connect.apply(node);
     }
 
     @Override
     public Store connectDirectly(String node, Duration timeout) {
-        return connect(node, timeout);
+        return connect(node, addresses, timeout);
     }
 
     @Override
@@ -251,12 +260,12 @@ public final class PlugInCluster extends GuestCluster {
 
     @Override
     public Capabilities capabilities() {
-        return Capabilities.of(new CommandTargets()).with(LeaderQuery.class, new StoreLeaders(store));
+        return proxies.stackOn(Capabilities.of(new CommandTargets())).with(LeaderQuery.class, new StoreLeaders(store));
     }
 
     @Override
     public InetSocketAddress entrance(String node) {
-        return StoreUrls.address(endpoints.url(node));
+        return proxies.entrance(node).orElseGet(() -> StoreUrls.address(endpoints.url(node)));
     }
 
     /** A fault may just have been healed, so this keeps trying for a while. */
@@ -298,6 +307,7 @@ public final class PlugInCluster extends GuestCluster {
     public void close() {
         leave();
         store.close();
+        proxies.close();
     }
 
     private final class CommandTargets implements Nodes {

@@ -89,6 +89,18 @@ class MessageFaultsTest {
         assertThat(arrived).containsExactly(links);
     }
 
+    @ParameterizedTest
+    @CsvSource({"response-loss, , ", "client-latency, latency, 600s"})
+    void a_fault_of_responses_lets_the_requests_pass(String kind, String parameter, String value) {
+        network.join("c0", message -> arrived.add(message.src() + ">c0"));
+        ActiveFault fault = nemesis.inject(parameter == null ? ofN1(kind) : ofN1(kind).with(parameter, value));
+        send("c0>n1", "n1>c0", "n2>c0", "n1>n2");
+        nemesis.heal(fault);
+
+        assertThat(arrived).containsExactly("c0>n1", "n2>c0", "n1>n2");
+        assertThat(fault.effective()).isTrue();
+    }
+
     @Test
     void a_fault_has_no_evidence_if_another_dropped_all_that_it_would_have_hit() {
         ActiveFault duplicate = nemesis.inject(ofN1("duplicate").with("rate", "1"));

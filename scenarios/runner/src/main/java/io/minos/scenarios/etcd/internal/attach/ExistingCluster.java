@@ -31,6 +31,7 @@ import io.minos.nemesis.network.Network;
 import io.minos.nemesis.process.Host;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.attach.Access;
+import io.minos.scenarios.attach.internal.ClientProxies;
 import io.minos.scenarios.attach.internal.GuestCluster;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.plan.Place;
@@ -84,6 +85,7 @@ public class ExistingCluster extends GuestCluster {
     private final ExistingMembers members;
     private final Capabilities capabilities;
     private Optional<HostNetwork> network = Optional.empty();
+    private ClientProxies proxies = ClientProxies.NONE;
     private List<HostedNode> filtered = List.of();
     private final GrantedLeases leases;
     private final String prefix;
@@ -115,7 +117,9 @@ public class ExistingCluster extends GuestCluster {
                 login = new Login(access.user(), access.password(), nodes().stream().map(node -> client(node, LOGIN_TIMEOUT)).toList(), token::set);
             }
             members = new ExistingMembers(connector, mix.own(), endpoints);
-            capabilities = capabilities(directory.resolve("commands"), Long.toHexString(lease >>> LEASE_BITS));
+            proxies = ClientProxies.open(scenario, nodes(), node -> StoreUrls.address(endpoints.url(node)));
+            capabilities = proxies.stackOn(
+                    capabilities(directory.resolve("commands"), Long.toHexString(lease >>> LEASE_BITS)));
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
@@ -151,7 +155,7 @@ public class ExistingCluster extends GuestCluster {
 
     @Override
     public InetSocketAddress entrance(String node) {
-        return StoreUrls.address(endpoints.url(node));
+        return proxies.entrance(node).orElseGet(() -> StoreUrls.address(endpoints.url(node)));
     }
 
     @Override
@@ -185,6 +189,7 @@ public class ExistingCluster extends GuestCluster {
         facts.put("attached", endpoints.toString());
         facts.put(ClientMix.FACT, mix.describe());
         network.ifPresent(hosts -> facts.put("network", hosts.describe()));
+        proxies.describe().ifPresent(words -> facts.merge("network", words, (peers, clients) -> peers + "; " + clients));
         facts.put(RunKeys.FACT, prefix);
         facts.put(RevisionMonotonic.SHARED, "true");
         return facts;
@@ -216,7 +221,9 @@ public class ExistingCluster extends GuestCluster {
 
     @Override
     public Store connect(String node, Duration timeout) {
-        return guest(mix.connect(connector, endpoints.url(node).toString(), timeout));
+        String url = proxies.entrance(node).map(proxy -> "http://" + proxy.getHostString() + ":" + proxy.getPort())
+                .orElseGet(() -> endpoints.url(node).toString());
+        return guest(mix.connect(connector, url, timeout));
     }
 
     private Store guest(Endpoint member) {
@@ -224,7 +231,6 @@ public class ExistingCluster extends GuestCluster {
         return new EtcdStore(namespace.of(new Muted(requests.counting(member), () -> left, leases::observe)));
     }
 
-    /** There is no other way. */
     @Override
     public Store connectDirectly(String node, Duration timeout) {
         return guest(client(node, timeout));
@@ -292,5 +298,6 @@ public class ExistingCluster extends GuestCluster {
             login.close();
         }
         connector.close();
+        proxies.close();
     }
 }
