@@ -1,6 +1,6 @@
 package io.minos.reports;
 
-import io.minos.checker.internal.liveness.AvailabilityCheck;
+import io.minos.checker.internal.service.AvailabilityCheck;
 import io.minos.checker.verdict.Distribution;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Measure;
@@ -37,11 +37,11 @@ record AvailabilityRow(String measure, String seen, String median, String p90, S
 
     static String name(Measure measure) {
         return switch (measure) {
-            case WITHOUT_SUCCESS -> "Span without success";
-            case NEW_LEADER -> "New leader after injection";
-            case WRITES_AGAIN -> "First write after injection";
-            case ELSEWHERE -> "First success elsewhere after injection";
-            case EVERYWHERE_AFTER_HEAL -> "First success everywhere after heal";
+            case WITHOUT_SUCCESS -> "Outage of all requests";
+            case NEW_LEADER -> "Time without a leader";
+            case WRITES_AGAIN -> "Outage of writes";
+            case ELSEWHERE -> "Outage of the other nodes";
+            case EVERYWHERE_AFTER_HEAL -> "Outage of a node after the heal";
         };
     }
 }

@@ -20,11 +20,17 @@ record AvailabilitySection(Markup page, Judgement judgement) {
     void write() {
         distributions();
         List<Window> windows = judgement.availability().windows();
-        if (windows.isEmpty()) {
+        List<Window> ofWrites = judgement.availability().writeOutages();
+        if (windows.isEmpty() && ofWrites.isEmpty()) {
             page.leaf("p", "No outage of a second or more was found.", "class", "none");
-        } else {
+        }
+        if (!windows.isEmpty()) {
             page.leaf("h3", "Outages");
             windows(windows);
+        }
+        if (!ofWrites.isEmpty()) {
+            page.leaf("h3", "Outages of writes");
+            windows(ofWrites);
         }
         if (!judgement.availability().recoveries().isEmpty()) {
             page.leaf("h3", "Recovery");
@@ -49,7 +55,7 @@ record AvailabilitySection(Markup page, Judgement judgement) {
             page.close();
         }
         page.close().close().close();
-        page.leaf("p", "An outage is at least one second without a successful operation. Median and p90 are by nearest rank. A dash means not observed, which is not zero.", "class", "muted");
+        page.leaf("p", "The first row counts the outages of a second or more, and each other row the longest outage of each fault. Median and p90 are by nearest rank. A dash means not observed, which is not zero.", "class", "muted");
     }
 
     private void windows(List<Window> windows) {

@@ -23,9 +23,9 @@ public record Headline(Verdict verdict, String sentence) {
     /** Returns the beginning of the sentence, which says what happened. */
     public static String lead(Judgement judgement) {
         return switch (judgement.verdict()) {
-            case VALID -> valid(judgement);
+            case VALID -> valid(judgement) + degradation(judgement);
             case INVALID -> happened(judgement).orElseGet(() -> violated(judgement));
-            case UNKNOWN -> unknown(judgement);
+            case UNKNOWN -> unknown(judgement) + degradation(judgement);
         };
     }
 
@@ -33,7 +33,8 @@ public record Headline(Verdict verdict, String sentence) {
     public static String rest(Judgement judgement) {
         return switch (judgement.verdict()) {
             case VALID -> PassLimit.of(judgement).stream().map(PassLimit::text).collect(Collectors.joining());
-            case INVALID -> (happened(judgement).isPresent() ? " " + violated(judgement) : "") + PassLimit.weakerPromises(judgement) + alsoFailed(judgement);
+            case INVALID -> (happened(judgement).isPresent() ? " " + violated(judgement) : "") + degradation(judgement)
+                    + PassLimit.weakerPromises(judgement) + alsoFailed(judgement);
             case UNKNOWN -> "";
         };
     }
@@ -55,6 +56,10 @@ public record Headline(Verdict verdict, String sentence) {
         return faults == 1
                 ? "Every checked guarantee held under 1 fault, with evidence that it took effect."
                 : "Every checked guarantee held under " + faults + " faults, each with evidence that it took effect.";
+    }
+
+    private static String degradation(Judgement judgement) {
+        return judgement.availability().degradation().map(" "::concat).orElse("");
     }
 
     private static Optional<String> happened(Judgement judgement) {

@@ -1,8 +1,10 @@
 package io.minos.reports;
 
+import io.minos.checker.internal.service.AvailabilityCheck;
 import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.ServiceTable;
 import io.minos.reports.internal.episode.EpisodesSection;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Patterns;
@@ -20,7 +22,7 @@ final class HtmlReport {
     /** A part of the page that its navigation leads to. */
     private record Section(String title, Runnable content) {
         String id() {
-            return title.toLowerCase(Locale.ROOT).replace(' ', '-');
+            return title.toLowerCase(Locale.ROOT).replaceAll(",? ", "-");
         }
     }
 
@@ -67,6 +69,11 @@ final class HtmlReport {
         if (!report.lines().stackDumps().isEmpty()) {
             sections.add(new Section("Stack dumps", new StackDumpsSection(page, report.lines().stackDumps())::write));
         }
+        // An experiment that has only missed its limits opens with the figures that they are about.
+        boolean isSafe = judgement.checks().stream()
+                .noneMatch(check -> check.verdict() == Verdict.INVALID && !check.check().equals(AvailabilityCheck.NAME));
+        ServiceTable.of(judgement).ifPresent(table -> sections.add(isSafe ? 0 : sections.size(),
+                new Section(ServiceTable.TITLE, new ServiceSection(page, table)::write)));
         sections.add(new Section("Over time", new OverTimeSection(page, report, noTimeline)::write));
         sections.add(new Section("Run", new RunSection(page, report)::write));
         sections.add(new Section("Checks", new ChecksSection(page, judgement)::write));

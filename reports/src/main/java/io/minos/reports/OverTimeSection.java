@@ -26,8 +26,8 @@ record OverTimeSection(Markup page, RunReport report, Optional<String> noTimelin
         OverviewPlot.draw(page, report.series(), report.judgement(), report.exhibits().stream().map(Exhibit::anomaly).toList());
         page.close().open("figcaption")
                 .text("Shaded bands are faults, numbered as in the table of faults; diamonds and the dotted lines below them are changes of leader; "
-                        + "an octagon and a solid line mark an anomaly. Latency is drawn where an operation was invoked, throughput and errors "
-                        + "where it completed. A black bar on the floor of the throughput: an outage.").close();
+                        + "an octagon and a solid line mark an anomaly. Latency is drawn where a request arrived, throughput and errors "
+                        + "where it completed. A black bar on the floor of the throughput is an outage, and a grey bar is an outage of writes.").close();
         page.close();
     }
 }

@@ -9,6 +9,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.reports.internal.MarkdownText;
 import io.minos.reports.internal.PlanText;
+import io.minos.reports.internal.ServiceTable;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Markup;
@@ -56,6 +57,7 @@ public final class Summary {
         facts.labelled().forEach((label, text) -> line("- " + escaped(label) + ": " + escaped(text)));
         line("- Operations: " + operations());
         facts.again().ifPresent(command -> line("- Run it again: " + code(command)));
+        ServiceTable.of(judgement).ifPresent(this::service);
         checks();
         lostWrites();
         counterexamples(triage);
@@ -73,6 +75,18 @@ public final class Summary {
             line(escaped(sentence));
             line("");
         });
+    }
+
+    private void service(ServiceTable table) {
+        heading(ServiceTable.TITLE);
+        row("", table.headings());
+        line("| --- |" + " --: |".repeat(table.headings().size()));
+        table.rows().forEach(this::row);
+        table.unrecovered().ifPresent(sentence -> line("\n**" + escaped(sentence) + "**"));
+    }
+
+    private void row(String name, List<String> cells) {
+        row(Stream.concat(Stream.of(name), cells.stream()).map(Summary::escaped).toArray(String[]::new));
     }
 
     private String operations() {

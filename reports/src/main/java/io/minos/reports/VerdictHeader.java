@@ -99,6 +99,7 @@ record VerdictHeader(Markup page, RunReport report) {
         if (!seen.equals(whole)) {
             page.open("details").leaf("summary", "The whole description").leaf("p", whole).close();
         }
+        report.judgement().availability().degradation().ifPresent(sentence -> page.leaf("p", sentence, "class", "seen"));
         if (!report.judgement().harnessFailures().isEmpty()) {
             page.leaf("p", Headline.alsoFailed(report.judgement()).strip(), "class", "seen");
         }
@@ -119,7 +120,8 @@ record VerdictHeader(Markup page, RunReport report) {
             page.leaf("p", judgement.reason(), "class", "seen");
         }
         page.leaf("p", switch (judgement.verdict()) {
-            case VALID -> (judgement.checksWithLostWrites().isEmpty() ? "This run gives no reason to doubt the store. " : "")
+            case VALID -> (judgement.checksWithLostWrites().isEmpty() && judgement.availability().degradation().isEmpty()
+                    ? "This run gives no reason to doubt the store. " : "")
                     + proofs(judgement) + "A passed test is not a proof that the store is correct.";
             case INVALID -> "The store violated its guarantees.";
             case UNKNOWN -> judgement.failed() ? "This is neither a pass nor a violation of the store." : "This is not a pass: the run showed too little, or a check could not finish.";

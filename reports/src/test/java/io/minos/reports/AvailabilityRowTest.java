@@ -24,12 +24,12 @@ class AvailabilityRowTest {
     void each_measure_has_its_figures_and_its_limit_and_a_dash_for_what_was_not_seen() {
         Judgement judgement = judgement(Map.of("limitsMillis", Map.of("newLeader", 5_000, "elsewhere", 35)));
         assertThat(AvailabilityRow.of(judgement)).containsExactly(
-                new AvailabilityRow("Span without success", "2", "1.5 s", "2 s", "2 s", "–"),
-                new AvailabilityRow("New leader after injection", "0", "–", "–", "–", "5 s"),
-                new AvailabilityRow("First write after injection", "0", "–", "–", "–", "–"),
-                new AvailabilityRow("First success elsewhere after injection", "3", "30 ms", "40 ms", "40 ms", "35 ms"),
-                new AvailabilityRow("First success everywhere after heal", "1", "70 ms", "70 ms", "70 ms", "–"));
-        assertThat(Summary.markdown(judgement)).contains("| New leader after injection | 0 | – | – | – | 5 s |");
+                new AvailabilityRow("Outage of all requests", "2", "1.5 s", "2 s", "2 s", "–"),
+                new AvailabilityRow("Time without a leader", "0", "–", "–", "–", "5 s"),
+                new AvailabilityRow("Outage of writes", "0", "–", "–", "–", "–"),
+                new AvailabilityRow("Outage of the other nodes", "3", "30 ms", "40 ms", "40 ms", "35 ms"),
+                new AvailabilityRow("Outage of a node after the heal", "1", "70 ms", "70 ms", "70 ms", "–"));
+        assertThat(Summary.markdown(judgement)).contains("| Time without a leader | 0 | – | – | – | 5 s |");
         assertThat(AvailabilityRow.of(judgement(Map.of()))).extracting(AvailabilityRow::limit).containsOnly("–");
     }
 }

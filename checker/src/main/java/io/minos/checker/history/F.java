@@ -115,6 +115,10 @@ public final class F {
     public static final String MEMBER_UP = "member-up";
     /** {@code {"kind","waitedNanos"}}: the steady state is back, after a fault has waited for so long. */
     public static final String STEADY_STATE = "steady-state";
+    /** {@code {"nanos","reason"}}: Minos itself did not keep up, for so long before this event. */
+    public static final String STALL = "stall";
+    /** {@code {"nanos"}}: this machine's processors were saturated, for so long before this event. */
+    public static final String PROCESSORS_BUSY = "processors-busy";
     public static final String HARNESS_FAILURE = "harness-failure";
     /**
      * {@code {"reached"}}: operations a second that the clients came to, of those that the run's {@code rate} asked for; and how busy they were:

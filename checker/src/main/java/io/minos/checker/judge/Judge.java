@@ -1,6 +1,5 @@
 package io.minos.checker.judge;
 
-import io.minos.checker.availability.AvailabilityReckoning;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Guarantees;
@@ -22,6 +21,7 @@ import io.minos.checker.internal.plan.ArrivalAccount;
 import io.minos.checker.internal.plan.PlanAccounting;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.internal.relaxation.RelaxationSearch;
+import io.minos.checker.internal.service.ServiceSummary;
 import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.checker.internal.state.PlayedRound;
 import io.minos.checker.internal.state.StateReach;
@@ -212,15 +212,16 @@ public final class Judge {
         Verdict verdict = results.stream().map(CheckResult::verdict).reduce(Verdict.VALID, Verdict::and);
         boolean nothing = results.isEmpty() || history.operations().isEmpty();
         if (nothing) verdict = verdict.and(Verdict.UNKNOWN);
-        AvailabilityReckoning reckoning = AvailabilityReckoning.of(main);
+        List<FaultRecord> injected = EventIndex.of(main).records();
+        Judgement.Availability availability = ServiceSummary.of(main).availability();
         Counts counts = counts(history);
-        String reason = reason(verdict, results, counts, reckoning.faults());
+        String reason = reason(verdict, results, counts, injected);
         Optional<FailFastNote> failFast = FailFastNote.in(history);
         if (failFast.isPresent()) {
             reason = failFast.get().explain(verdict, reason);
             if (failFast.get().endedLoad()) verdict = verdict.and(Verdict.UNKNOWN);
         }
-        Experiments experiments = new Experiments(history, reckoning.faults());
+        Experiments experiments = new Experiments(history);
         Abort abort = experiments.abort();
         if (abort != null) {
             verdict = verdict.and(Verdict.UNKNOWN);
@@ -242,8 +243,8 @@ public final class Judge {
             reason = verdict == Verdict.INVALID ? reason : failures.get(0);
         }
         List<FaultRecord> faults =
-                Stream.concat(reckoning.faults().stream(), EventIndex.of(history).neverInjected().stream()).toList();
-        return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, facts, results, faults, reckoning.availability(), counts, Performances.of(history),
+                Stream.concat(injected.stream(), EventIndex.of(history).neverInjected().stream()).toList();
+        return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, facts, results, faults, availability, counts, Performances.of(history),
                 experiments.of(verdict, reason, results), skipped, coverage(history));
     }
 

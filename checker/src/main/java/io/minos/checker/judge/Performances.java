@@ -32,7 +32,7 @@ public final class Performances {
     private static Performance of(String f, List<Operation> operations, long resumed) {
         List<Operation> ok = operations.stream().filter(Operation::ok).toList();
         long failed = operations.stream().filter(Operation::failed).count();
-        long[] latencies = ok.stream().mapToLong(operation -> operation.completedNanos() - operation.invokedNanos()).sorted().toArray();
+        long[] latencies = ok.stream().mapToLong(operation -> operation.completedNanos() - operation.arrivedNanos()).sorted().toArray();
         boolean ofLoad = operations.get(0).index() < resumed;
         List<Operation> paced = ok.stream().filter(operation -> !ofLoad || operation.index() < resumed).toList();
         long nanos = paced.stream().mapToLong(Operation::completedNanos).max().orElse(0) - operations.get(0).invokedNanos();

@@ -23,8 +23,11 @@ import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Judgement.LeaderChange;
 import io.minos.checker.verdict.Judgement.Recovery;
 import io.minos.checker.verdict.Judgement.Window;
+import io.minos.checker.verdict.Measure;
 import io.minos.checker.verdict.Performance;
 import io.minos.checker.verdict.Segment;
+import io.minos.checker.verdict.ServiceLevels;
+import io.minos.checker.verdict.ServiceLevels.LongestOutage;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import java.time.DateTimeException;
@@ -33,12 +36,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Composes the judgement of a long run from those of its segments, and keeps none of their operations. The verdict is
@@ -68,6 +73,10 @@ public final class SegmentedJudgement {
     private final Map<String, Long> errors = new TreeMap<>();
     private final List<String> excused = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
+    private final Map<Measure, LongestOutage> longest = new EnumMap<>(Measure.class);
+    private final List<Window> writeOutages = new ArrayList<>();
+    /** Those of the first segment in which the store stayed degraded, or else of the last segment. */
+    private @Nullable ServiceLevels levels;
     private ApiCoverage coverage = ApiCoverage.NONE;
     private Experiment experiment = Experiment.NONE;
     private Verdict gravest = Verdict.VALID;
@@ -152,6 +161,16 @@ public final class SegmentedJudgement {
                 recovery.newLeaderMillis(), recovery.firstSuccessMillis(), recovery.afterHealMillis(), recovery.writesMillis())));
         seen.leaderChanges().forEach(change ->
                 leaderChanges.add(new LeaderChange(start + change.timeNanos(), change.node(), change.term())));
+        ServiceLevels service = seen.service();
+        if (service == null) return;
+        service.longest().forEach((measure, outage) -> longest.merge(measure, outage, LongestOutage::or));
+        service.writeOutages().forEach(one -> writeOutages.add(new Window(start + one.fromNanos(), start + one.toNanos())));
+        if (levels == null || levels.degraded() == null) levels = service;
+    }
+
+    private Availability availability() {
+        return new Availability(windows, recoveries, leaderChanges, levels == null ? null : new ServiceLevels(longest,
+                writeOutages, levels.before(), levels.during(), levels.after(), levels.degraded(), levels.unrecovered()));
     }
 
     private void addOperations(History history, Judgement judgement) {
@@ -191,7 +210,7 @@ public final class SegmentedJudgement {
     }
 
     private static long latency(Operation operation) {
-        return operation.completedNanos() - operation.invokedNanos();
+        return operation.completedNanos() - operation.arrivedNanos();
     }
 
     private static Map<String, Segment.Node> nodes(History history, Optional<SegmentEnd> end) {
@@ -237,7 +256,7 @@ public final class SegmentedJudgement {
         Optional.of(Growth.of(segments)).filter(growth -> !growth.isEmpty()).ifPresent(growth -> facts.put(GROWTH, growth));
         Hypothesis stated = experiment.hypothesis();
         return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, facts, results, faults,
-                new Availability(windows, recoveries, leaderChanges), counts, kinds,
+                availability(), counts, kinds,
                 new Experiment(stated == null ? null : new Hypothesis(stated.text(), verdict, reason), experiment.abort(),
                         experiment.blastRadius(), experiment.driver()),
                 skipped.values().stream().filter(check -> !checks.containsKey(check.check())).toList(), coverage);

@@ -52,11 +52,25 @@ public record Experiment(@Nullable Hypothesis hypothesis, @Nullable Abort abort,
     }
 
     /**
-     * @param nodes most that were under faults at a time
+     * @param nodes most that were under faults, or down, at a time
      * @param operations of the load that were sent to a node while it was under a fault
+     * @param down the members that were down at some time although no fault had hit them
      */
-    public record BlastRadius(int nodes, int ofNodes, long operations, long ofOperations) {
+    public record BlastRadius(int nodes, int ofNodes, long operations, long ofOperations,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> down) {
+        public BlastRadius {
+            down = Parts.list(down);
+        }
+
+        public BlastRadius(int nodes, int ofNodes, long operations, long ofOperations) {
+            this(nodes, ofNodes, operations, ofOperations, List.of());
+        }
+
         public String sentence() {
+            if (!down.isEmpty()) {
+                return "At most " + nodes + " of " + ofNodes + " nodes " + (nodes == 1 ? "was" : "were") + " under faults or down at a time; "
+                        + String.join(" and ", down) + " went down without a fault.";
+            }
             return "At most " + nodes + " of " + ofNodes + (ofNodes == 1 ? " node " : " nodes ") + (nodes == 1 ? "was" : "were")
                     + " under faults at a time, and " + percent((double) operations / Math.max(1, ofOperations)) + " of the load went to them meanwhile.";
         }

@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -146,14 +147,31 @@ public record Judgement(int formatVersion, Verdict verdict, String reason, Map<S
     }
 
     /**
-     * @param windows spans without one success, of a second and more
-     * @param recoveries what each fault made wait for, in order of injection
+     * @param windows the times of a second or more in which requests were tried and none succeeded
+     * @param recoveries the longest outages that each fault labels, in order of injection
+     * @param service null in the result of a version that did not measure it
      */
-    public record Availability(List<Window> windows, List<Recovery> recoveries, List<LeaderChange> leaderChanges) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Availability(List<Window> windows, List<Recovery> recoveries, List<LeaderChange> leaderChanges,
+            @Nullable ServiceLevels service) {
+        public Availability(List<Window> windows, List<Recovery> recoveries, List<LeaderChange> leaderChanges) {
+            this(windows, recoveries, leaderChanges, null);
+        }
+
         public Availability {
             windows = Parts.list(windows);
             recoveries = Parts.list(recoveries);
             leaderChanges = Parts.list(leaderChanges);
+        }
+
+        /** Returns the sentence about a store that has stayed much worse after the last heal. */
+        public Optional<String> degradation() {
+            return service == null ? Optional.empty() : service.degradation();
+        }
+
+        /** Returns the times of a second or more in which writes were tried and none succeeded, if they are known. */
+        public List<Window> writeOutages() {
+            return service == null ? List.of() : service.writeOutages();
         }
 
         /** Of the windows' lengths and of the recoveries; a measure that was never seen is absent. */
@@ -184,10 +202,10 @@ public record Judgement(int formatVersion, Verdict verdict, String reason, Map<S
     /**
      * Null: not seen, which is not zero.
      *
-     * @param newLeaderMillis from the injection, if it cost a leader its place, to its successor
-     * @param firstSuccessMillis from the injection to the end of the longest span without success elsewhere that began with it (to the first success, if no span was felt)
-     * @param afterHealMillis from the heal to the first success on every node
-     * @param writesMillis as {@code firstSuccessMillis}, of writes at whichever node
+     * @param newLeaderMillis the time without a leader, if the fault deposed one
+     * @param firstSuccessMillis the longest outage of the nodes that the fault did not hit
+     * @param afterHealMillis the longest outage of any node after the heal
+     * @param writesMillis the longest outage of writes
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Recovery(String fault, @Nullable Long newLeaderMillis, @Nullable Long firstSuccessMillis, @Nullable Long afterHealMillis, @Nullable Long writesMillis) {

@@ -11,11 +11,11 @@ public enum Measure {
     @JsonProperty("withoutSuccess") WITHOUT_SUCCESS("withoutSuccess"),
     /** From a fault that cost a leader its place to its successor. */
     @JsonProperty("newLeader") NEW_LEADER("newLeader"),
-    /** From a fault until writes succeed again, at whichever node. */
+    /** An outage of writes, at whichever node, that ends after the first fault. */
     @JsonProperty("writesAgain") WRITES_AGAIN("writesAgain"),
-    /** From a fault to the first success at a node that it did not hit. */
+    /** An outage of the nodes that a fault did not hit. */
     @JsonProperty("elsewhere") ELSEWHERE("elsewhere"),
-    /** From a fault's heal to the first success at every node. */
+    /** An outage of one node, or of its reads or writes, as far as it follows a heal. */
     @JsonProperty("everywhereAfterHeal") EVERYWHERE_AFTER_HEAL("everywhereAfterHeal");
 
     private final String text;

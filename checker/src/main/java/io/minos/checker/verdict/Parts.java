@@ -19,7 +19,7 @@ final class Parts {
     }
 
     /** Keeps the order of insertion, for tables. */
-    static <V> Map<String, V> map(@Nullable Map<String, V> map) {
+    static <K, V> Map<K, V> map(@Nullable Map<K, V> map) {
         return map == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(map));
     }
 }

@@ -6,8 +6,8 @@ import io.minos.checker.check.Check;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
 import io.minos.checker.internal.durability.Convergence;
-import io.minos.checker.internal.liveness.AvailabilityCheck;
 import io.minos.checker.internal.response.Responses;
+import io.minos.checker.internal.service.AvailabilityCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.internal.check.LinearizableRegister;
 import io.minos.checker.registry.CheckContext;
@@ -55,7 +55,7 @@ class HarnessFailuresTest {
 
     @Test
     void an_outage_under_a_fault_that_is_not_healed_exceeds_no_limit() {
-        String line = "limits withoutSuccess=1000 | 0 w x 1 | fault f1 command n1 | +500 | %s | +5000 | 0 w x 2";
+        String line = "limits withoutSuccess=1000 | 0 w x 1 | fault f1 command n1 | +500 | %s | (0 w x 2 | +5000 | 0)";
 
         assertThat(judge(line.formatted("healed f1 true"), new AvailabilityCheck()).verdict()).isEqualTo(Verdict.INVALID);
         Judgement unhealed = judge(line.formatted("unhealed f1"), new AvailabilityCheck());

@@ -119,13 +119,13 @@ class JudgeTest {
 
     @Test
     void windows_recoveries_and_leaders_are_told_in_their_times() {
-        History history = Notation.history("nodes n1 n2 | leader n1 2 | 0 w x 1 | fault f1 kill n1 | +1500 | leader n2 3 | leader n2 3 | 0:n2 w x 2 | healed f1 true | 0:n1 w x 3 | 0:n2 w x 4 | 1! w x 5 | 2? w x 6");
+        History history = Notation.history("nodes n1 n2 | leader n1 2 | 0 w x 1 | fault f1 kill n1 | (0:n2 w x 2 | +1500 | leader n2 3 | leader n2 3 | 0) | healed f1 true | 0:n1 w x 3 | 0:n2 w x 4 | 1! w x 5 | 2? w x 6");
         Judgement judgement = judge.judge(history, CheckRegistry.concerning(history, Map.of()));
-        assertThat(judgement.availability().windows()).containsExactly(new Judgement.Window(4_000_000, 1_509_000_000));
+        assertThat(judgement.availability().windows()).containsExactly(new Judgement.Window(6_000_000, 1_509_000_000));
         assertThat(judgement.availability().leaderChanges()).extracting(Judgement.LeaderChange::node).containsExactly("n1", "n2");
-        assertThat(judgement.availability().recoveries()).containsExactly(new Judgement.Recovery("f1", 1501L, 1504L, 4L, 1504L));
-        assertThat(judgement.availability().distributions()).containsExactly(Map.entry(Measure.WITHOUT_SUCCESS, new Distribution(1, 1505, 1505, 1505)), Map.entry(Measure.NEW_LEADER, new Distribution(1, 1501, 1501, 1501)),
-                Map.entry(Measure.WRITES_AGAIN, new Distribution(1, 1504, 1504, 1504)), Map.entry(Measure.ELSEWHERE, new Distribution(1, 1504, 1504, 1504)), Map.entry(Measure.EVERYWHERE_AFTER_HEAL, new Distribution(1, 4, 4, 4)));
+        assertThat(judgement.availability().recoveries()).containsExactly(new Judgement.Recovery("f1", 1502L, 1506L, 4L, 1505L));
+        assertThat(judgement.availability().distributions()).containsExactly(Map.entry(Measure.WITHOUT_SUCCESS, new Distribution(1, 1503, 1503, 1503)), Map.entry(Measure.NEW_LEADER, new Distribution(1, 1502, 1502, 1502)),
+                Map.entry(Measure.WRITES_AGAIN, new Distribution(1, 1505, 1505, 1505)), Map.entry(Measure.ELSEWHERE, new Distribution(1, 1506, 1506, 1506)), Map.entry(Measure.EVERYWHERE_AFTER_HEAL, new Distribution(1, 4, 4, 4)));
         assertThat(judgement.faults()).singleElement().satisfies(fault -> {
             assertThat(fault.effective()).isTrue();
             assertThat(fault.target()).containsExactly("n1");

@@ -4,6 +4,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.Recovery;
 import io.minos.checker.verdict.Performance;
 import io.minos.reports.runs.RecordedRun;
+import java.util.List;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.function.Function;
@@ -18,7 +19,8 @@ public enum Quantity {
     TAIL("latencyP99", "p99 latency", pair -> ratio(pair, Performance::p99Nanos)),
     THROUGHPUT("throughput", "Throughput", pair -> ratio(pair, Performance::okPerSecond)),
     WITHOUT_SUCCESS("withoutSuccess", "Time without success", pair -> difference(pair, Quantity::withoutSuccess)),
-    ELSEWHERE("elsewhere", "Outage after a fault", pair -> difference(pair, Quantity::elsewhere));
+    ELSEWHERE("elsewhere", "Outage after a fault", pair -> difference(pair, Quantity::elsewhere)),
+    WITHOUT_WRITES("withoutWrites", "Time without writes", pair -> difference(pair, Quantity::withoutWrites));
 
     private static final double NANOS_PER_MILLI = 1_000_000;
 
@@ -76,8 +78,18 @@ public enum Quantity {
     /** All spans of a second and more together. */
     private static OptionalDouble withoutSuccess(RecordedRun run) {
         Judgement judgement = run.judgement();
-        return judgement.counts().ok() == 0 ? OptionalDouble.empty()
-                : OptionalDouble.of(judgement.availability().windows().stream().mapToDouble(window -> (window.toNanos() - window.fromNanos()) / NANOS_PER_MILLI).sum());
+        return judgement.counts().ok() == 0 ? OptionalDouble.empty() : millis(judgement.availability().windows());
+    }
+
+    /** A store may go on serving reads while it takes no writes. Older results do not show that. */
+    private static OptionalDouble withoutWrites(RecordedRun run) {
+        Judgement judgement = run.judgement();
+        return judgement.counts().ok() == 0 || judgement.availability().service() == null ? OptionalDouble.empty()
+                : millis(judgement.availability().writeOutages());
+    }
+
+    private static OptionalDouble millis(List<Judgement.Window> windows) {
+        return OptionalDouble.of(windows.stream().mapToDouble(window -> (window.toNanos() - window.fromNanos()) / NANOS_PER_MILLI).sum());
     }
 
     /** The mean over the faults. */

@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.joining;
 import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckSelection;
-import io.minos.checker.verdict.Distribution;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Measure;
@@ -21,12 +20,10 @@ import io.minos.reports.runs.Violation;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -303,31 +300,8 @@ final class Demands {
         return "; the policy demands " + Units.count(least) + ".";
     }
 
-    /** Any of the candidate's runs can exceed a limit, and only a counted one can show that it is kept. */
     private void limit(Measure measure, Duration limit) {
-        Optional<WeighedRun> worst = runs.own().stream()
-                .filter(run -> longest(run, measure) > limit.toMillis()
-                        || (longest(run, measure) >= 0 && runs.exclusion(run).isEmpty()))
-                .max(Comparator.comparingLong(run -> longest(run, measure)));
-        String allowed = "; the policy allows " + Units.duration(limit.toNanos()) + ".";
-        if (worst.isPresent()) {
-            long millis = longest(worst.get(), measure);
-            Verdict verdict = millis > limit.toMillis() ? Verdict.INVALID : Verdict.VALID;
-            findings.add(new Finding("limits", measure.text(), verdict,
-                    "The longest was " + Units.millis(millis) + allowed, List.of(worst.get().place(""))));
-        } else if (measure == Measure.WITHOUT_SUCCESS && counted.stream().anyMatch(WeighedRun::measuresOutages)) {
-            findings.add(new Finding("limits", measure.text(), Verdict.VALID,
-                    "No counted run had an outage of a second" + allowed));
-        } else {
-            findings.add(new Finding("limits", measure.text(), Verdict.UNKNOWN,
-                    "No counted run measured it: that takes faults that disturb the service."));
-        }
-    }
-
-    /** Negative: it was never seen. */
-    private static long longest(WeighedRun run, Measure measure) {
-        Distribution seen = run.run().judgement().availability().distributions().get(measure);
-        return seen == null ? -1 : seen.maxMillis();
+        findings.add(new OutageDemand(measure, limit).judge(runs.own(), counted));
     }
 
     /** A run that is compared with itself is never slower, and one with a planted bug is no standard. */

@@ -176,8 +176,8 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
         reliable(suites, run -> run.run().judgement().availability().distributions().keySet())
                 .forEach(measure -> limits.put(measure, LIMIT_MIN));
         candidates.stream().flatMap(runs -> runs.own().stream()).forEach(run ->
-                run.run().judgement().availability().distributions().forEach((measure, times) -> {
-                    Duration room = Duration.ofSeconds(Duration.ofMillis(ROOM * times.maxMillis()).toSeconds() + 1);
+                OutageDemand.longest(run).forEach((measure, outage) -> {
+                    Duration room = Duration.ofSeconds(Duration.ofNanos(ROOM * outage.nanosMax()).toSeconds() + 1);
                     limits.computeIfPresent(measure, (same, limit) -> limit.compareTo(room) > 0 ? limit : room);
                 }));
         return limits;

@@ -368,14 +368,19 @@ public final class OverviewPlot {
         }
     }
 
-    /** Spans without one success: a black bar on the floor of the panel. */
+    /** Outages: a bar on the floor of the panel, which is grey as long as only the writes are out. */
     private void gaps(double top) {
-        for (Window window : judgement.availability().windows()) {
+        gaps(top, judgement.availability().writeOutages(), "no write succeeded for ", "gap writes");
+        gaps(top, judgement.availability().windows(), "no success for ", "gap");
+    }
+
+    private void gaps(double top, List<Window> windows, String what, String css) {
+        for (Window window : windows) {
             double x = time.pixel(window.fromNanos());
             double width = Math.max(2, time.pixel(window.toNanos()) - x);
-            String text = "no success for " + Units.duration(window.toNanos() - window.fromNanos());
+            String text = what + Units.duration(window.toNanos() - window.fromNanos());
             svg.open("g").leaf("title", text + ", from " + Units.moment(window.fromNanos()));
-            svg.empty("rect", "x", x, "y", top + THROUGHPUT_HEIGHT - 5, "width", width, "height", 5.0, "class", "gap").close();
+            svg.empty("rect", "x", x, "y", top + THROUGHPUT_HEIGHT - 5, "width", width, "height", 5.0, "class", css).close();
         }
     }
 

@@ -54,7 +54,10 @@ public final class SeriesCollector {
         if (call.invocation().f().equals(F.WATCH)) {
             return;
         }
-        Sample sample = new Sample(call.startNanos(), call.latencyNanos(), call.outcome());
+        // A scheduled or repeated request has kept its user waiting since before its invocation.
+        Long planned = call.invocation().arrivedNanos();
+        long arrivedNanos = planned == null ? call.startNanos() : Math.max(0, Math.min(planned, call.startNanos()));
+        Sample sample = new Sample(arrivedNanos, call.endNanos() - arrivedNanos, call.outcome());
         samples.add(sample);
         byKind.computeIfAbsent(call.invocation().f(), f -> new ArrayList<>()).add(sample);
         if (call.outcome() != Event.Type.OK) {

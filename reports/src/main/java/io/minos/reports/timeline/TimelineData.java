@@ -29,6 +29,8 @@ import java.util.stream.Stream;
  * grow with the history. The methods that take data throw {@link UncheckedIOException} if those files cannot be written.
  */
 public final class TimelineData implements AutoCloseable {
+    /** These events would crowd out the faults. */
+    private static final Set<String> UNSHOWN = Set.of(F.WATCH_PROGRESS_REQUEST, F.STALL, F.PROCESSORS_BUSY);
     private static final int LINE_BYTES_MAX = 64 << 10;
     private static final int NOTES_BYTES_MAX = 4 << 20;
     /** No run lasts this long, so the times of such a history count from an epoch and not from its start. */
@@ -88,7 +90,7 @@ public final class TimelineData implements AutoCloseable {
         line = shortened(rawLine);
         lastIndex = event.index();
         if (originNanos == 0 && event.timeNanos() >= EPOCH_NANOS_MIN) originNanos = event.timeNanos();
-        if (event.f().equals(F.WATCH_PROGRESS_REQUEST)) return; // They would crowd out the faults.
+        if (UNSHOWN.contains(event.f())) return;
         if (event.process().equals(Event.NEMESIS) || event.process().equals(Event.RUNNER)) {
             note(event, rawLine.remaining() <= LINE_BYTES_MAX);
         } else if (event.f().equals(F.WATCH_RESPONSE)) {

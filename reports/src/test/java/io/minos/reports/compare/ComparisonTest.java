@@ -145,9 +145,9 @@ class ComparisonTest {
         };
 
         assertThat(wide.sentence()).isEqualTo(
-                "Median latency: not enough runs to tell (0 in B, within −83 % to +487 %); about 36 more pairs of runs are needed.");
+                "Median latency: not enough runs to tell (0 in B, within −85 % to +557 %); about 38 more pairs of runs are needed.");
         assertThat(from.apply(all - 1).morePairsNeeded()).isOne();
-        assertThat(from.apply(all).sentence()).contains("no more than noise (−17 % to +20 %)");
+        assertThat(from.apply(all).sentence()).contains("no more than noise (−16 % to +20 %)");
     }
 
     @Test

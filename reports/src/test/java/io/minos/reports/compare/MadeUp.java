@@ -5,6 +5,7 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Performance;
+import io.minos.checker.verdict.ServiceLevels;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
 import io.minos.reports.runs.RecordedRun;
@@ -61,7 +62,9 @@ final class MadeUp {
             checks.add(new CheckResult(fingerprint.promise(), "", Verdict.INVALID, "broken", List.of(new Anomaly(fingerprint.what(), "an event came twice", "r/1", List.of(), List.of())), 1,
                     List.of(new Violations(fingerprint, 1, 0)), Map.of(), 1));
         }
-        var away = new Judgement.Availability(List.of(new Judgement.Window(0, outageMillis * MILLI)), List.of(new Judgement.Recovery("f1", null, outageMillis, null)), List.of());
+        List<Judgement.Window> outages = List.of(new Judgement.Window(0, outageMillis * MILLI));
+        var away = new Judgement.Availability(outages, List.of(new Judgement.Recovery("f1", null, outageMillis, null)), List.of(),
+                new ServiceLevels(Map.of(), outages, null, null, null, null, List.of()));
         List<Performance> speed = List.of(new Performance("read", 900, 800, 0, 100, 5e9 / p50, p50, 9 * p50, 99 * p50), new Performance("write", 90, 80, 0, 10, 5e8 / p50, 2 * p50, 9 * p50, 99 * p50));
         return new RecordedRun(Path.of("runs", store, String.valueOf(seed)), new Judgement(Judgement.FORMAT_VERSION, checks.isEmpty() ? Verdict.VALID : Verdict.INVALID, "made up", facts,
                 checks, List.of(), away, new Judgement.Counts(990, 880, 0, 110, Map.of()), speed));

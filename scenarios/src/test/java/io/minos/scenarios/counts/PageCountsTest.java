@@ -159,13 +159,13 @@ class PageCountsTest {
         claim("Leader changes seen: #", leaders - 1);
         // The tables and the plot number the faults.
         claim("(?<![\\d.])# +(?:partition|kill|pause)\\b", atMost(injected + never));
-        claim("(?:New leader|First write|First success elsewhere) after injection #", atMost(injected));
-        claim("First success everywhere after heal #", injected);
+        claim("(?:Time without a leader|Outage of writes|Outage of the other nodes) #", atMost(injected));
+        claim("Outage of a node after the heal #", injected);
         long[] answers = history.operations().type("ok").lines().stream().mapToLong(PageCountsTest::time).toArray();
         long outages = Stream.iterate(1, i -> i < answers.length, i -> i + 1)
                 .filter(i -> answers[i] - answers[i - 1] >= SECOND && history.operations().type("invoke").lines().stream()
                         .anyMatch(sent -> time(sent) > answers[i - 1] && time(sent) < answers[i] - SECOND / 2)).count();
-        claim("Span without success #", outages);
+        claim("Outage of all requests #", outages);
         claim("# windows", outages);
         long load = history.operations().type("ok").count();
         claim("# answered operations of the load \\(# during the faults, # after the last one\\)", atMost(load),

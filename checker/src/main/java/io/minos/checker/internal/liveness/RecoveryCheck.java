@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 /**
  * Checks that the cluster comes back: once every fault is healed, every node accepts writes and answers reads again. This
  * class judges the outages that last until the final reads, and {@link UnseenRecoveries} all others. Tighter limits belong
- * to {@link AvailabilityCheck}. {@link PartialOutages}, {@link StuckSessions} and {@link MajorityProgress} have other proof.
+ * to {@code AvailabilityCheck}. {@link PartialOutages}, {@link StuckSessions} and {@link MajorityProgress} have other proof.
  */
 public final class RecoveryCheck implements Check {
     public static final String NAME = "recovery";

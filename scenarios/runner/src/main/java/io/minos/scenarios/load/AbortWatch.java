@@ -1,18 +1,15 @@
 package io.minos.scenarios.load;
 
-import io.minos.checker.internal.liveness.VanishingWorkload;
+import io.minos.checker.internal.facts.ServiceErrors;
 import io.minos.client.Outcome;
 import io.minos.scenarios.scenario.Abort;
 import io.minos.scenarios.scenario.YamlText;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.Set;
 
 /** Whether a load meets its scenario's abort condition, seen from how many operations ended well and how many badly. */
 public final class AbortWatch {
-    /** What a store says that serves. */
-    private static final Set<String> ANSWERS = Set.of("compacted", "future-revision", "lease-not-found", "lease-exists", "key-not-found");
     private static final int LOOKS_PER_WINDOW = 50;
 
     private record Look(long nanos, long ok, long errors) {}
@@ -32,8 +29,7 @@ public final class AbortWatch {
     }
 
     public static boolean isError(Outcome<?> outcome) {
-        return outcome.problem().filter(problem -> !ANSWERS.contains(problem.name())
-                && !problem.name().equals(VanishingWorkload.ERROR)).isPresent();
+        return outcome.problem().filter(problem -> !ServiceErrors.isCausedByRequest(problem.name())).isPresent();
     }
 
     /**

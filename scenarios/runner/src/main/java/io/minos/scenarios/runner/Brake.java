@@ -40,7 +40,7 @@ final class Brake {
 
     /** Whether the load has to end; to be asked many times a second. */
     boolean isPulled() {
-        Optional<String> reason = pulled ? Optional.empty() : run.progress.tooFar(watch).or(this::died).or(this::healFailed)
+        Optional<String> reason = pulled ? Optional.empty() : run.tooFar(watch).or(this::died).or(this::healFailed)
                 .or(run.gate()::abortReason)
                 .or(() -> GracePeriod.hasBegun() ? Optional.of("Minos was interrupted") : Optional.empty());
         reason.ifPresent(this::pull);

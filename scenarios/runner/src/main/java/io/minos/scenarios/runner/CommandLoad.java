@@ -63,7 +63,7 @@ final class CommandLoad implements TimedLoad {
                 if (type == Event.Type.INVOKE) {
                     progress.invoked(1);
                 } else {
-                    progress.completed(type, type != Event.Type.OK);
+                    progress.completed(type);
                 }
             });
             var commands = new TestComposer(workload, launcher, scenario.rate(), random.split());

@@ -33,6 +33,7 @@ public final class DrivenRun implements Closeable {
         try {
             SetupPhase.perform(run);
         } catch (IOException | RuntimeException | Error e) {
+            run.phases.stopMeter();
             run.recorder.close();
             throw e;
         }

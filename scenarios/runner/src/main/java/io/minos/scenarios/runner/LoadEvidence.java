@@ -157,7 +157,7 @@ final class LoadEvidence {
         }
 
         boolean isOver() {
-            aborted |= GracePeriod.hasBegun() || run.progress.tooFar(abort).isPresent()
+            aborted |= GracePeriod.hasBegun() || run.tooFar(abort).isPresent()
                     || (run.progress.isTimeUp() && hasLasted(WHEN_TIME_IS_UP));
             long sent = tally.requests() - requestsBefore;
             boolean hadItsChance = sent == 0 || (sent >= REQUESTS_MANY && tally.writes() > writesBefore);

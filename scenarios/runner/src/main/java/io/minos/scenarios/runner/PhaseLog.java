@@ -4,10 +4,12 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
 import io.minos.scenarios.liveness.internal.HangMonitor;
+import io.minos.scenarios.liveness.internal.StallMeter;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.workload.internal.AnsweredProbes;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Records the phases of a history, and keeps what one phase notes for a later one. */
 final class PhaseLog {
@@ -15,6 +17,7 @@ final class PhaseLog {
     private final Progress progress;
     private final AnsweredProbes probes = new AnsweredProbes();
     private Optional<HangMonitor> hangs = Optional.empty();
+    private @Nullable StallMeter meter;
 
     PhaseLog(Recorder recorder, Progress progress) {
         this.recorder = recorder;
@@ -24,7 +27,14 @@ final class PhaseLog {
 
     void enter(Phase phase) {
         progress.phase(phase.text());
+        // The service is measured from the start of the load to the end of the recovery.
+        if (phase.compareTo(Phase.RECOVERY) > 0) stopMeter();
         phase.record(recorder);
+        if (phase == Phase.LOAD && meter == null) meter = StallMeter.start(recorder);
+    }
+
+    void stopMeter() {
+        if (meter != null) meter.close();
     }
 
     List<Action> answeredProbes() {

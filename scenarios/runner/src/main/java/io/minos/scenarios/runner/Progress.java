@@ -3,7 +3,6 @@ package io.minos.scenarios.runner;
 import io.minos.checker.history.Event;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
-import io.minos.scenarios.load.AbortWatch;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,7 +19,6 @@ public final class Progress {
     private final AtomicLong ok = new AtomicLong();
     private final AtomicLong fail = new AtomicLong();
     private final AtomicLong info = new AtomicLong();
-    private final AtomicLong errors = new AtomicLong();
     private volatile String phase = "setup";
     private volatile String reason = "";
     private volatile String leader = "";
@@ -78,18 +76,17 @@ public final class Progress {
     }
 
     void completed(Outcome<Answer> outcome) {
-        completed(outcome instanceof Outcome.Ok ? Event.Type.OK : outcome instanceof Outcome.Fail ? Event.Type.FAIL : Event.Type.INFO, AbortWatch.isError(outcome));
+        completed(outcome instanceof Outcome.Ok ? Event.Type.OK : outcome instanceof Outcome.Fail ? Event.Type.FAIL : Event.Type.INFO);
     }
 
-    /** @param error whether it counts towards an abort condition */
-    public void completed(Event.Type outcome, boolean error) {
+    public void completed(Event.Type outcome) {
         (outcome == Event.Type.OK ? ok : outcome == Event.Type.FAIL ? fail : info).incrementAndGet();
-        errors.addAndGet(error ? 1 : 0);
     }
 
-    /** What has gone too far by now. */
-    Optional<String> tooFar(AbortWatch watch) {
-        return watch.met(System.nanoTime(), ok.get(), errors.get());
+    /** @deprecated an abort condition reads the errors from the history; use {@link #completed(Event.Type)} */
+    @Deprecated
+    public void completed(Event.Type outcome, boolean error) {
+        completed(outcome);
     }
 
     void phase(String name) {

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.internal.service.LiveService;
 import io.minos.reports.Reports;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.liveness.internal.HangMonitor;
+import io.minos.scenarios.load.AbortWatch;
 import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.runner.internal.steady.FaultGate;
 import io.minos.scenarios.runner.internal.steady.MemberMonitor;
@@ -17,6 +19,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What the phases of one run share: its directory, its cluster and its open history. */
@@ -29,6 +32,7 @@ final class RunContext implements Closeable {
     final FaultNotices notices;
     final PhaseLog phases;
     final ProcessIds ids = new ProcessIds();
+    private final LiveService service = new LiveService();
     private final AssertionCollector assertions;
     private final boolean ownsAssertions;
     private @Nullable StatusProbe probe;
@@ -55,6 +59,7 @@ final class RunContext implements Closeable {
         recorder = HistoryWriter.create(directory.resolve(Reports.HISTORY), facts);
         notices = new FaultNotices(progress::notice);
         recorder.tell(notices::observe);
+        recorder.tell(service::observe);
         phases = new PhaseLog(recorder, progress);
         ownsAssertions = shared == null;
         assertions = shared == null ? AssertionCollector.open(directory) : shared;
@@ -72,6 +77,11 @@ final class RunContext implements Closeable {
 
     FaultGate gate() {
         return members == null ? FaultGate.OPEN : members.gate();
+    }
+
+    /** Returns why the service so far meets an abort condition. */
+    Optional<String> tooFar(AbortWatch watch) {
+        return watch.met(System.nanoTime(), service.successes(), service.errors());
     }
 
     boolean hasBegunLoad() {
@@ -109,6 +119,7 @@ final class RunContext implements Closeable {
                     .ifPresent(doubt -> progress.notice("A gate will not count this run. " + doubt));
         }
         recording = false;
+        phases.stopMeter();
         phases.hangs().ifPresent(HangMonitor::close);
         try (recorder; var owned = ownsAssertions ? assertions : null) {
             assertions.stopRecording();

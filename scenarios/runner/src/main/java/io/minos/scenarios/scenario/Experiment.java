@@ -1,19 +1,22 @@
 package io.minos.scenarios.scenario;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.internal.service.ServiceLimits;
 import io.minos.checker.judge.Judge;
+import io.minos.scenarios.scenario.internal.LimitsForm;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * What a scenario states before it breaks anything, in three fields of its file.
+ * What a scenario states before it breaks anything.
  *
  * @param hypothesis what must stay true, in words; empty: nothing is stated
  * @param nodesMax how many nodes may be under faults at a time
+ * @param serviceLimits the {@code limits} on errors, latency and throughput
  */
-public record Experiment(String hypothesis, Abort abort, int nodesMax) {
+public record Experiment(String hypothesis, Abort abort, int nodesMax, ServiceLimits serviceLimits) {
     public static final Experiment NONE = new Experiment("", Abort.NEVER, Integer.MAX_VALUE);
 
     static final List<String> FIELDS = List.of("hypothesis", "abort", "blastRadius");
@@ -23,6 +26,10 @@ public record Experiment(String hypothesis, Abort abort, int nodesMax) {
         hypothesis = hypothesis.strip();
     }
 
+    public Experiment(String hypothesis, Abort abort, int nodesMax) {
+        this(hypothesis, abort, nodesMax, ServiceLimits.NONE);
+    }
+
     /** Whether there is a blast radius. */
     public boolean isBounded() {
         return nodesMax < Integer.MAX_VALUE;
@@ -30,7 +37,8 @@ public record Experiment(String hypothesis, Abort abort, int nodesMax) {
 
     static Experiment read(Fields top) {
         Abort abort = top.has("abort") ? top.mapping("abort", List.of("withoutSuccess", "errors", "for")).made(Experiment::abort) : Abort.NEVER;
-        return new Experiment(top.text("hypothesis", ""), abort, top.has("blastRadius") ? top.mapping("blastRadius", List.of("nodes")).made(Experiment::nodes) : Integer.MAX_VALUE);
+        return new Experiment(top.text("hypothesis", ""), abort, top.has("blastRadius") ? top.mapping("blastRadius", List.of("nodes")).made(Experiment::nodes) : Integer.MAX_VALUE,
+                LimitsForm.read(top));
     }
 
     private static int nodes(Fields radius) {
@@ -78,6 +86,7 @@ public record Experiment(String hypothesis, Abort abort, int nodesMax) {
 
     /** For the run event. */
     void tell(ObjectNode run) {
+        serviceLimits.writeTo(run);
         if (!hypothesis.isEmpty()) {
             run.put(Judge.HYPOTHESIS, hypothesis);
         }

@@ -5,7 +5,7 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.internal.durability.BallastWorkload;
 import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.etcd.api.ApiCheck;
-import io.minos.checker.internal.liveness.AvailabilityCheck;
+import io.minos.checker.internal.service.AvailabilityCheck;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.verdict.Measure;
 import io.minos.checker.workload.CustomWorkload;
@@ -161,7 +161,7 @@ public record Scenario(
         require(sweepAt.isEmpty() || !sweep.isZero(), SweepAim.FIELD + " needs sweep, such as sweep: 20s");
         require(!compactEvery.isNegative(), "compactEvery must not be negative");
         limits.forEach((measure, limit) -> require(limit.toMillis() > 0 && limit.equals(Duration.ofMillis(limit.toMillis())), "limits." + measure.text() + " must be whole milliseconds, at least 1ms"));
-        require(limits.isEmpty() || checks.isEmpty() || checks.contains(AvailabilityCheck.NAME), "limits need the check " + AvailabilityCheck.NAME + ", which checks does not name");
+        require((limits.isEmpty() && experiment.serviceLimits().isEmpty()) || checks.isEmpty() || checks.contains(AvailabilityCheck.NAME), "limits need the check " + AvailabilityCheck.NAME + ", which checks does not name");
     }
 
     /** Creates a scenario with a closed loop of clients. */
@@ -394,6 +394,11 @@ public record Scenario(
         if (target.choices().allMatch(choice -> choice.group().isEmpty())) return new Target.Any();
         return target instanceof Target.OneOf
                 ? new Target.OneOf(target.choices().map(Scenario::withoutLeader).toList()) : Target.parse("n1,n2");
+    }
+
+    /** Returns whether the scenario limits its outages, errors, latency or throughput. */
+    public boolean hasLimits() {
+        return !limits.isEmpty() || !experiment.serviceLimits().isEmpty();
     }
 
     /** Puts into the run event what promises are judged by, beside the answers. */

@@ -1,5 +1,7 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.checker.internal.service.ServiceLimit;
+import io.minos.checker.internal.service.ServiceLimits;
 import io.minos.checker.internal.state.GeneralState;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.registry.CheckRegistry;
@@ -49,6 +51,12 @@ public final class ScenarioValidator {
         for (int i = 0; i < scenario.episodes().size(); i++) {
             check(scenario.episodes().get(i), "episodes[" + i + "]");
         }
+        ServiceLimits limits = scenario.experiment().serviceLimits();
+        check(limits.during(), "limits.");
+        check(limits.after(), "limits.after.");
+        if (!limits.after().isEmpty() && scenario.allFaults().isEmpty()) {
+            throw new ScenarioException(file, "limits.after", "applies after the last heal, and the scenario has no fault");
+        }
         List<String> checks = new ArrayList<>(CheckRegistry.names());
         scenario.definitions().stream().filter(CustomWorkload.class::isInstance)
                 .forEach(workload -> checks.add(PlannedWorkloads.CHECK_PREFIX + workload.kind()));
@@ -56,6 +64,18 @@ public final class ScenarioValidator {
             String name = scenario.checks().get(i);
             if (!checks.contains(name)) {
                 throw new ScenarioException(file, "checks[" + i + "]", "cannot be \"" + name + "\"; allowed are " + String.join(", ", checks) + Spelling.hint(name, checks));
+            }
+        }
+    }
+
+    /** The store must not be blamed for requests that nobody sends. */
+    private void check(List<ServiceLimit> limits, String path) {
+        if (scenario.faultKinds().contains(FaultKind.SURGE)) return;
+        for (ServiceLimit limit : limits) {
+            boolean exceeds = limit.relative() ? limit.value() > 1 : limit.value() > scenario.rate();
+            if (limit.figure() == ServiceLimit.Figure.THROUGHPUT && exceeds && scenario.rate() != Rate.MAX) {
+                throw new ScenarioException(file, path + limit.figure().key(), "is " + limit.text() + ", and the clients"
+                        + " send only " + YamlText.number(scenario.rate()) + " requests a second; lower it, or raise rate");
             }
         }
     }

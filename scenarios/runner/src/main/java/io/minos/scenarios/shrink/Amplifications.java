@@ -75,7 +75,7 @@ final class Amplifications {
                     ScenarioReductions.changed(base, Map.of(SweepAim.FIELD, Optional.of(synced))));
         }
         all.addSuspects(crash.isPresent() ? base : FaultSelection.unswept(base), strikes, observed);
-        if (scenario.limits().isEmpty()) all.addDenser(observed);
+        if (!scenario.hasLimits()) all.addDenser(observed);
         return List.copyOf(all.variants.values());
     }
 

@@ -31,7 +31,7 @@ final class GuaranteeBounds {
 
     /** Returns whether {@code smaller} asks no more of the store than {@code larger} does. */
     static boolean hold(Scenario larger, Scenario smaller) {
-        boolean needsMajority = !smaller.limits().isEmpty()
+        boolean needsMajority = smaller.hasLimits()
                 || smaller.allFaults().stream().anyMatch(GuaranteeBounds::needsMajority);
         if (!needsMajority) {
             return true;
@@ -58,7 +58,7 @@ final class GuaranteeBounds {
      */
     static List<Set<String>> optionalFlags(Scenario scenario) {
         Set<String> flags = new TreeSet<>(scenario.cluster().flags().keySet());
-        if (flags.isEmpty() || !scenario.limits().isEmpty()) {
+        if (flags.isEmpty() || scenario.hasLimits()) {
             return List.of();
         }
         List<Set<String>> groups = new ArrayList<>();

@@ -1,7 +1,8 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.internal.liveness.AvailabilityCheck;
+import io.minos.checker.internal.service.AvailabilityCheck;
+import io.minos.checker.internal.service.ServiceLimits;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
@@ -11,6 +12,7 @@ import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
+import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -139,8 +141,10 @@ public final class Shrinking {
     private static Scenario focused(Scenario scenario, Judgement judgement, boolean isOutage, List<String> checks) {
         long seed = judgement.run().get("seed") instanceof Number number
                 ? number.longValue() : scenario.seed().orElse(0);
-        return ScenarioReductions.changed(ScenarioCopy.portable(scenario, seed),
-                Map.of("description", "", "limits", isOutage ? scenario.limits() : Map.of(), "checks", checks));
+        Experiment experiment = isOutage ? scenario.experiment()
+                : ScenarioReductions.changed(scenario.experiment(), Map.of("serviceLimits", ServiceLimits.NONE));
+        return ScenarioReductions.changed(ScenarioCopy.portable(scenario, seed), Map.of("description", "",
+                "limits", isOutage ? scenario.limits() : Map.of(), "experiment", experiment, "checks", checks));
     }
 
     /** Sets the time for all runs, 10 minutes by default. A run that is still under way then is abandoned. */

@@ -24,7 +24,7 @@ final class ProgressTest {
         assertThat(progress.activity()).isEqualTo("starting the nodes (waiting for n1)");
         progress.phase("load");
         progress.faults("kill of n1");
-        progress.completed(Event.Type.OK, false);
+        progress.completed(Event.Type.OK);
         assertThat(progress.activity()).isEqualTo("load, kill of n1: 1 ok, 0 fail, 0 info");
     }
 

@@ -71,6 +71,7 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
                 ? operations() + ", " + Units.count(judgement.checks().size(), "check") + ", " + Units.count(
                         judgement.faults().stream().filter(FaultRecord::effective).count(), "fault")
                 : findings.stream().map(Triage.Item::id).collect(joining(", ", "again ", ""))));
+        brief.alert("degraded", judgement.availability().degradation().orElse(""));
         unhealed(brief);
         shortLimits(brief);
     }

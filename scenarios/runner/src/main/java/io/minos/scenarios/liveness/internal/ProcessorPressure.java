@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Measures during an outage whether this machine is short of processor time. One thread at a time may use it. */
+/** Measures whether this machine is short of processor time. One thread at a time may use it. */
 final class ProcessorPressure {
 
     private static final Duration SAMPLE = Duration.ofSeconds(5);
@@ -45,10 +45,22 @@ final class ProcessorPressure {
         if (before == null || now.ticks() <= before.ticks() || nanos - before.nanos() > OUTAGE_ENDS_AFTER.toNanos()) {
             return Optional.empty();
         }
-        double busy = 1 - (double) (now.idleTicks() - before.idleTicks()) / (now.ticks() - before.ticks());
-        double stalled = (now.stalledMicros() - before.stalledMicros()) * 1e3 / (nanos - before.nanos());
         return Optional.of(JsonNodeFactory.instance.objectNode().put("millis", (nanos - before.nanos()) / 1_000_000)
-                .put("starved", Math.round(100 * Math.min(1, Math.max(busy, stalled))) / 100.0));
+                .put("starved", Math.round(100 * starved(before, now)) / 100.0));
+    }
+
+    /** Returns the same share for the time since the last call, or 0 if it is not known. */
+    double sinceLastCall(long nanos) {
+        Reading before = last;
+        Reading now = read(nanos);
+        last = now;
+        return before == null || now.ticks() <= before.ticks() ? 0 : starved(before, now);
+    }
+
+    private static double starved(Reading before, Reading now) {
+        double busy = 1 - (double) (now.idleTicks() - before.idleTicks()) / (now.ticks() - before.ticks());
+        double stalled = (now.stalledMicros() - before.stalledMicros()) * 1e3 / (now.nanos() - before.nanos());
+        return Math.min(1, Math.max(busy, stalled));
     }
 
     private Reading read(long nanos) {

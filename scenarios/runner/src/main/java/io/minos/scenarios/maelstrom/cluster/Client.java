@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.model.named.Datum;
 import io.minos.scenarios.cluster.ProcessIds;
-import io.minos.scenarios.maelstrom.ErrorCode;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.maelstrom.network.Caller;
 import io.minos.scenarios.maelstrom.run.Journal;
@@ -14,7 +13,6 @@ import io.minos.scenarios.maelstrom.workload.Workload;
 import io.minos.scenarios.runner.Progress;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 
 /** Asks one node, one thing after the other. A process whose request had no answer never comes back: the client goes on as another. */
@@ -22,8 +20,6 @@ final class Client {
     private static final long REST_MILLIS = 100;
     /** For the final reads of a node that always has a little more to say. */
     private static final Duration FINAL_READS_WITHIN = Duration.ofMinutes(5);
-
-    private static final Set<String> ANSWERS = Set.of(ErrorCode.PRECONDITION_FAILED.text(), ErrorCode.KEY_DOES_NOT_EXIST.text());
 
     private final String node;
     private final MaelstromCluster cluster;
@@ -100,8 +96,7 @@ final class Client {
         boolean serving = cluster.isServing(node);
         Optional<ObjectNode> response = serving ? caller.call(node, request.body(), timeout).map(Message::body) : Optional.empty();
         outcome = serving ? journal.told(asked, request, response.orElse(null)) : journal.refused(asked);
-        // An error such as a failed compare is the store's answer, and does not count towards an abort.
-        progress.completed(outcome, outcome != Event.Type.OK && !response.filter(Client::isAnswer).isPresent());
+        progress.completed(outcome);
         if (outcome == Event.Type.INFO) {
             process = processes.next();
             talk = workload.talk(random);
@@ -111,9 +106,5 @@ final class Client {
         } catch (IllegalArgumentException malformed) {
             return Optional.empty(); // the judge reports it
         }
-    }
-
-    private static boolean isAnswer(ObjectNode error) {
-        return ANSWERS.contains(ErrorCode.of(error).name());
     }
 }

@@ -61,7 +61,7 @@ public record MaelstromScenario(Plan plan, MaelstromProgram program, Optional<Ra
             throw new ScenarioException(asked.name()
                     + ": a Maelstrom program has its network in memory; remove hosts");
         }
-        if (!asked.checks().isEmpty() || !asked.limits().isEmpty() || !asked.promises().equals(Guarantees.UNSTATED)) {
+        if (!asked.checks().isEmpty() || asked.hasLimits() || !asked.promises().equals(Guarantees.UNSTATED)) {
             throw new ScenarioException(asked.name() + ": a Maelstrom program gets the checks of its workload;"
                     + " remove checks, limits and promises");
         }

@@ -2,6 +2,7 @@ package io.minos.scenarios.runner.internal;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.plan.ArrivalAccount;
@@ -42,7 +43,7 @@ public final class OpenLoopNotes {
     /** @param lateMillis how far Minos has been behind at most */
     public void stall(long nanos, long lateMillis) {
         String reason = "Minos was behind its schedule of arrivals for " + Duration.ofNanos(nanos).toMillis() + " ms.";
-        recorder.record(Event.RUNNER, null, Event.Type.INFO, "stall",
+        recorder.record(Event.RUNNER, null, Event.Type.INFO, F.STALL,
                 JsonNodeFactory.instance.objectNode().put("nanos", nanos).put("reason", reason), null, null);
         if (!saidLate && lateMillis >= ArrivalAccount.LATE_MILLIS_MIN) {
             saidLate = true;

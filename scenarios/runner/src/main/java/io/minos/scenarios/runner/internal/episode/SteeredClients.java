@@ -111,7 +111,7 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
 
     /** A pause of the writes would count as an outage. */
     private boolean isMeasured() {
-        return !scenario.limits().isEmpty() || !scenario.experiment().abort().equals(Abort.NEVER);
+        return scenario.hasLimits() || !scenario.experiment().abort().equals(Abort.NEVER);
     }
 
     /** A store with etcd's alarms gets a compare-and-set that fails, which fills its log and not its quota. */
