@@ -113,7 +113,7 @@ public final class F {
     public static final String MEMBER_DOWN = "member-down";
     /** {@code {"node"}}: a member that was down serves again. */
     public static final String MEMBER_UP = "member-up";
-    /** {@code {"kind","waitedNanos"}}: the steady state is back, after a fault has waited for so long. */
+    /** {@code {"kind","waitedNanos","reached"}}: a fault has waited so long for the steady state. */
     public static final String STEADY_STATE = "steady-state";
     /** {@code {"nanos","reason"}}: Minos itself did not keep up, for so long before this event. */
     public static final String STALL = "stall";

@@ -54,13 +54,17 @@ public record FaultJournal(Recorder recorder) {
      * been there. An optional one is recorded as missed, and not as injected, so that it excuses nothing.
      */
     public void missed(FaultSpec spec) {
-        String id = "missed-" + spec.kind().text();
         String why = spec.trigger().moment().map(moment -> "the load ended before " + moment.words() + " and it had a target")
                 .orElse("the load ended before it was due, or before it had a target");
+        boolean lackedTarget = spec.optional() && spec.trigger().moment().isEmpty();
+        missed(spec, lackedTarget ? "it had no target when it was due, or the load ended before" : why);
+    }
+
+    /** Records a fault that was never injected, for this reason. */
+    public void missed(FaultSpec spec, String why) {
+        String id = "missed-" + spec.kind().text();
         if (spec.optional()) {
-            boolean waitsForMoment = spec.trigger().moment().isPresent();
-            record(F.FAULT_MISSED, described(id, spec, List.of()).put("reason", waitsForMoment ? why
-                    : "it had no target when it was due, or the load ended before"));
+            record(F.FAULT_MISSED, described(id, spec, List.of()).put("reason", why));
             return;
         }
         injecting(id, spec, List.of());

@@ -71,7 +71,9 @@ final class HealPhase {
         } finally { // The faults are healed even if the history can no longer be written.
             if (open != null) {
                 open.end();
-                faults.missed(neverInjected.get()).forEach(new FaultJournal(run.recorder)::missed);
+                var journal = new FaultJournal(run.recorder);
+                faults.missed(neverInjected.get()).forEach(run.gate().abortReason().isEmpty() ? journal::missed
+                        : spec -> journal.missed(spec, "the cluster was not in its steady state"));
             }
         }
     }

@@ -44,6 +44,7 @@ public final class MemberMonitor implements AutoCloseable {
             Set.of(Phase.IDLE.text(), Phase.FINAL.text(), Phase.HELD_BACK.text(), Phase.DONE.text());
 
     private final SteadyState state;
+    private final ClientWrites writes = new ClientWrites();
     private final HistoryWriter history;
     private final Consumer<String> console;
     private final List<Thread> threads = new ArrayList<>();
@@ -78,6 +79,7 @@ public final class MemberMonitor implements AutoCloseable {
         List<String> backends = subject.cluster().nodes().backends();
         state = new SteadyState(nodes, backends, subject.isAttached(), history::timeNanos);
         history.tell(this::observe);
+        history.tell(writes::observe);
         for (String node : nodes) {
             var probe = new MemberProbe(node, subject.cluster(), backends.contains(node) ? null : subject.store(),
                     subject.timeout());
@@ -150,6 +152,7 @@ public final class MemberMonitor implements AutoCloseable {
 
     private void keepReviewing() {
         while (Deadline.pause(POLL_MILLIS) && !closed) {
+            state.writesFail(writes.areFailing(history.timeNanos()));
             if (!quiet) state.review().forEach(this::record);
         }
     }
@@ -163,7 +166,8 @@ public final class MemberMonitor implements AutoCloseable {
             note(F.MEMBER_UP, value.put("node", up.node()));
             console.accept(up.node() + " serves again.");
         } else if (finding instanceof Finding.Waited waited) {
-            note(F.STEADY_STATE, value.put("kind", waited.kind()).put("waitedNanos", waited.nanos()));
+            note(F.STEADY_STATE, value.put("kind", waited.kind()).put("waitedNanos", waited.nanos())
+                    .put("reached", waited.isReached()));
         }
     }
 

@@ -44,8 +44,8 @@ public final class SteadyState implements FaultGate {
 
         record Up(String node) implements Finding {}
 
-        /** The steady state is back, after a fault of this kind has waited for so long. */
-        record Waited(String kind, long nanos) implements Finding {}
+        /** A fault of this kind has waited for so long, until the steady state was back or it was given up. */
+        record Waited(String kind, long nanos, boolean isReached) implements Finding {}
     }
 
     private record Wait(FaultSpec fault, long sinceNanos) {}
@@ -59,6 +59,8 @@ public final class SteadyState implements FaultGate {
     private final List<Finding> findings = new ArrayList<>();
     private boolean hasInjected;
     private boolean writesFail;
+    /** Whether the writes have failed ever since a time at which Minos's faults explained that. */
+    private boolean writesShareOutage;
     private long dueNanos = NEVER;
     private long askedNanos = NEVER;
     private @Nullable Wait waiting;
@@ -150,6 +152,7 @@ public final class SteadyState implements FaultGate {
     /** Notes whether the clients' writes are in an outage, which a read does not show. */
     synchronized void writesFail(boolean fail) {
         writesFail = fail;
+        writesShareOutage = fail && (writesShareOutage || members.values().stream().anyMatch(MemberHealth::isHit));
     }
 
     private boolean hasPeer(MemberHealth member, Predicate<MemberHealth> test) {
@@ -189,7 +192,7 @@ public final class SteadyState implements FaultGate {
     private void endWait() {
         long waited = waiting == null ? 0 : nanos.getAsLong() - waiting.sinceNanos();
         if (waiting != null && waited > BRIEF_WAIT.toNanos()) {
-            findings.add(new Finding.Waited(waiting.fault().kind().text(), waited));
+            findings.add(new Finding.Waited(waiting.fault().kind().text(), waited, true));
             // A storm always goes at the pace at which its store recovers.
             if (!waiting.fault().isOfStorm()) waitedNanos += waited;
         }
@@ -199,7 +202,8 @@ public final class SteadyState implements FaultGate {
     /** A trigger may aim at a member's recovery from an earlier fault, and then takes no further member away. */
     private boolean isSteadyFor(FaultSpec spec, long sinceNanos) {
         List<String> aimedAt = isTriggered(spec) ? spec.target().named().toList() : List.of();
-        return !(writesFail && inForce.isEmpty()) && unseenSince(sinceNanos).stream()
+        boolean writesAllow = !writesFail || mayOwnOutage() || known(aimedAt).anyMatch(MemberHealth::isRecovering);
+        return writesAllow && unseenSince(sinceNanos).stream()
                 .allMatch(member -> member.isRecovering() && aimedAt.contains(member.name));
     }
 
@@ -215,13 +219,20 @@ public final class SteadyState implements FaultGate {
 
     /**
      * Returns whether the faults in force keep every other member from serving, so that a scenario with overlapping
-     * faults could never show more than the members' life. On an existing cluster somebody else may have a part in
-     * such an outage, which is therefore Minos's own only if its faults have left no majority.
+     * faults could never show more than the members' life.
      */
     private boolean isOwnOutage() {
-        long hit = members.values().stream().filter(member -> member.faults > 0).count();
-        return hit > 0 && (!isAttached || 2 * hit >= members.size()) && members.values().stream()
+        return mayOwnOutage() && members.values().stream()
                 .filter(member -> member.faults == 0 && member.hasClients).allMatch(member -> member.sharesOutage);
+    }
+
+    /**
+     * Returns whether the faults in force would explain an outage of the whole cluster. On an existing cluster somebody
+     * else may have a part in it, so they do only if they have left no majority.
+     */
+    private boolean mayOwnOutage() {
+        long hit = members.values().stream().filter(member -> member.faults > 0).count();
+        return hit > 0 && (!isAttached || 2 * hit >= members.size());
     }
 
     /** Draws the conclusions from what was observed, and returns the new ones. To be called many times a second. */
@@ -270,9 +281,10 @@ public final class SteadyState implements FaultGate {
         }
         List<MemberHealth> unseen = unseenSince(sinceNanos);
         boolean recovers = unseen.stream().noneMatch(member -> member.isDown)
-                && unseen.stream().anyMatch(MemberHealth::isRecovering);
+                && (writesShareOutage || unseen.stream().anyMatch(MemberHealth::isRecovering));
         Duration bound = recovers ? RecoveryCheck.BOUND : STEADY_WITHIN;
         if (now - wait.sinceNanos() >= bound.toNanos()) {
+            findings.add(new Finding.Waited(wait.fault().kind().text(), now - wait.sinceNanos(), false));
             abortReason = "a fault waited " + bound.toSeconds() + " s for the steady state and was not injected: "
                     + (unseen.isEmpty() ? "the clients' writes were failing" : whyUnseen(unseen, now));
         }
@@ -292,11 +304,6 @@ public final class SteadyState implements FaultGate {
     /** Returns whether the member is under a fault, so that a probe of it would show nothing. */
     synchronized boolean isUnderFault(String node) {
         return member(node).faults > 0;
-    }
-
-    /** Returns when a request through this member last succeeded. */
-    synchronized long servedNanos(String node) {
-        return member(node).servedNanos;
     }
 
     /** Forgets the fault that waits, because the load has ended. */

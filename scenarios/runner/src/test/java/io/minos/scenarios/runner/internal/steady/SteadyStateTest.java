@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -60,7 +61,7 @@ class SteadyStateTest implements Faults {
     private boolean isAttached = true;
     private boolean hasLeader = true;
     private Function<String, Behaviour> behaviour = node -> Behaviour.SERVES;
-    private long writesFailUntilMillis;
+    private BooleanSupplier writesFail = () -> false;
     private long electionMillis;
     private SteadyState state;
     private String abort = "";
@@ -142,12 +143,33 @@ class SteadyStateTest implements Faults {
 
     @Test
     void a_fault_waits_while_the_store_serves_only_reads() throws Exception {
-        writesFailUntilMillis = 99_000;
+        writesFail = () -> true;
 
         play(PAUSE_N2, 20);
 
         assertThat(log).containsExactly("18 abort");
         assertThat(abort).endsWith("the clients' writes were failing");
+    }
+
+    @Test
+    void writes_have_as_long_as_a_target_to_recover_from_an_earlier_fault() throws Exception {
+        writesFail = () -> millis() > 3_500 && millis() < 30_000;
+
+        play("{kind: kill, target: n2, at: 3s, for: 1s}, {kind: kill, target: n3, at: 5s, for: 1s}", 40);
+
+        assertThat(log).contains("30 inject n3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void only_on_its_own_nodes_minos_adds_a_fault_while_writes_fail_under_its_first_one(boolean attached)
+            throws Exception {
+        isAttached = attached;
+        writesFail = () -> hit.contains("n2");
+
+        play(PAUSE_N2 + ", {kind: pause, target: n3, at: 5s, for: 1s}", 20);
+
+        assertThat(log).contains("13 heal n2", attached ? "13 inject n3" : "5 inject n3");
     }
 
     @ParameterizedTest
@@ -256,6 +278,7 @@ class SteadyStateTest implements Faults {
     @Test
     void a_trigger_may_hit_a_recovering_member_again_but_no_other() throws Exception {
         between(3_500, 99_000, "n2", Behaviour.DEAD);
+        writesFail = () -> millis() > 3_500;
         play("{kind: kill, target: n2, at: 3s, for: 1s}", 5);
 
         List<FaultSpec> triggered = parse("{kind: kill, target: n2, when: {leaderElected: 500ms}}, "
@@ -296,7 +319,7 @@ class SteadyStateTest implements Faults {
         while (millis() < seconds * 1_000L && abort.isEmpty()) {
             clock.advance(Duration.ofMillis(STEP_MILLIS));
             nodes.stream().filter(node -> !state.isUnderFault(node)).forEach(this::probe);
-            state.writesFail(millis() < writesFailUntilMillis);
+            state.writesFail(writesFail.getAsBoolean());
             state.review().forEach(this::note);
             state.abortReason().ifPresent(reason -> {
                 abort = reason;
@@ -335,7 +358,7 @@ class SteadyStateTest implements Faults {
             note("down " + down.node() + " since " + Duration.ofNanos(down.seenNanos()).toSeconds());
         } else if (finding instanceof Finding.Up up) {
             note("up " + up.node());
-        } else if (finding instanceof Finding.Waited waited) {
+        } else if (finding instanceof Finding.Waited waited && waited.isReached()) {
             note("waited " + Duration.ofNanos(waited.nanos()).toSeconds());
         }
     }
