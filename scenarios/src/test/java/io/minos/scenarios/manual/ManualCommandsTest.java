@@ -146,7 +146,7 @@ class ManualCommandsTest {
 
     /** By a word of a command, the program without which Minos refuses that command. */
     private static final Map<String, String> PROGRAMS = table("consul", "consul", "mongodb", "mongod", "kine", "kine", "kubernetes/", "kube-apiserver",
-            "nats", "nats-server", "redis", "redis-server", "etcd|attach(?! jdbc)", "etcd");
+            "nats", "nats-server", "redis|overload", "redis-server", "etcd|attach(?! jdbc)", "etcd");
     private static final CommandLine PARSER = new CommandLine(new Main()).setCaseInsensitiveEnumValuesAllowed(true);
     private static final Pattern MUTANT = Pattern.compile("--mutant (\\S+) ");
     private static final Pattern TEST = Pattern.compile("\\b\\w+Test\\b");
