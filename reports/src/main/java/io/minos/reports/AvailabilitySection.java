@@ -55,7 +55,8 @@ record AvailabilitySection(Markup page, Judgement judgement) {
             page.close();
         }
         page.close().close().close();
-        page.leaf("p", "The first row counts the outages of a second or more, and each other row the longest outage of each fault. Median and p90 are by nearest rank. A dash means not observed, which is not zero.", "class", "muted");
+        page.leaf("p", "The first row counts the outages of a second or more, and each other row the longest outage of each fault."
+                + " Median and p90 are by nearest rank. A dash means not observed, which is not zero.", "class", "muted");
     }
 
     private void windows(List<Window> windows) {

@@ -64,6 +64,7 @@ final class Demands {
         departures();
         weakerPromises();
         lostWrites();
+        degraded();
         findings.addAll(Campaigns.findings(evidence.campaigns(), runs.candidate()));
         policy.scenarios().forEach(this::scenario);
         findings.addAll(policy.hunt().findings(runs, evidence.campaigns()));
@@ -161,6 +162,17 @@ final class Demands {
         if (!places.isEmpty() && policy.allowsLostWrites()) {
             findings.add(new Finding("lostWrites", "", Verdict.VALID, "The store lost writes in "
                     + Units.count(places.size(), "counted run") + ", which its guarantees and the policy allow.", places));
+        }
+    }
+
+    /** A SHIP must say that the store stayed much worse after a fault. */
+    private void degraded() {
+        List<Place> places = counted.stream().flatMap(run -> Stream.ofNullable(run.run().judgement().availability().service())
+                .flatMap(service -> service.degradation().stream()).map(run::place)).toList();
+        if (!places.isEmpty()) {
+            findings.add(new Finding("degraded", "", Verdict.VALID, "The store stayed degraded in "
+                    + Units.count(places.size(), "counted run") + ". To make that a violation, give the scenario limits.after.",
+                    places));
         }
     }
 

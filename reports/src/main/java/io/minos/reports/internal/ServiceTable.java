@@ -56,10 +56,10 @@ public final class ServiceTable {
     public Map<String, List<String>> rows() {
         Map<String, List<String>> rows = new LinkedHashMap<>();
         rows.put("Length", cells(period -> Units.duration(period.nanos())));
-        rows.put("Successes a second", cells(period -> Units.rate(period.perSecond(period.successes()))));
+        rows.put("Successes", cells(period -> Units.rate(period.perSecond(period.successes()))));
         if (periods.values().stream().flatMap(Optional::stream).anyMatch(period -> period.reads() + period.writes() > 0)) {
-            rows.put("Reads / writes a second", cells(period ->
-                    Units.rate(period.perSecond(period.reads())) + " / " + Units.rate(period.perSecond(period.writes()))));
+            rows.put("Reads and writes", cells(period ->
+                    Units.rate(period.perSecond(period.reads())) + " and " + Units.rate(period.perSecond(period.writes()))));
         }
         rows.put("Median latency", cells(period -> latency(period.p50Nanos())));
         rows.put("p99 latency", cells(period -> latency(period.p99Nanos())));
@@ -91,7 +91,7 @@ public final class ServiceTable {
     private static String mostFrequent(Map<String, Long> counts) {
         List<Map.Entry<String, Long>> sorted = new ArrayList<>(counts.entrySet());
         sorted.sort(Map.Entry.<String, Long>comparingByValue().reversed().thenComparing(Map.Entry.comparingByKey()));
-        String named = sorted.stream().limit(NAMES_MAX).map(count -> count.getKey() + " " + Units.count(count.getValue()))
+        String named = sorted.stream().limit(NAMES_MAX).map(count -> count.getKey() + ": " + Units.count(count.getValue()))
                 .collect(Collectors.joining(", "));
         return sorted.isEmpty() ? NONE : named + (sorted.size() > NAMES_MAX ? ", and " + (sorted.size() - NAMES_MAX) + " more" : "");
     }

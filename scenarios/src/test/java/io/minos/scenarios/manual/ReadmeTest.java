@@ -73,7 +73,7 @@ class ReadmeTest {
         assertThat(ScenarioFile.parse("scenario.md", yaml("reference/scenario.md")).faults()).isNotEmpty();
         assertThat(ScenarioFile.parse("experiments.md", yaml("experiments.md")).experiment().abort()).isNotEqualTo(Abort.NEVER);
         assertThat(ScenarioFile.parse("faults.md", SMALL + yaml("faults.md")).faults()).isNotEmpty();
-        assertThat(ScenarioFile.parse("checks.md", SMALL + yaml("reference/checks.md")).limits()).isNotEmpty();
+        assertThat(ScenarioFile.parse("service.md", SMALL + yaml("reference/service.md")).limits()).isNotEmpty();
     }
 
     @Test

@@ -123,7 +123,8 @@ class AvailabilityCheckTest {
 
     @Test
     void a_breach_tells_the_fault_when_how_long_and_the_limit() {
-        CheckResult result = new AvailabilityCheck().check(Notation.history("limits newLeader=500 withoutSuccess=5000 | leader n1 2 | 0 w x 1 | fault f1 kill n1 | (0:n2 w x 2 | +1500 | leader n2 3 | 0) | healed f1 true"), Budget.unlimited());
+        CheckResult result = new AvailabilityCheck().check(Notation.history("limits newLeader=500 withoutSuccess=5000 | leader n1 2 | 0 w x 1"
+                + " | fault f1 kill n1 | (0:n2 w x 2 | +1500 | leader n2 3 | 0) | healed f1 true"), Budget.unlimited());
         assertThat(result.reason()).isEqualTo("From 0.006 s on, under f1 (kill of n1), there was no new leader for 1501 ms; the limit newLeader is 500 ms.");
         assertThat(result.anomalies()).singleElement().satisfies(anomaly -> assertThat(anomaly.steps()).containsExactly("It began at 0.006 s.", "It was over at 1.507 s."));
         assertThat(result.facts()).isEqualTo(Map.of("newLeaderMillisMax", 1502L, "withoutSuccessMillisMax", 1504L));

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 final class GateText {
     private static final int RUNS_MAX = 20;
     /** These rules demand nothing. They say why a SHIP is worth less, so even a brief screen shows them. */
-    private static final Set<String> CAVEATS = Set.of("plan", "promises", "lostWrites");
+    private static final Set<String> CAVEATS = Set.of("plan", "promises", "lostWrites", "degraded");
 
     private GateText() {}
 

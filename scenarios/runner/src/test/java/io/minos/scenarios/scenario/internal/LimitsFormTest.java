@@ -1,0 +1,61 @@
+package io.minos.scenarios.scenario.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.minos.checker.internal.service.ServiceLimit;
+import io.minos.checker.internal.service.ServiceLimits;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.scenario.ScenarioValidator;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LimitsFormTest {
+    private static final String CALM = "name: small\nworkloads: [{kind: register}]\nrate: 100\n";
+    private static final String FAULTY = CALM + "faults: [{kind: kill, at: 5s, for: 1s}]\n";
+
+    @Test
+    void limits_are_read_and_survive_in_a_stored_scenario() {
+        Scenario scenario = ScenarioFile.parse("f.yaml", FAULTY
+                + "limits: {writesAgain: 5s, errors: 2.5 %, p99: 1.5s, throughput: 50/s, after: {within: 3s, p50: 2x, throughput: 80%}}");
+
+        ServiceLimits limits = scenario.experiment().serviceLimits();
+        assertThat(limits.during()).extracting(ServiceLimit::value).containsExactly(0.025, 1.5e9, 50.0);
+        assertThat(limits.during()).noneMatch(ServiceLimit::relative);
+        assertThat(limits.after()).allMatch(ServiceLimit::relative).extracting(ServiceLimit::value).containsExactly(2.0, 0.8);
+        assertThat(limits.within()).isEqualTo(Duration.ofSeconds(3));
+        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {errors: 5}                  | limits.errors must be a share of the requests such as 5%
+            {errors: 100%}               | limits.errors must be a share
+            {p99: 50%}                   | limits.p99 must be a duration such as 200ms
+            {p99: 0ms}                   | limits.p99 must be a duration
+            {throughput: 2s}             | limits.throughput must be a rate such as 100/s
+            {throughput: 101/s}          | limits.throughput is 101/s, and the clients send only 100 requests a second
+            {after: {throughput: 2x}}    | limits.after.throughput is 2x, and the clients send only
+            {after: {within: 3s}}        | limits.after must bound something
+            {after: {writesAgain: 3s}}   | limits.after.writesAgain is not a field
+            """)
+    void a_limit_that_cannot_be_meant_is_refused_in_one_line(String limits, String message) {
+        assertThatThrownBy(() -> checked(FAULTY + "limits: " + limits))
+                .isInstanceOf(ScenarioException.class).hasMessageContaining(message).hasMessageNotContaining("\n");
+    }
+
+    @Test
+    void limits_after_the_last_heal_need_a_fault() {
+        assertThatThrownBy(() -> checked(CALM + "limits: {after: {errors: 1%}}"))
+                .hasMessage("f.yaml: limits.after applies after the last heal, and the scenario has no fault");
+    }
+
+    private static Scenario checked(String yaml) {
+        return ScenarioValidator.checked(ScenarioFile.parse("f.yaml", yaml), "f.yaml");
+    }
+}
