@@ -150,6 +150,11 @@ public final class ExperimentJob {
 
     private void provideChaos(String source, List<String> targets) {
         var resource = new ChaosResource(file.resolveSibling(source), pods.namespace());
+        String prefix = name + "-" + label(source.replaceFirst("\\.ya?ml$", "")) + "-";
+        // A resource that may hit another pod is refused before the cluster is asked anything.
+        for (String pod : targets) {
+            files.add(pod + "." + source + ".json", resource.forPod(pod, prefix + pod, name + "-timer"));
+        }
         String plural = resource.plural(discovery);
         chaosFiles.add(source);
         if (!PodSelection.isKnown(resource.apiGroup())) unknownKinds.add(resource.kind());
@@ -158,11 +163,7 @@ public final class ExperimentJob {
             // Chaos Mesh's webhook (pkg/webhook/validate_auth.go) asks whether the user may create any of this kind.
             rights.putIfAbsent(new Right(resource.apiGroup(), plural, "create"), Set.of());
         }
-        for (String pod : targets) {
-            String own = name + "-" + label(source.replaceFirst("\\.ya?ml$", "")) + "-" + pod;
-            grant(resource.apiGroup(), plural, "get, create, patch, delete", own);
-            files.add(pod + "." + source + ".json", resource.forPod(pod, own, name + "-timer"));
-        }
+        targets.forEach(pod -> grant(resource.apiGroup(), plural, "get, create, patch, delete", prefix + pod));
     }
 
     /** Adds the scenario, and the files beside the scenario that its commands name, such as an adapter. */

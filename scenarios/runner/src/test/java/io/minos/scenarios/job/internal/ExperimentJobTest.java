@@ -88,6 +88,15 @@ class ExperimentJobTest {
     }
 
     @Test
+    void a_resource_that_selects_every_pod_is_refused_without_a_cluster() throws IOException {
+        Files.writeString(directory.resolve("cut.yaml"), """
+                {apiVersion: chaos-mesh.org/v2, kind: PodChaos, spec: {selector: {labelSelectors: {app: db}}}}""");
+
+        assertThatThrownBy(() -> manifests(WITH_CHAOS)).hasMessageContaining("{pod}")
+                .hasMessageNotContaining("kubectl must ask");
+    }
+
+    @Test
     void every_pod_has_a_controller_and_limits_and_the_job_has_a_deadline() throws IOException {
         Files.writeString(directory.resolve("cut.yaml"), CHAOS);
 
