@@ -102,6 +102,13 @@ public final class EventIndex {
         return faults.values().stream().map(RecordedFault::record).toList();
     }
 
+    /** Returns whether an experiment gave up its first fault, because the cluster did not reach its steady state. */
+    public static boolean wasNeverSteady(History history) {
+        return history.notes(F.STEADY_STATE).stream().map(Event::value)
+                .anyMatch(wait -> wait != null && !wait.path("reached").asBoolean(true))
+                && of(history).faults().stream().noneMatch(RecordedFault::wasInjected);
+    }
+
     public List<RecordedFault> faults(FaultTrait trait) {
         return faults.values().stream().filter(fault -> fault.has(trait)).toList();
     }

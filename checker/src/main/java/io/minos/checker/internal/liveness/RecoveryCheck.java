@@ -118,11 +118,14 @@ public final class RecoveryCheck implements Check {
     @Override
     public CheckResult check(History history, Budget budget) {
         CheckResult result = judge(history);
+        if (result.verdict() != Verdict.INVALID) return result;
         List<String> down = downOutsideFaults(history, result);
-        if (result.verdict() != Verdict.INVALID || down.isEmpty()) return result;
+        boolean hasCrashed = EventIndex.of(history).exits().stream().anyMatch(NodeExit::isUnexpected);
+        if (down.isEmpty() && (hasCrashed || !EventIndex.wasNeverSteady(history))) return result;
         Ruling ruling = ruling(history);
-        ruling.doubt(String.join(", ", down) + " went down outside Minos's faults, so this outage may not be the"
-                + " store's: " + result.reason());
+        String cause = down.isEmpty() ? "the cluster was not in its steady state before the first fault"
+                : String.join(", ", down) + " went down outside Minos's faults";
+        ruling.doubt(cause + ", so this outage may not be the store's: " + result.reason());
         return ruling.result("");
     }
 

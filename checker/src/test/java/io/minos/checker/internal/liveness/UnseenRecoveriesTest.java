@@ -31,11 +31,18 @@ class UnseenRecoveriesTest {
         return JsonNodeFactory.instance.objectNode();
     }
 
-    /** Puts this note in the places of the words {@code phase note}. */
+    /** Puts this note in the places of the words {@code phase note}, and a crash of n3 in those of {@code phase crash}. */
     private static History history(String words, String f, ObjectNode note) {
-        return history(words, event -> event.f().equals(F.PHASE) && event.value().path("name").asText().equals("note")
-                ? new Event(event.index(), event.timeNanos(), Event.RUNNER, null, Event.Type.INFO, f, note, null, null)
-                : event);
+        return history(words, event -> switch (event.f().equals(F.PHASE) ? event.value().path("name").asText() : "") {
+            case "note" -> replaced(event, f, note);
+            case "crash" -> replaced(event, F.NODE_STATE,
+                    object().put("node", "n3").put("state", "exited").put("requested", false).put("status", 1));
+            default -> event;
+        });
+    }
+
+    private static Event replaced(Event event, String f, ObjectNode note) {
+        return new Event(event.index(), event.timeNanos(), Event.RUNNER, null, Event.Type.INFO, f, note, null, null);
     }
 
     private static History history(String words, UnaryOperator<Event> change) {
@@ -85,7 +92,7 @@ class UnseenRecoveriesTest {
     @CsvSource(delimiter = ';', textBlock = """
             somebody else may have stopped it; phase note;                  UNKNOWN; n3 went down outside Minos's faults
             no experiment found it down;       +1;                          INVALID; n3 answered no request
-            it has crashed;                    node n3 exited | phase note; INVALID; n3 answered no request
+            it has crashed;                    phase crash | phase note;    INVALID; n3 answered no request
             """)
     void a_member_that_went_down_outside_the_faults_is_not_held_against_the_store(String name, String before,
             Verdict verdict, String reason) {
@@ -95,6 +102,20 @@ class UnseenRecoveriesTest {
 
         assertThat(result.verdict()).isEqualTo(verdict);
         assertThat(result.reason()).contains(reason);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = ';', textBlock = """
+            the first fault is given up; +1;                                     false; UNKNOWN
+            the steady state came back;  +1;                                     true;  INVALID
+            a fault came before;         fault f1 partition n2 | healed f1 true; false; INVALID
+            a node has crashed;          phase crash;                            false; INVALID
+            """)
+    void an_outage_that_prevents_every_fault_is_not_held_against_the_store(String name, String before, boolean reached,
+            Verdict verdict) {
+        String words = START + SERVED + " | " + before + " | phase note" + (ALL_FAIL + " | +5000").repeat(14);
+
+        assertThat(check(history(words, F.STEADY_STATE, object().put("reached", reached))).verdict()).isEqualTo(verdict);
     }
 
     @ParameterizedTest
