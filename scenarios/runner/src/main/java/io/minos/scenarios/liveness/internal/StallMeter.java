@@ -36,14 +36,15 @@ public final class StallMeter implements AutoCloseable {
     StallMeter(Recorder recorder, LongToDoubleFunction pressure, long nowNanos) {
         this.recorder = recorder;
         this.pressure = pressure;
-        pressure.applyAsDouble(nowNanos);
         tickNanos = nowNanos;
         sampleNanos = nowNanos;
         busyNanos = nowNanos;
     }
 
     public static StallMeter start(Recorder recorder) {
-        var meter = new StallMeter(recorder, new ProcessorPressure(Path.of("/proc"))::sinceLastCall, System.nanoTime());
+        var pressure = new ProcessorPressure(Path.of("/proc"));
+        pressure.sinceLastCall(System.nanoTime());
+        var meter = new StallMeter(recorder, pressure::sinceLastCall, System.nanoTime());
         Daemons.named("stall-meter").newThread(meter::measure).start();
         return meter;
     }
