@@ -9,7 +9,6 @@ cluster:
   adapter: python3 -I -S adapter.py {host} {port}
   version: redis-server --version
 workloads: [{kind: register}]
-shapes: []
 duration: 12s
 arrivals: open-loop
 rate: 15

@@ -33,6 +33,7 @@ public final class Surge implements Fault {
     private final List<String> targets;
     private final int factor;
     private final AtomicLong planned = new AtomicLong();
+    private final AtomicLong skipped = new AtomicLong();
     private final AtomicLong sentInAll = new AtomicLong();
     private final AtomicLong sent = new AtomicLong();
     private final AtomicLong ended = new AtomicLong();
@@ -55,6 +56,11 @@ public final class Surge implements Fault {
     /** Counts extra requests whose time has come, whether or not they are sent. */
     public void countPlanned(long requests) {
         planned.addAndGet(requests);
+    }
+
+    /** Counts planned extra requests that Minos was too late to send. */
+    public void countSkipped(long requests) {
+        skipped.addAndGet(requests);
     }
 
     /** Counts any attempt that was sent to a target while this surge was in force. */
@@ -99,8 +105,15 @@ public final class Surge implements Fault {
                 + " %,d were sent and %,d had succeeded by the heal", String.join(", ", targets), sentInAll.get(), usual,
                 planned.get(), sent.get(), succeeded.get());
         if (sentInAll.get() < GROWTH_MIN * usual) {
-            return Evidence.against("requests", detail + "; raise concurrency, so that more requests can be open");
+            return Evidence.against("requests", detail + "; " + remedy());
         }
         return succeeded.get() > 0 ? Evidence.proof("requests", detail) : Evidence.against("requests", detail);
+    }
+
+    /** Names the cause that has kept most of the unsent requests back. */
+    private String remedy() {
+        return 2 * skipped.get() > planned.get() - sent.get()
+                ? "Minos was behind its schedule, so lower the rate or give Minos more processor time"
+                : "raise concurrency, so that more requests can be open";
     }
 }

@@ -69,6 +69,7 @@ final class ArrivalSchedule {
         if (surge != null) surge.countPlanned(passed);
         if (tooOldNanos == 0) return Optional.of(due);
         skipped += passed;
+        if (surge != null) surge.countSkipped(passed);
         return Optional.empty();
     }
 

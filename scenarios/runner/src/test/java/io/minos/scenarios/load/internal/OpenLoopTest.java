@@ -288,6 +288,17 @@ class OpenLoopTest {
     }
 
     @Test
+    void a_surge_that_minos_was_too_late_for_does_not_ask_for_more_clients() {
+        var world = new World("rate: 100; concurrency: 200");
+        world.sendNanos = 9 * MILLI;
+
+        Evidence evidence = world.surge(NODES, 5, 4);
+
+        assertThat(evidence.weight()).isEqualTo(Evidence.Weight.AGAINST);
+        assertThat(evidence.detail()).contains("Minos was behind its schedule").doesNotContain("concurrency");
+    }
+
+    @Test
     void a_surge_has_no_proof_if_none_of_its_requests_succeeded_or_there_is_no_load() {
         World world = withDeadServer("rate: 20; concurrency: 200");
         List<Evidence> seen = new ArrayList<>();
