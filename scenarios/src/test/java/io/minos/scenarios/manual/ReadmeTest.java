@@ -72,6 +72,7 @@ class ReadmeTest {
     void the_examples_of_scenarios_and_faults_are_some() {
         assertThat(ScenarioFile.parse("scenario.md", yaml("reference/scenario.md")).faults()).isNotEmpty();
         assertThat(ScenarioFile.parse("experiments.md", yaml("experiments.md")).experiment().abort()).isNotEqualTo(Abort.NEVER);
+        assertThat(ScenarioFile.parse("overload.md", SMALL + yaml("overload.md")).openLoop()).isTrue();
         assertThat(ScenarioFile.parse("faults.md", SMALL + yaml("faults.md")).faults()).isNotEmpty();
         assertThat(ScenarioFile.parse("service.md", SMALL + yaml("reference/service.md")).limits()).isNotEmpty();
     }
