@@ -102,8 +102,9 @@ final class OwnTraffic {
             do {
                 observe(seen);
             } while (isPending() && System.nanoTime() - endNanos < 0 && Deadline.pause(LOOK_MILLIS));
-            giveUp(seen, ofClients ? "no traffic of a client passed the proxy on " + ways + "; let clients use only"
-                    + " the address that Minos gives them" : "the nodes sent nothing on " + ways + " during the fault;"
+            giveUp(seen, ofClients ? "no traffic of a client passed the proxy on " + ways + "; aim the fault at a"
+                    + " node that clients use, such as the leader, and let them use only the address that Minos gives"
+                    + " them" : "the nodes sent nothing on " + ways + " during the fault;"
                     + " aim it at links that they use, or, if their TCP bypasses the proxies, run with --hosts namespaces");
         } catch (IOException | RuntimeException e) {
             giveUp(seen, "cannot count it: " + e.getMessage());
