@@ -47,8 +47,9 @@ public final class Delay implements Fault {
 
     static final String FOR_EXPERIMENTS = "is not drawn, since it is meant for experiments";
     private static final Parameter<String> DIRECTION = Parameters.oneOf("direction", "out", "out", "in", "both");
+    private static final Parameter<Duration> POSITIVE_LATENCY = Parameters.period("latency", "100ms");
     public static final FaultDefinition OF_CLIENTS =
-            FaultDefinition.straining(Part.CLIENTS, Delay::fault, LATENCY, JITTER, DIRECTION)
+            FaultDefinition.straining(Part.CLIENTS, Delay::fault, POSITIVE_LATENCY, JITTER, DIRECTION)
             .on(Delay::clientWays)
             .needs(Capability.CLIENT_LINKS)
             .notDrawn(FOR_EXPERIMENTS)
