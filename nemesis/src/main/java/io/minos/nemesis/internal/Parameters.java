@@ -45,7 +45,7 @@ public final class Parameters {
 
     /** Not zero. */
     public static Parameter<Duration> period(String name, String otherwise) {
-        return of(name, otherwise, "be positive, such as 200ms or 2s", text -> duration(text).filter(period -> !period.isZero()));
+        return of(name, otherwise, "be at least 1ms, such as 200ms or 2s", text -> duration(text).filter(period -> !period.isZero()));
     }
 
     /** With a minus in front it is negative. */

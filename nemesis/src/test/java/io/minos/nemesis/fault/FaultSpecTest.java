@@ -28,7 +28,7 @@ final class FaultSpecTest {
         assertThat(spec(FaultKind.CLOCK_JUMP).with("by", "-0.25s").value("by", Duration.class)).hasMillis(-250);
         for (String text : List.of("0.5ms", ".5s", "1.s", "999999999h")) {
             assertThatThrownBy(() -> spec(FaultKind.LATENCY).with("latency", text))
-                    .hasMessage("latency must look like 200ms or 2s, not: " + text);
+                    .hasMessage("latency must be at least 1ms, such as 200ms or 2s, not: " + text);
         }
     }
 
@@ -51,10 +51,11 @@ final class FaultSpecTest {
     void malformed_parameters_are_one_clear_line() {
         assertThatThrownBy(() -> spec(FaultKind.KILL).with("latency", "1s")).hasMessage("kill has no parameter latency");
         assertThatThrownBy(() -> spec(FaultKind.LATENCY).with("latence", "1s")).hasMessage("latency has no parameter latence; it has jitter, latency, links");
-        assertThatThrownBy(() -> spec(FaultKind.LATENCY).with("latency", "fast")).hasMessage("latency must look like 200ms or 2s, not: fast");
+        assertThatThrownBy(() -> spec(FaultKind.LATENCY).with("latency", "fast")).hasMessage("latency must be at least 1ms, such as 200ms or 2s, not: fast");
         assertThatThrownBy(() -> spec(FaultKind.LATENCY).with("jitter", "2s")).hasMessage("jitter cannot be more than latency");
+        assertThatThrownBy(() -> spec(FaultKind.LATENCY).with("latency", "0ms")).hasMessageContaining("at least 1ms");
         assertThatThrownBy(() -> spec(FaultKind.CLIENT_LATENCY).with("latency", "0ms"))
-                .hasMessage("latency must be positive, such as 200ms or 2s, not: 0ms");
+                .hasMessage("latency must be at least 1ms, such as 200ms or 2s, not: 0ms");
         assertThatThrownBy(() -> spec(FaultKind.DISK_FULL).with("leave", "-1")).hasMessage("leave must look like 65536, 64KiB or 1MiB, not: -1");
         assertThatThrownBy(() -> spec(FaultKind.PARTITION_ONE_WAY).with("direction", "up")).hasMessage("direction must be one of out, in, not: up");
         assertThatThrownBy(() -> spec(FaultKind.PARTITION).with("groups", "n1,n2")).hasMessage("groups must have two sides, as n1,n2|n3 has, not: n1,n2");

@@ -36,7 +36,7 @@ import java.util.function.Predicate;
  * early as if there were no fault, so many are judged together, and more are sent as long as they speak against the fault.
  */
 public final class Delay implements Fault {
-    private static final Parameter<Duration> LATENCY = Parameters.duration("latency", "100ms");
+    private static final Parameter<Duration> LATENCY = Parameters.period("latency", "100ms");
     private static final Parameter<Duration> JITTER = new Parameter<>("jitter", "0ms", "look like 200ms or 2s, and be at most the latency", Delay::jitter);
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.LINKS, Delay::fault, LATENCY, JITTER, NamedWays.LINKS)
             .needs(Capability.PROXIES)
@@ -47,9 +47,8 @@ public final class Delay implements Fault {
 
     static final String FOR_EXPERIMENTS = "is not drawn, since it is meant for experiments";
     private static final Parameter<String> DIRECTION = Parameters.oneOf("direction", "out", "out", "in", "both");
-    private static final Parameter<Duration> POSITIVE_LATENCY = Parameters.period("latency", "100ms");
     public static final FaultDefinition OF_CLIENTS =
-            FaultDefinition.straining(Part.CLIENTS, Delay::fault, POSITIVE_LATENCY, JITTER, DIRECTION)
+            FaultDefinition.straining(Part.CLIENTS, Delay::fault, LATENCY, JITTER, DIRECTION)
             .on(Delay::clientWays)
             .needs(Capability.CLIENT_LINKS)
             .notDrawn(FOR_EXPERIMENTS)
