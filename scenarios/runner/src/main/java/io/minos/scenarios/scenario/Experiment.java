@@ -1,13 +1,17 @@
 package io.minos.scenarios.scenario;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.internal.service.ServiceLimit;
+import io.minos.checker.internal.service.ServiceLimit.Figure;
 import io.minos.checker.internal.service.ServiceLimits;
 import io.minos.checker.judge.Judge;
-import io.minos.scenarios.scenario.internal.LimitsForm;
+import io.minos.checker.verdict.Measure;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What a scenario states before it breaks anything.
@@ -18,6 +22,8 @@ import java.util.Map;
  */
 public record Experiment(String hypothesis, Abort abort, int nodesMax, ServiceLimits serviceLimits) {
     public static final Experiment NONE = new Experiment("", Abort.NEVER, Integer.MAX_VALUE);
+    private static final String AFTER = "after";
+    private static final String WITHIN = "within";
 
     static final List<String> FIELDS = List.of("hypothesis", "abort", "blastRadius");
     private static final Duration ERRORS_FOR = Duration.ofSeconds(10);
@@ -38,7 +44,7 @@ public record Experiment(String hypothesis, Abort abort, int nodesMax, ServiceLi
     static Experiment read(Fields top) {
         Abort abort = top.has("abort") ? top.mapping("abort", List.of("withoutSuccess", "errors", "for")).made(Experiment::abort) : Abort.NEVER;
         return new Experiment(top.text("hypothesis", ""), abort, top.has("blastRadius") ? top.mapping("blastRadius", List.of("nodes")).made(Experiment::nodes) : Integer.MAX_VALUE,
-                LimitsForm.read(top));
+                serviceLimits(top));
     }
 
     private static int nodes(Fields radius) {
@@ -63,6 +69,40 @@ public record Experiment(String hypothesis, Abort abort, int nodesMax, ServiceLi
             throw new IllegalArgumentException(text);
         }
         return Integer.parseInt(text.substring(0, text.length() - 1));
+    }
+
+    /** Returns the section {@code limits}, which also has the limits on outages. */
+    static Fields limitsSection(Fields top) {
+        return top.section("limits", Stream.of(Measure.texts(), Figure.keys(), List.of(AFTER)).flatMap(List::stream).toList());
+    }
+
+    private static ServiceLimits serviceLimits(Fields top) {
+        Fields limits = limitsSection(top);
+        Fields after = limits.section(AFTER, Stream.concat(Stream.of(WITHIN), Figure.keys().stream()).toList());
+        var read = new ServiceLimits(bounds(limits), bounds(after), after.duration(WITHIN, Duration.ZERO));
+        if (limits.has(AFTER) && read.after().isEmpty()) {
+            throw limits.complaint(limits.pathOf(AFTER), "must bound something, as in {within: 5s, throughput: 80%}");
+        }
+        return read;
+    }
+
+    /** Returns the fields of {@code limits} that bound errors, latency and throughput. */
+    Map<String, Object> writtenLimits() {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        serviceLimits.during().forEach(limit -> fields.put(limit.figure().key(), limit.text()));
+        Map<String, Object> after = new LinkedHashMap<>();
+        if (!serviceLimits.within().isZero()) after.put(WITHIN, YamlText.duration(serviceLimits.within()));
+        serviceLimits.after().forEach(limit -> after.put(limit.figure().key(), limit.text()));
+        if (!after.isEmpty()) fields.put(AFTER, after);
+        return fields;
+    }
+
+    private static List<ServiceLimit> bounds(Fields fields) {
+        List<ServiceLimit> limits = new ArrayList<>();
+        for (Figure figure : Figure.values()) {
+            fields.optional(figure.key(), figure.forms(), text -> ServiceLimit.parse(figure, text)).ifPresent(limits::add);
+        }
+        return limits;
     }
 
     /** What {@link #read} reads. */

@@ -13,7 +13,6 @@ import io.minos.nemesis.fault.Trigger;
 import io.minos.nemesis.internal.crash.CrashState;
 import io.minos.reports.FileProblem;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
-import io.minos.scenarios.scenario.internal.LimitsForm;
 import io.minos.scenarios.scenario.internal.RetryPolicy;
 import io.minos.scenarios.scenario.internal.ScenarioParameters;
 import io.minos.scenarios.scenario.internal.SweepAim;
@@ -223,7 +222,7 @@ public final class ScenarioFile {
                 top.duration("timeout", Duration.ofSeconds(3)),
                 top.duration("compactEvery", Duration.ZERO),
                 top.list("checks", Fields.Element::text),
-                limits(LimitsForm.section(top)),
+                limits(Experiment.limitsSection(top)),
                 top.whole("seed").map(OptionalLong::of).orElse(OptionalLong.empty()),
                 Experiment.read(top),
                 PromisesSection.read(top),

@@ -3,7 +3,6 @@ package io.minos.scenarios.scenario;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
-import io.minos.scenarios.scenario.internal.LimitsForm;
 import io.minos.scenarios.scenario.internal.RetryPolicy;
 import io.minos.scenarios.scenario.internal.StormTable;
 import io.minos.scenarios.scenario.internal.SweepAim;
@@ -72,7 +71,7 @@ public final class ScenarioText {
         PromisesSection.write(s.promises(), text);
         Map<String, Object> limits = new LinkedHashMap<>();
         s.limits().forEach((measure, limit) -> limits.put(measure.text(), YamlText.duration(limit)));
-        limits.putAll(LimitsForm.written(s.experiment().serviceLimits()));
+        limits.putAll(s.experiment().writtenLimits());
         text.mapping("limits", limits);
         s.experiment().write(text);
         s.seed().ifPresent(seed -> text.field("seed", Long.toString(seed)));

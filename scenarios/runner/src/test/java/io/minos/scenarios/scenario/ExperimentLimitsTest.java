@@ -1,21 +1,16 @@
-package io.minos.scenarios.scenario.internal;
+package io.minos.scenarios.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.internal.service.ServiceLimit;
 import io.minos.checker.internal.service.ServiceLimits;
-import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.ScenarioText;
-import io.minos.scenarios.scenario.ScenarioValidator;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class LimitsFormTest {
+class ExperimentLimitsTest {
     private static final String CALM = "name: small\nworkloads: [{kind: register}]\nrate: 100\n";
     private static final String FAULTY = CALM + "faults: [{kind: kill, at: 5s, for: 1s}]\n";
 
