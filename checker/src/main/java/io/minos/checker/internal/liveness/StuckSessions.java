@@ -34,7 +34,7 @@ final class StuckSessions {
     /** A client may have reconnected between its two requests, so a few answers do not disprove it. */
     private static final int ODDS_MIN = 3;
     /** The names that clients give to errors which no server has sent. */
-    private static final Pattern OF_CONNECTION = Pattern.compile("connect|not-sent|answer-cut|no-responders");
+    private static final Pattern OF_CONNECTION = Pattern.compile("connect|not-sent|no-free-client|answer-cut|no-responders");
 
     /** Which of a client's requests follow each other. */
     private enum Channel { CONNECTION, KEEP_ALIVES, WATCH_PROBE }

@@ -26,7 +26,7 @@ public record ArrivalAccount(long requests, long retries, int limit, int openMax
     /** The field of the note, and the fact of a run, that holds this record. */
     public static final String FACT = "arrivalAccount";
     /** The error of an attempt for which no client was free. */
-    public static final String NOT_SENT = "not-sent";
+    public static final String NO_FREE_CLIENT = "no-free-client";
     /** Shorter delays come with every start of a JVM. The history still has them, as stalls. */
     public static final long LATE_MILLIS_MIN = 100;
 

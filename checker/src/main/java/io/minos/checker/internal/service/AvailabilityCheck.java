@@ -54,11 +54,11 @@ public final class AvailabilityCheck implements Check {
 
     private static List<String> judge(ServiceLimits limits, ServiceCurves curves, Ruling ruling) {
         if (limits.isEmpty()) return List.of();
-        Tally before = Tally.of(curves.all(), curves.before());
-        var during = new LimitTrial(Tally.of(curves.all(), curves.during()),
+        Tally before = Tally.of(curves, curves.before());
+        var during = new LimitTrial(Tally.of(curves, curves.during()),
                 curves.faults().isEmpty() ? "during the load" : "during the faults", before, curves.interference());
         long withinMillis = limits.within().toMillis();
-        var after = new LimitTrial(Tally.of(curves.all(), curves.after(limits.within().toNanos())),
+        var after = new LimitTrial(Tally.of(curves, curves.after(limits.within().toNanos())),
                 withinMillis == 0 ? "after the last heal" : "from " + withinMillis + " ms after the last heal on", before,
                 curves.interference());
         List<String> held = new ArrayList<>();

@@ -34,19 +34,19 @@ record Curve(List<Request> requests, Periods load, long startNanos, long endNano
         return new Sweep().outages();
     }
 
-    /** Returns for each position the first arrival among the requests from there on, and for the end {@code NEVER}. */
-    long[] firstArrivals() {
-        long[] firstArrivals = new long[requests.size() + 1];
-        firstArrivals[requests.size()] = Periods.NEVER;
+    /** Returns for each position the first invocation among the requests from there on, and for the end {@code NEVER}. */
+    long[] firstInvocations() {
+        long[] firstInvocations = new long[requests.size() + 1];
+        firstInvocations[requests.size()] = Periods.NEVER;
         for (int i = requests.size() - 1; i >= 0; i--) {
-            firstArrivals[i] = Math.min(requests.get(i).arrivedNanos(), firstArrivals[i + 1]);
+            firstInvocations[i] = Math.min(requests.get(i).operation().invokedNanos(), firstInvocations[i + 1]);
         }
-        return firstArrivals;
+        return firstInvocations;
     }
 
     /** One pass over the requests. */
     private final class Sweep {
-        private final long[] firstArrivals = firstArrivals();
+        private final long[] firstInvocations = firstInvocations();
         private final long[] arrivalsAfterLoad = requests.stream().mapToLong(Request::arrivedNanos)
                 .filter(nanos -> !load.contains(nanos)).sorted().toArray();
         private final List<Outage> outages = new ArrayList<>();
@@ -68,7 +68,7 @@ record Curve(List<Request> requests, Periods load, long startNanos, long endNano
         /** The requests from {@code first} up to {@code success} have ended in the interval without a success. */
         private void add(long from, long to, int first, int success) {
             boolean ended = success < requests.size();
-            long tried = Math.max(from, firstArrivals[first]);
+            long tried = Math.max(from, firstInvocations[first]);
             long loadEnd = load.endOfPeriodAt(from);
             if (tried >= loadEnd) {
                 // The clients have stopped, and their pause is no time without service.
@@ -86,7 +86,7 @@ record Curve(List<Request> requests, Periods load, long startNanos, long endNano
                 if (requests.get(i).isError()) lastError = requests.get(i).endNanos();
             }
             Interval lull = success == first ? Outage.NO_LULL
-                    : new Interval(requests.get(success - 1).endNanos(), Math.min(to, firstArrivals[success]));
+                    : new Interval(requests.get(success - 1).endNanos(), Math.min(to, firstInvocations[success]));
             return new Outage(from, to, ended, tried, lull, lastError);
         }
 

@@ -24,7 +24,7 @@ final class Leadership {
     private final NavigableMap<Long, Long> firstSuccesses = new TreeMap<>();
     /** The requests that need a leader. */
     private final Curve linearizable;
-    private final long[] firstArrivals;
+    private final long[] firstInvocations;
     private long lastErrorNanos = Outage.NO_ERROR;
 
     /** @param ledNanos the latest invocation among this success and those that ended before it */
@@ -33,7 +33,7 @@ final class Leadership {
     Leadership(History history, Curve all) {
         changes = changes(history);
         linearizable = all.only(request -> !request.operation().action().serializable());
-        firstArrivals = linearizable.firstArrivals();
+        firstInvocations = linearizable.firstInvocations();
         for (Request request : linearizable.requests()) {
             Operation operation = request.operation();
             long term = operation.facts() == null ? 0 : operation.facts().raftTerm();
@@ -71,7 +71,7 @@ final class Leadership {
         if (!isKnown || to <= from || from > healed) return Optional.empty();
         // The old leader may have gone on leading until a request waited for it in vain.
         int unserved = Sorted.firstNotBelow(Math.max(from, last.endNanos()) + 1, linearizable.requests(), Request::endNanos);
-        long tried = Math.min(to, Math.max(from, firstArrivals[unserved]));
+        long tried = Math.min(to, Math.max(from, firstInvocations[unserved]));
         return Optional.of(new Outage(from, to, ended, tried, Outage.NO_LULL, lastErrorNanos));
     }
 

@@ -19,6 +19,7 @@ record LimitTrial(Tally part, String when, Tally before, Interference interferen
     static final long BUSY_DELAY_NANOS = 250_000_000;
     /** Requests come at random times, so a count may fall short by chance, by up to so many standard deviations. */
     private static final int DEVIATIONS = 3;
+    private static final String NO_FREE_CLIENT = "requests had to wait for a free client, so raise concurrency";
 
     /** @param text a clause with the figure and its limit, and for UNKNOWN with the reason */
     record Finding(Verdict verdict, String text) {}
@@ -44,7 +45,7 @@ record LimitTrial(Tally part, String when, Tally before, Interference interferen
         if (requests < REQUESTS_MIN) return untested(limit, requests);
         double most = limit.relative() ? limit.value() * before.errorShare() : limit.value();
         List<Request> errors = part.errors();
-        long certain = errors.stream().filter(request -> interferenceNanos(request) == 0).count();
+        long certain = errors.stream().filter(request -> !request.isTurnedAway() && interferenceNanos(request) == 0).count();
         String text = percent(part.errorShare()) + " of " + Quantity.of(requests, "request") + " failed " + when
                 + ", and the limit errors is " + bound(limit, percent(most));
         if ((double) errors.size() / requests <= most) {
@@ -112,31 +113,41 @@ record LimitTrial(Tally part, String when, Tally before, Interference interferen
         if (!fallsShort(part.periods(), least, limit)) return undecided(text, "chance can explain so small a shortfall");
         Periods undisturbed = part.periods().minus(interference.all());
         if (!fallsShort(undisturbed, least, limit)) return undecided(text, interference.causeIn(part.periods()).orElseThrow());
-        return fallsShort(undisturbed.minus(interference.busy()), least, limit) ? new Finding(Verdict.INVALID, text)
-                : undecided(text, Interference.BUSY);
+        Periods idle = undisturbed.minus(interference.busy());
+        if (!fallsShort(idle, least, limit)) return undecided(text, Interference.BUSY);
+        long turnedAway = part.arrivals().stream()
+                .filter(request -> request.isTurnedAway() && idle.contains(request.arrivedNanos())).count();
+        return missingSuccesses(idle, least, limit) > turnedAway ? new Finding(Verdict.INVALID, text) : undecided(text, NO_FREE_CLIENT);
     }
 
     /** Returns whether these times lack so many successes that the whole part misses the limit through them alone. */
     private boolean fallsShort(Periods times, double least, ServiceLimit limit) {
+        return missingSuccesses(times, least, limit) > 0;
+    }
+
+    /** Returns by how many successes these times miss a rate, beyond what chance explains. */
+    private double missingSuccesses(Periods times, double least, ServiceLimit limit) {
         double demanded = least * times.nanos() / 1e9;
         double variance = demanded + (limit.relative() ? demanded * demanded / before.successes().size() : 0);
         long successes = part.successes().stream().filter(request -> times.contains(request.endNanos())).count();
-        return demanded - successes > DEVIATIONS * Math.sqrt(variance);
+        return demanded - successes - DEVIATIONS * Math.sqrt(variance);
     }
 
     private long certainLatencyNanos(Request request) {
-        long busy = interference.busy().overlapNanos(request.arrivedNanos(), request.endNanos());
-        return request.latencyNanos() - interferenceNanos(request) - Math.min(busy, BUSY_DELAY_NANOS);
+        long busy = interference.busy().overlapNanos(request.blamedFromNanos(), request.endNanos());
+        return request.endNanos() - request.blamedFromNanos() - interferenceNanos(request) - Math.min(busy, BUSY_DELAY_NANOS);
     }
 
     private long interferenceNanos(Request request) {
-        return interference.all().overlapNanos(request.arrivedNanos(), request.endNanos() + 1);
+        return interference.all().overlapNanos(request.blamedFromNanos(), request.endNanos() + 1);
     }
 
     private String cause(List<Request> requests) {
-        return interference.causeIn(Periods.of(requests.stream()
-                .map(request -> new Interval(request.arrivedNanos(), request.endNanos() + 1)).toList()))
-                .orElse(Interference.BUSY);
+        if (requests.stream().anyMatch(Request::isTurnedAway)) return NO_FREE_CLIENT;
+        Periods waits = Periods.of(requests.stream()
+                .map(request -> new Interval(request.arrivedNanos(), request.endNanos() + 1)).toList());
+        boolean wasBusy = waits.minus(interference.busy()).nanos() < waits.nanos();
+        return interference.causeIn(waits).orElse(wasBusy ? Interference.BUSY : NO_FREE_CLIENT);
     }
 
     private Finding untested(ServiceLimit limit, int requests) {

@@ -4,6 +4,7 @@ import io.minos.checker.history.Effects;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Operation;
 import io.minos.checker.internal.facts.ServiceErrors;
+import io.minos.checker.internal.plan.ArrivalAccount;
 
 /**
  * A request of the load, as its user feels it: one point of a curve.
@@ -56,6 +57,16 @@ record Request(long arrivedNanos, long endNanos, Kind kind, Result result, Opera
 
     boolean isError() {
         return result == Result.ERROR;
+    }
+
+    /** Returns whether Minos had no free client for the request, so that the store never saw it. */
+    boolean isTurnedAway() {
+        return ArrivalAccount.NO_FREE_CLIENT.equals(operation.error());
+    }
+
+    /** Returns from when on the store can be blamed for the latency. A first attempt may wait for Minos until then. */
+    long blamedFromNanos() {
+        return operation.attempt() > 1 ? arrivedNanos : operation.invokedNanos();
     }
 
     /** Returns whether the client gave up, so that the latency is only a lower bound. */

@@ -17,9 +17,12 @@ import java.util.Set;
  * What every measure of service reads, derived from a history once.
  *
  * @param all the curve of all requests, from the start of the load to the end of the recovery
+ * @param turnedAway the requests that found no free client. They are errors to their users, but they show no outage,
+ *     so {@code all} leaves them out.
  * @param drains the times after a load in which Minos only waited for the last responses
  */
-record ServiceCurves(Curve all, Periods drains, FaultTimes faults, Interference interference, Leadership leadership) {
+record ServiceCurves(Curve all, List<Request> turnedAway, Periods drains, FaultTimes faults, Interference interference,
+        Leadership leadership) {
     private static final Set<String> LOAD_PHASES = Set.of("load", "overtime");
 
     static ServiceCurves of(History history) {
@@ -43,8 +46,10 @@ record ServiceCurves(Curve all, Periods drains, FaultTimes faults, Interference 
         // Of the requests that end at one instant, the successes come last and end the outage of the others.
         requests.sort(Comparator.comparingLong(Request::endNanos).thenComparing(Request::succeeded));
         long end = requests.isEmpty() ? 0 : requests.get(requests.size() - 1).endNanos();
+        List<Request> turnedAway = requests.stream().filter(Request::isTurnedAway).toList();
+        requests.removeIf(Request::isTurnedAway);
         var all = new Curve(requests, Periods.of(load), start, end);
-        return new ServiceCurves(all, Periods.of(drains), new FaultTimes(EventIndex.of(history).records()),
+        return new ServiceCurves(all, turnedAway, Periods.of(drains), new FaultTimes(EventIndex.of(history).records()),
                 Interference.of(history), new Leadership(history, all));
     }
 

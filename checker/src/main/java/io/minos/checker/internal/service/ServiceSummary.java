@@ -87,10 +87,10 @@ public final class ServiceSummary {
     }
 
     public Availability availability() {
-        Tally before = Tally.of(curves.all(), curves.before());
+        Tally before = Tally.of(curves, curves.before());
         var levels = new ServiceLevels(longest, windows(curves.all().writes()), figures(before),
-                curves.faults().isEmpty() ? null : figures(Tally.of(curves.all(), curves.during())),
-                figures(Tally.of(curves.all(), curves.after(0))), degraded(before), unrecovered());
+                curves.faults().isEmpty() ? null : figures(Tally.of(curves, curves.during())),
+                figures(Tally.of(curves, curves.after(0))), degraded(before), unrecovered());
         return new Availability(windows(curves.all()), curves.faults().all().stream().map(this::recovery).toList(),
                 curves.leadership().changes(), levels);
     }
@@ -98,7 +98,7 @@ public final class ServiceSummary {
     /** Returns whether the store stayed much worse after the last heal, in a run that has no limits on that time. */
     public boolean isDegradedWithoutLimit() {
         return ServiceLimits.read(history.run(), unreadable -> { }).after().isEmpty()
-                && degraded(Tally.of(curves.all(), curves.before())) != null;
+                && degraded(Tally.of(curves, curves.before())) != null;
     }
 
     public boolean hasSuccess() {
@@ -141,7 +141,7 @@ public final class ServiceSummary {
         if (after.isEmpty() || before.successes().size() < LimitTrial.REQUESTS_MIN) return null;
         long half = (after.get(after.size() - 1).toNanos() - curves.faults().lastHealNanos()) / 2;
         if (half < SETTLE_NANOS_MIN) return null;
-        Tally end = Tally.of(curves.all(), curves.after(half));
+        Tally end = Tally.of(curves, curves.after(half));
         long median = before.latencyNanos(Figure.P50.permille);
         var trial = new LimitTrial(end, "", before, curves.interference());
         boolean isDegraded = List.of(

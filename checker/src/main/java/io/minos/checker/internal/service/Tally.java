@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The part of a curve that lies in some periods.
@@ -15,12 +16,12 @@ import java.util.stream.Collectors;
  */
 record Tally(Periods periods, List<Request> arrivals, List<Request> successes) {
 
-    static Tally of(Curve curve, Periods periods) {
+    static Tally of(ServiceCurves curves, Periods periods) {
+        List<Request> sent = curves.all().requests();
         return new Tally(periods,
-                curve.requests().stream().filter(request -> request.result() != Request.Result.OPEN
-                        && periods.contains(request.arrivedNanos())).toList(),
-                curve.requests().stream()
-                        .filter(request -> request.succeeded() && periods.contains(request.endNanos())).toList());
+                Stream.concat(sent.stream(), curves.turnedAway().stream())
+                        .filter(request -> request.result() != Request.Result.OPEN && periods.contains(request.arrivedNanos())).toList(),
+                sent.stream().filter(request -> request.succeeded() && periods.contains(request.endNanos())).toList());
     }
 
     List<Request> errors() {

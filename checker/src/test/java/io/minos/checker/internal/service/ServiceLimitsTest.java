@@ -98,6 +98,35 @@ class ServiceLimitsTest {
         assertThat(result.reason()).contains(says);
     }
 
+    @ParameterizedTest(name = "{0}: {1} with {2}")
+    @CsvSource(textBlock = """
+            errors,         during.errors=5%,       no-leader
+            UNKNOWN,        during.errors=5%,       no-free-client
+            low-throughput, during.throughput=80/s, no-leader
+            UNKNOWN,        during.throughput=80/s, no-free-client
+            """)
+    void requests_that_found_no_free_client_neither_blame_the_store_nor_pass(String expected, String limit, String error) {
+        LoadHistory input = run("50 5 0", "10 5 0");
+        for (long tick = 4002; tick < 8000; tick += 12) input.calls.add(new Call("n2", true, tick, tick + 1, error, 1));
+
+        CheckResult result = judge(input, limit);
+
+        assertThat(outcome(result)).isEqualTo(expected);
+        assertThat(result.reason().contains("raise concurrency")).isEqualTo(expected.equals("UNKNOWN"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"late-elsewhere, no-leader", "UNKNOWN, no-free-client"})
+    void clients_that_all_wait_for_one_node_show_no_outage_of_the_others(String expected, String error) {
+        var input = new LoadHistory().fault(4000, 8000, "n1");
+        load(input, 1, 4000, 10, 5, 0);
+        load(input, 8001, 9000, 10, 5, 0);
+        for (long tick = 4002; tick < 8000; tick += 10) input.calls.add(new Call("n2", true, tick, tick + 1, error, 1));
+        input.run.putObject(AvailabilityCheck.LIMITS).put("elsewhere", 1000);
+
+        assertThat(outcome(new AvailabilityCheck().check(input.history(MILLI), Budget.unlimited()))).isEqualTo(expected);
+    }
+
     @Test
     void a_short_stall_explains_only_its_own_time() {
         assertThat(outcome(judge(run("10 5 2", "10 5 0").interval(F.STALL, 5000, 5100), "during.errors=5%"))).isEqualTo("errors");

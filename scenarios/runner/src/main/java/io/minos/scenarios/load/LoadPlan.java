@@ -53,7 +53,7 @@ public final class LoadPlan<C> {
     private static final int DRAWS_MAX = 100_000;
     /** A retry misses an operation that makes up 2% of the load less than once in 50 times. */
     private static final int DRAWS_FOR_RETRY_MAX = 200;
-    private static final Outcome<Answer> PASSED_OVER = Outcome.of(new CallError(ArrivalAccount.NOT_SENT, true, ""));
+    private static final Outcome<Answer> PASSED_OVER = Outcome.of(new CallError(ArrivalAccount.NO_FREE_CLIENT, true, ""));
     /** A higher rate is meant to keep every client busy. */
     private static final double RESERVES_UP_TO_RATE = 2_000;
 

@@ -19,7 +19,7 @@ final class UnservedRequests {
     private static final int REQUESTS_MIN = 10;
     /** Faults make requests fail by chance, and a field is reported only if that is less likely than this. */
     private static final double CHANCE_MAX = 1e-6;
-    private static final Set<String> NOT_SENT = Set.of("connection-refused", "connect-timeout", "not-sent");
+    private static final Set<String> NOT_SENT = Set.of("connection-refused", "connect-timeout", "not-sent", "no-free-client");
     private static final Set<String> ENUMS = Set.of("sort_order", "sort_target", "target", "result");
 
     private static final class Count {

@@ -79,7 +79,7 @@ public final class OpenLoop<C> {
         this.random = random;
         schedule = new ArrivalSchedule(List.copyOf(nodes), scenario.rate(), random);
         budget = new RetryBudget(scenario.retry().budgetPercent(), scenario.rate());
-        notSent = new CallError(ArrivalAccount.NOT_SENT, true,
+        notSent = new CallError(ArrivalAccount.NO_FREE_CLIENT, true,
                 "every client had an open request; concurrency is " + scenario.concurrency());
     }
 

@@ -25,7 +25,7 @@ final class ArrivalMeter {
             lateNanos.recordValue(event.timeNanos() - arrivedNanos);
             sent++;
             open++;
-        } else if (ArrivalAccount.NOT_SENT.equals(event.error())) {
+        } else if (ArrivalAccount.NO_FREE_CLIENT.equals(event.error())) {
             sent--;
             open--;
         } else {

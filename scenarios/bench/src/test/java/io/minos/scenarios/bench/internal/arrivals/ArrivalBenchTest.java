@@ -28,7 +28,7 @@ class ArrivalBenchTest {
     void a_request_that_was_not_sent_is_neither_sent_nor_open() {
         var meter = new ArrivalMeter();
         List.of(event(Event.Type.INVOKE, 1, 0L, null), event(Event.Type.INVOKE, 2, 0L, null),
-                event(Event.Type.INVOKE, 30, 0L, null), event(Event.Type.FAIL, 30, null, ArrivalAccount.NOT_SENT),
+                event(Event.Type.INVOKE, 30, 0L, null), event(Event.Type.FAIL, 30, null, ArrivalAccount.NO_FREE_CLIENT),
                 event(Event.Type.INFO, 40, null, "timeout")).forEach(meter::observe);
 
         ArrivalMeter.Reading reading = meter.read();
