@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class LoadPlan<C> {
     /** Whether the caller decides when the working clients send, by {@link #assign}. They then never rest. */
     private final boolean openLoop;
     private final List<C> working;
-    private final Map<C, Integer> numbers = new HashMap<>();
+    private final Map<C, Integer> numbers = new LinkedHashMap<>();
     private final Deque<C> idle;
     private final PriorityQueue<Resting<C>> resting = new PriorityQueue<>(Comparator.comparingLong(Resting::untilNanos));
     private final Readers<C> readers;

@@ -12,7 +12,6 @@ import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +59,7 @@ public final class OpenLoop<C> {
     private final CallError notSent;
     /** There is a queue for each set of nodes, so that a surge on one node does not hold up the others. */
     private final Map<List<String>, Deque<Waiting>> waiting = new LinkedHashMap<>();
-    private final Map<C, Attempt> open = new HashMap<>();
+    private final Map<C, Attempt> open = new LinkedHashMap<>();
     private List<Surge> surges = List.of();
     private boolean paused = true;
     private long stalledUntilNanos = Long.MIN_VALUE;
