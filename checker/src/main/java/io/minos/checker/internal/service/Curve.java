@@ -50,6 +50,8 @@ record Curve(List<Request> requests, Periods load, long startNanos, long endNano
         private final long[] arrivalsAfterLoad = requests.stream().mapToLong(Request::arrivedNanos)
                 .filter(nanos -> !load.contains(nanos)).sorted().toArray();
         private final List<Outage> outages = new ArrayList<>();
+        /** Once a probe has succeeded, only the nodes that lag are asked, so no outage begins until the next load. */
+        private long probedUntil = -Periods.NEVER;
 
         List<Outage> outages() {
             long from = startNanos;
@@ -59,7 +61,10 @@ record Curve(List<Request> requests, Periods load, long startNanos, long endNano
                 long to = requests.get(i).endNanos();
                 add(from, to, first, i);
                 from = to;
-                while (first < requests.size() && requests.get(first).endNanos() <= to) first++;
+                while (first < requests.size() && requests.get(first).endNanos() <= to) {
+                    Request ended = requests.get(first++);
+                    if (ended.succeeded() && !load.contains(ended.arrivedNanos())) probedUntil = load.nextStart(ended.arrivedNanos());
+                }
             }
             add(from, endNanos, first, requests.size());
             return outages;
@@ -73,7 +78,7 @@ record Curve(List<Request> requests, Periods load, long startNanos, long endNano
             if (tried >= loadEnd) {
                 // The clients have stopped, and their pause is no time without service.
                 if (loadEnd > from) outages.add(Outage.unobserved(from, loadEnd));
-                long resumed = nextArrival(from);
+                long resumed = from < probedUntil ? probedUntil : nextArrival(from);
                 if (resumed < to) outages.add(outage(resumed, to, ended, resumed, first, success));
             } else if (from < to) {
                 outages.add(outage(from, to, ended, Math.min(tried, to), first, success));

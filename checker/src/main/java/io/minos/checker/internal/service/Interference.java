@@ -30,6 +30,9 @@ record Interference(Map<String, Periods> causes, Periods all, Periods busy, Map<
         Map<String, Periods> membersDown = membersDown(history);
         causes.put("Minos itself was starved", ending(history, F.STALL));
         membersDown.forEach((node, down) -> causes.put(node + " was down although no fault had hit it", down));
+        if (EventIndex.wasNeverSteady(history)) {
+            causes.put("the cluster was not in its steady state", Periods.of(0, Periods.NEVER));
+        }
         EventIndex.of(history).overdueNanos()
                 .ifPresent(nanos -> causes.put("a heal had failed", Periods.of(nanos, Periods.NEVER)));
         return new Interference(causes, causes.values().stream().reduce(Periods.NONE, Periods::union),

@@ -6,6 +6,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Sorted;
 import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.service.Periods.Interval;
 import java.util.ArrayList;
@@ -49,8 +50,10 @@ record ServiceCurves(Curve all, List<Request> turnedAway, Periods drains, FaultT
         List<Request> turnedAway = requests.stream().filter(Request::isTurnedAway).toList();
         requests.removeIf(Request::isTurnedAway);
         var all = new Curve(requests, Periods.of(load), start, end);
-        return new ServiceCurves(all, turnedAway, Periods.of(drains), new FaultTimes(EventIndex.of(history).records()),
-                Interference.of(history), new Leadership(history, all));
+        var faults = new FaultTimes(EventIndex.of(history).faults().stream().filter(RecordedFault::wasInjected)
+                .map(RecordedFault::record).toList());
+        return new ServiceCurves(all, turnedAway, Periods.of(drains), faults, Interference.of(history),
+                new Leadership(history, all));
     }
 
     private static List<Request> requests(History history) {

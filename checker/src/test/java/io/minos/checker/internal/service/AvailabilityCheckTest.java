@@ -23,6 +23,7 @@ class AvailabilityCheckTest {
             valid;           limits withoutSuccess=1000 | phase setup | 0 w p/n1 1 | phase load | +9000 | 0 w x 1 | 0 w x 2
             valid;           limits withoutSuccess=1000 | 0 w x 1 | 0 w x 2 | phase final | +9000 | phase held-back | 0 w x 3
             without-success; limits withoutSuccess=1000 | phase load | 0 w x 1 | phase recovery | 0! w p/n1 1 | +1000 | 0! w p/n1 2 | +1000 | 0 w p/n1 3
+            valid;           limits withoutSuccess=1000 | phase load | 0 w x 1 | phase recovery | 0 w p/n2 1 | 0! w p/n1 1 | +1000 | 0! w p/n1 2 | +1000 | 0 w p/n1 3
             without-success; limits withoutSuccess=1000 | 0 w x 1 | 0! w x 2 | +1000 | 0! w x 3
             unknown;         limits withoutSuccess=1000 | 0 w x 1 | +1000 | 0! w x 2
             unknown;         limits withoutSuccess=1000 | 0 w x 1 | 0! w x 2 | +2000 | 0 w x 3

@@ -105,13 +105,17 @@ final class BruteForceService {
         return gaps;
     }
 
-    /** The time from the end of the load to the first probe belongs to no outage, unless the load had tried in vain. */
+    /**
+     * The time from the end of the load to the first probe belongs to no outage, unless the load had tried in vain.
+     * Neither does the time after a probe has succeeded.
+     */
     private void addGap(Gap gap, List<Gap> gaps) {
         if (gap.from() < loadEnd && gap.isTriedBy(loadEnd - 1)) {
             gaps.add(gap);
             return;
         }
         if (gap.from() < loadEnd) gaps.add(new Gap(List.of(), gap.from(), loadEnd, false));
+        if (gap.has(call -> call.ok() && call.from() >= loadEnd && call.to() <= gap.from())) return;
         gap.calls().stream().mapToLong(Call::from).filter(tick -> tick >= Math.max(gap.from(), loadEnd) && tick < gap.to())
                 .min().ifPresent(probe -> gaps.add(new Gap(gap.calls(), probe, gap.to(), gap.ended())));
     }

@@ -143,6 +143,19 @@ class ServiceLimitsTest {
     }
 
     @Test
+    void an_outage_that_kept_every_fault_away_violates_no_limit() {
+        var input = new LoadHistory();
+        load(input, 1, 4000, 10, 5, 1);
+        assertThat(outcome(judge(input, "during.errors=5%"))).isEqualTo("errors");
+
+        input.note(3000, F.STEADY_STATE, LoadHistory.object().put("reached", false));
+        CheckResult result = judge(input, "during.errors=5%");
+
+        assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(result.reason()).contains("the cluster was not in its steady state");
+    }
+
+    @Test
     void timeouts_below_a_latency_limit_do_not_show_that_it_held() {
         LoadHistory input = run("10 5 0", "10 5 0");
         for (long tick = 5000; tick < 5020; tick++) input.calls.add(new Call("n1", true, tick, tick + 500, "timeout", 1));
