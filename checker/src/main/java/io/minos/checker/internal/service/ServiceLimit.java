@@ -38,7 +38,7 @@ public record ServiceLimit(Figure figure, String text, double value, boolean rel
         /** Says how a bound of this figure is written. */
         public String forms() {
             return switch (this) {
-                case ERRORS -> "a share of the requests such as 5%, or a multiple of the share before the faults such as 2x";
+                case ERRORS -> "a share of the requests below 100%, such as 5%, or a multiple of the share before the faults such as 2x";
                 case THROUGHPUT -> "a rate such as 100/s, or a share of the rate before the faults such as 80%";
                 default -> "a duration such as 200ms, or a multiple of the latency before the faults such as 2x";
             };

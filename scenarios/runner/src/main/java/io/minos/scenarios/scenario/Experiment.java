@@ -100,6 +100,9 @@ public record Experiment(String hypothesis, Abort abort, int nodesMax, ServiceLi
     private static List<ServiceLimit> bounds(Fields fields) {
         List<ServiceLimit> limits = new ArrayList<>();
         for (Figure figure : Figure.values()) {
+            if (fields.has(figure.key()) && fields.optionalText(figure.key()).isEmpty()) {
+                throw fields.complaint(fields.pathOf(figure.key()), "is empty; it must be " + figure.forms());
+            }
             fields.optional(figure.key(), figure.forms(), text -> ServiceLimit.parse(figure, text)).ifPresent(limits::add);
         }
         return limits;

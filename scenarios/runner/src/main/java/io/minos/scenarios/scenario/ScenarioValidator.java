@@ -54,6 +54,9 @@ public final class ScenarioValidator {
         ServiceLimits limits = scenario.experiment().serviceLimits();
         check(limits.during(), "limits.");
         check(limits.after(), "limits.after.");
+        if (!limits.within().isZero() && limits.within().compareTo(scenario.duration()) >= 0) {
+            throw new ScenarioException(file, "limits.after.within", "leaves no load to judge; shorten it, or raise duration");
+        }
         if (!limits.after().isEmpty() && scenario.allFaults().isEmpty()) {
             throw new ScenarioException(file, "limits.after", "applies after the last heal, and the scenario has no fault");
         }

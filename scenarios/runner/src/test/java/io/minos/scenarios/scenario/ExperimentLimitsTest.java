@@ -29,13 +29,16 @@ class ExperimentLimitsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {errors: 5}                  | limits.errors must be a share of the requests such as 5%
+            {errors: 5}                  | limits.errors must be a share of the requests below 100%
             {errors: 100%}               | limits.errors must be a share
             {p99: 50%}                   | limits.p99 must be a duration such as 200ms
             {p99: 0ms}                   | limits.p99 must be a duration
             {throughput: 2s}             | limits.throughput must be a rate such as 100/s
             {throughput: 101/s}          | limits.throughput is 101/s, and the clients send only 100 requests a second
             {after: {throughput: 2x}}    | limits.after.throughput is 2x, and the clients send only
+            {after: {p99: , errors: 5%}} | limits.after.p99 is empty
+            {writesAgain: , errors: 5%}  | limits.writesAgain must be
+            {after: {within: 1m, p50: 2x}} | limits.after.within leaves no load to judge
             {after: {within: 3s}}        | limits.after must bound something
             {after: {writesAgain: 3s}}   | limits.after.writesAgain is not a field
             """)
