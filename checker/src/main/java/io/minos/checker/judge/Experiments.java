@@ -37,7 +37,7 @@ record Experiments(History history) {
     private Hypothesis unlessDegraded(Hypothesis stated) {
         if (stated.outcome() != Verdict.VALID || !ServiceSummary.of(history).isDegradedWithoutLimit()) return stated;
         return new Hypothesis(stated.text(), Verdict.UNKNOWN,
-                "the store stayed degraded after the last heal, and the scenario has no limits.after to judge that");
+                "the service stayed degraded after the last heal, and the scenario has no limits.after to judge that");
     }
 
     /** Limits that held say nothing of faults that were not there. */

@@ -170,7 +170,8 @@ public final class SegmentedJudgement {
 
     private Availability availability() {
         return new Availability(windows, recoveries, leaderChanges, levels == null ? null : new ServiceLevels(longest,
-                writeOutages, levels.before(), levels.during(), levels.after(), levels.degraded(), levels.unrecovered()));
+                writeOutages, levels.before(), levels.during(), levels.after(), levels.degraded(), levels.unrecovered(),
+                levels.degradedExcuse()));
     }
 
     private void addOperations(History history, Judgement judgement) {

@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param after the load after the last heal
  * @param degraded the second half of {@code after}, only if the service was then still much worse than before
  * @param unrecovered the nodes that served no request after the last heal
+ * @param degradedExcuse a clause with what may explain {@code degraded}, if that need not be the store
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ServiceLevels(Map<Measure, LongestOutage> longest, List<Judgement.Window> writeOutages,
         @Nullable Period before, @Nullable Period during, @Nullable Period after, @Nullable Period degraded,
-        List<String> unrecovered) {
+        List<String> unrecovered, @Nullable String degradedExcuse) {
 
     public ServiceLevels {
         longest = Parts.map(longest);
@@ -79,7 +80,8 @@ public record ServiceLevels(Map<Measure, LongestOutage> longest, List<Judgement.
         if (degraded == null || before == null) return Optional.empty();
         boolean fails = Math.round(100 * degraded.errorShare()) > Math.round(100 * before.errorShare());
         return Optional.of("The store did not return to its steady state after the last heal: at the end of the load "
-                + "it served " + figures(degraded, fails) + ", against " + figures(before, fails) + " before the faults.");
+                + "it served " + figures(degraded, fails) + ", against " + figures(before, fails) + " before the faults."
+                + (degradedExcuse == null ? "" : " The store may not be to blame, because " + degradedExcuse + "."));
     }
 
     private static String figures(Period period, boolean withErrors) {

@@ -171,7 +171,7 @@ final class Demands {
                 .flatMap(service -> service.degradation().stream()).map(run::place)).toList();
         if (!places.isEmpty()) {
             findings.add(new Finding("degraded", "", Verdict.VALID, "The store stayed degraded in "
-                    + Units.count(places.size(), "counted run") + ". To make that a violation, give the scenario limits.after.",
+                    + Units.count(places.size(), "counted run") + ". To make that a violation, bound its figures under limits.after.",
                     places));
         }
     }

@@ -64,7 +64,7 @@ final class MadeUp {
         }
         List<Judgement.Window> outages = List.of(new Judgement.Window(0, outageMillis * MILLI));
         var away = new Judgement.Availability(outages, List.of(new Judgement.Recovery("f1", null, outageMillis, null)), List.of(),
-                new ServiceLevels(Map.of(), outages, null, null, null, null, List.of()));
+                new ServiceLevels(Map.of(), outages, null, null, null, null, List.of(), null));
         List<Performance> speed = List.of(new Performance("read", 900, 800, 0, 100, 5e9 / p50, p50, 9 * p50, 99 * p50), new Performance("write", 90, 80, 0, 10, 5e8 / p50, 2 * p50, 9 * p50, 99 * p50));
         return new RecordedRun(Path.of("runs", store, String.valueOf(seed)), new Judgement(Judgement.FORMAT_VERSION, checks.isEmpty() ? Verdict.VALID : Verdict.INVALID, "made up", facts,
                 checks, List.of(), away, new Judgement.Counts(990, 880, 0, 110, Map.of()), speed));

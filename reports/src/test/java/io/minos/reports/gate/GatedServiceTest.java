@@ -55,7 +55,7 @@ class GatedServiceTest {
             boolean open, String says) {
         var longest = Map.of(measured, new LongestOutage(least * MILLI, most * MILLI, open));
 
-        List<Finding> findings = findings("limits", with(new ServiceLevels(longest, List.of(), null, null, null, null, List.of())));
+        List<Finding> findings = findings("limits", with(new ServiceLevels(longest, List.of(), null, null, null, null, List.of(), null)));
 
         assertThat(findings).extracting(Finding::verdict).containsExactly(expected);
         assertThat(findings.get(0).says()).contains(says);
@@ -63,8 +63,8 @@ class GatedServiceTest {
 
     @Test
     void a_degraded_store_is_named_by_the_last_line_and_by_the_gate() {
-        RecordedRun slow = with(new ServiceLevels(Map.of(), List.of(), STEADY, FAILING, SLOW, SLOW, List.of()));
-        RecordedRun recovered = with(new ServiceLevels(Map.of(), List.of(), STEADY, FAILING, STEADY, null, List.of()));
+        RecordedRun slow = with(new ServiceLevels(Map.of(), List.of(), STEADY, FAILING, SLOW, SLOW, List.of(), null));
+        RecordedRun recovered = with(new ServiceLevels(Map.of(), List.of(), STEADY, FAILING, STEADY, null, List.of(), null));
 
         String figures = "10 requests a second at a median of 600 ms, against 125 requests a second at a median of 2.0 ms";
         assertThat(Headline.of(slow.judgement()).line()).contains(figures);
@@ -75,7 +75,7 @@ class GatedServiceTest {
 
     @Test
     void a_summary_shows_the_periods_side_by_side_with_errors_and_members_that_did_not_recover() {
-        RecordedRun run = with(new ServiceLevels(Map.of(), List.of(), STEADY, FAILING, SLOW, SLOW, List.of("n1")));
+        RecordedRun run = with(new ServiceLevels(Map.of(), List.of(), STEADY, FAILING, SLOW, SLOW, List.of("n1"), null));
 
         assertThat(Summary.markdown(run.judgement())).contains(
                 "| Before the faults | During the faults | After the last heal | At the end |",

@@ -5,24 +5,41 @@ import io.minos.checker.internal.service.Periods.Interval;
 import io.minos.checker.verdict.Verdict;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /**
  * Compares a part of the load with limits on errors, latency and throughput. A limit holds if the figure as measured
  * keeps it. A limit is violated only if the figure misses it even after all {@link Interference} is discounted.
  *
  * @param when names the part, such as "during the faults"
+ * @param requestsMin how many requests a share or a percentile needs
  */
-record LimitTrial(Tally part, String when, Tally before, Interference interference) {
+record LimitTrial(Tally part, String when, Tally before, Interference interference, int requestsMin) {
     /** Fewer requests give no share and no percentile that means anything. */
     static final int REQUESTS_MIN = 20;
     /** The most that saturated processors are taken to add to a request while Minos itself keeps running. */
     static final long BUSY_DELAY_NANOS = 250_000_000;
     /** Requests come at random times, so a count may fall short by chance, by up to so many standard deviations. */
-    private static final int DEVIATIONS = 3;
+    static final int DEVIATIONS = 3;
     private static final String NO_FREE_CLIENT = "requests had to wait for a free client, so raise concurrency";
 
-    /** @param text a clause with the figure and its limit, and for UNKNOWN with the reason */
-    record Finding(Verdict verdict, String text) {}
+    /**
+     * @param text a clause with the figure and its limit, and for UNKNOWN with the reason
+     * @param excuse what may explain a figure that has missed its limit, or else an empty text
+     */
+    record Finding(Verdict verdict, String text, String excuse) {
+        Finding(Verdict verdict, String text) {
+            this(verdict, text, "");
+        }
+
+        boolean isMissed() {
+            return verdict == Verdict.INVALID || !excuse.isEmpty();
+        }
+    }
+
+    LimitTrial(Tally part, String when, Tally before, Interference interference) {
+        this(part, when, before, interference, REQUESTS_MIN);
+    }
 
     Finding judge(ServiceLimit limit) {
         String key = limit.figure().key();
@@ -42,63 +59,44 @@ record LimitTrial(Tally part, String when, Tally before, Interference interferen
 
     private Finding errors(ServiceLimit limit) {
         int requests = part.arrivals().size();
-        if (requests < REQUESTS_MIN) return untested(limit, requests);
+        if (requests < requestsMin) return untested(limit, requests);
         double most = limit.relative() ? limit.value() * before.errorShare() : limit.value();
         List<Request> errors = part.errors();
         long certain = errors.stream().filter(request -> !request.isTurnedAway() && interferenceNanos(request) == 0).count();
         String text = percent(part.errorShare()) + " of " + Quantity.of(requests, "request") + " failed " + when
                 + ", and the limit errors is " + bound(limit, percent(most));
         if ((double) errors.size() / requests <= most) {
-            long unsent = errors.isEmpty() ? 0 : unsent();
-            return (double) (errors.size() + unsent) / (requests + unsent) <= most ? new Finding(Verdict.VALID, text)
-                    : heldBack(text);
+            HeldBack heldBack = HeldBack.of(part, before, Request::isError);
+            return heldBack.badShare(errors.size(), requests) <= most ? new Finding(Verdict.VALID, text) : undecided(text, heldBack);
         }
-        return (double) certain / requests > most ? new Finding(Verdict.INVALID, text) : undecided(text, cause(errors));
+        return (double) certain / requests > most ? new Finding(Verdict.INVALID, text) : excused(text, cause(errors));
     }
 
     private Finding latency(ServiceLimit limit) {
         List<Request> timed = part.timed();
-        if (timed.size() < REQUESTS_MIN) return untested(limit, timed.size());
+        if (timed.size() < requestsMin) return untested(limit, timed.size());
         int permille = limit.figure().permille;
         long most = Math.round(limit.relative() ? limit.value() * before.latencyNanos(permille) : limit.value());
         long measured = part.latencyNanos(permille);
         String text = "the " + limit.figure().key() + " of latency was " + millis(measured) + " " + when + ", and the limit is "
                 + bound(limit, millis(most));
-        if (measured <= most) {
-            long[] orTimedOut = timed.stream()
-                    .mapToLong(request -> request.timedOut() ? Long.MAX_VALUE : request.latencyNanos()).sorted().toArray();
-            if (Tally.rank(orTimedOut, permille) > most) return undecided(text, "too many requests timed out before that time");
-            return keepsWithUnsent(timed, most, permille) ? new Finding(Verdict.VALID, text) : heldBack(text);
-        }
+        if (measured <= most) return keptLatency(text, most, (1000 - permille) / 1000.0);
         long[] certain = timed.stream().mapToLong(this::certainLatencyNanos).sorted().toArray();
         return Tally.rank(certain, permille) > most ? new Finding(Verdict.INVALID, text)
-                : undecided(text, cause(timed.stream().filter(request -> request.latencyNanos() > most).toList()));
+                : excused(text, cause(timed.stream().filter(request -> request.latencyNanos() > most).toList()));
     }
 
-    /**
-     * Returns how many requests the clients did not send, compared with the steady state, because they were waiting.
-     * Users would have sent them, so a pass must not rest on their absence.
-     */
-    private long unsent() {
-        int steady = before.arrivals().size();
-        if (steady == 0) return 0;
-        double usual = (double) steady * part.periods().nanos() / before.periods().nanos();
-        double chance = DEVIATIONS * Math.sqrt(usual + usual * usual / steady);
-        return Math.max(0, Math.round(usual - chance) - part.arrivals().size());
-    }
-
-    /** Unsent requests count as slow in the share in which the clients spent their time on slow requests. */
-    private boolean keepsWithUnsent(List<Request> timed, long mostNanos, int permille) {
-        List<Request> slow = timed.stream().filter(request -> request.timedOut() || request.latencyNanos() > mostNanos).toList();
-        double slowShare = slow.stream().mapToDouble(Request::latencyNanos).sum()
-                / Math.max(1, timed.stream().mapToDouble(Request::latencyNanos).sum());
-        long unsent = unsent();
-        return (slow.size() + slowShare * unsent) * 1000 <= (1000.0 - permille) * (timed.size() + unsent);
-    }
-
-    private Finding heldBack(String text) {
-        return undecided(text, "the clients held back at least " + Quantity.of(unsent(), "request")
-                + " while they waited, so set arrivals: open-loop");
+    /** A request whose latency is not known counts as slow: it has timed out, or was never sent. */
+    private Finding keptLatency(String text, long mostNanos, double slowShareMax) {
+        Predicate<Request> isSlow = request -> request.timedOut() || request.isTurnedAway()
+                || (request.hasLatency() && request.latencyNanos() > mostNanos);
+        long slow = part.arrivals().stream().filter(isSlow).count();
+        long turnedAway = part.arrivals().stream().filter(Request::isTurnedAway).count();
+        long timed = part.timed().size();
+        if ((double) (slow - turnedAway) / timed > slowShareMax) return undecided(text, "too many requests timed out before that time");
+        if ((double) slow / (timed + turnedAway) > slowShareMax) return undecided(text, NO_FREE_CLIENT);
+        HeldBack heldBack = HeldBack.of(part, before, isSlow);
+        return heldBack.badShare(slow, timed + turnedAway) <= slowShareMax ? new Finding(Verdict.VALID, text) : undecided(text, heldBack);
     }
 
     private Finding throughput(ServiceLimit limit) {
@@ -157,6 +155,15 @@ record LimitTrial(Tally part, String when, Tally before, Interference interferen
 
     private static Finding undecided(String text, String why) {
         return new Finding(Verdict.UNKNOWN, text + "; but " + why);
+    }
+
+    private static Finding undecided(String text, HeldBack heldBack) {
+        return undecided(text, "the clients held back about " + Quantity.of(heldBack.requests(), "request")
+                + " while they waited, so use arrivals: open-loop with a high concurrency");
+    }
+
+    private static Finding excused(String text, String excuse) {
+        return new Finding(Verdict.UNKNOWN, text + "; but " + excuse, excuse);
     }
 
     private static String tooFew(long requests) {

@@ -2,6 +2,7 @@ package io.minos.checker.internal.service;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.service.LimitTrial.Finding;
 import io.minos.checker.internal.service.Periods.Interval;
 import io.minos.checker.internal.service.ServiceLimit.Figure;
 import io.minos.checker.verdict.Judgement.Availability;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads from the curves what a result stores about the service, for its reports, comparisons and the gate. */
@@ -29,6 +31,8 @@ public final class ServiceSummary {
     /** A store is degraded if its median latency has grown by this factor, and by at least so many nanoseconds. */
     private static final int SLOWDOWN = 5;
     private static final long SLOWDOWN_NANOS_MIN = 20_000_000;
+    /** The slower a store is, the fewer requests its waiting clients send, so a few must be enough. */
+    private static final int SLOW_REQUESTS_MIN = 3;
     /** A store is degraded too if its share of errors has grown by this much. */
     private static final double ERROR_GROWTH = 0.25;
 
@@ -44,6 +48,8 @@ public final class ServiceSummary {
             return new Span(outage.fromNanos(), outage.toNanos(), outage.nanos(), outage.ended());
         }
     }
+
+    private record Degradation(ServiceLevels.Period figures, @Nullable String excuse) {}
 
     private ServiceSummary(History history) {
         this.history = history;
@@ -88,9 +94,11 @@ public final class ServiceSummary {
 
     public Availability availability() {
         Tally before = Tally.of(curves, curves.before());
+        Degradation degraded = degraded(before);
         var levels = new ServiceLevels(longest, windows(curves.all().writes()), figures(before),
                 curves.faults().isEmpty() ? null : figures(Tally.of(curves, curves.during())),
-                figures(Tally.of(curves, curves.after(0))), degraded(before), unrecovered());
+                figures(Tally.of(curves, curves.after(0))), degraded == null ? null : degraded.figures(), unrecovered(),
+                degraded == null ? null : degraded.excuse());
         return new Availability(windows(curves.all()), curves.faults().all().stream().map(this::recovery).toList(),
                 curves.leadership().changes(), levels);
     }
@@ -136,19 +144,22 @@ public final class ServiceSummary {
     }
 
     /** A drop in throughput alone is not enough, because the clients may have had less to send. */
-    private ServiceLevels.@Nullable Period degraded(Tally before) {
+    private @Nullable Degradation degraded(Tally before) {
         List<Interval> after = curves.after(0).intervals();
         if (after.isEmpty() || before.successes().size() < LimitTrial.REQUESTS_MIN) return null;
         long half = (after.get(after.size() - 1).toNanos() - curves.faults().lastHealNanos()) / 2;
         if (half < SETTLE_NANOS_MIN) return null;
         Tally end = Tally.of(curves, curves.after(half));
         long median = before.latencyNanos(Figure.P50.permille);
-        var trial = new LimitTrial(end, "", before, curves.interference());
-        boolean isDegraded = List.of(
-                new ServiceLimit(Figure.P50, "", Math.max(SLOWDOWN * median, median + SLOWDOWN_NANOS_MIN), false),
-                new ServiceLimit(Figure.ERRORS, "", before.errorShare() + ERROR_GROWTH, false))
-                .stream().anyMatch(limit -> trial.judge(limit).verdict() == Verdict.INVALID);
-        return isDegraded ? end.figures() : null;
+        List<Finding> misses = Stream.of(
+                new LimitTrial(end, "", before, curves.interference(), SLOW_REQUESTS_MIN).judge(
+                        new ServiceLimit(Figure.P50, "", Math.max(SLOWDOWN * median, median + SLOWDOWN_NANOS_MIN), false)),
+                new LimitTrial(end, "", before, curves.interference()).judge(
+                        new ServiceLimit(Figure.ERRORS, "", before.errorShare() + ERROR_GROWTH, false)))
+                .filter(Finding::isMissed).toList();
+        if (misses.isEmpty()) return null;
+        boolean isCertain = misses.stream().anyMatch(miss -> miss.verdict() == Verdict.INVALID);
+        return new Degradation(end.figures(), isCertain ? null : misses.get(0).excuse());
     }
 
     /** A success of a probe or of the resumed load counts here too. */

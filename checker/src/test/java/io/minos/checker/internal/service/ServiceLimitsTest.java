@@ -69,7 +69,7 @@ class ServiceLimitsTest {
             lasting-low-throughput, after.throughput=90%,   10 5 0,   100 90 0, (90% of the steady state)
             UNKNOWN,                during.errors=10%,      400 5 0,  10 5 0,   only 10 of the 20 necessary requests
             UNKNOWN,                during.p99=1s,          10 5 1,   10 5 0,   only 0 of the 20 necessary requests
-            UNKNOWN,                during.errors=15%,      100 5 10, 10 5 0,   set arrivals: open-loop
+            UNKNOWN,                during.errors=15%,      100 5 10, 10 5 0,   use arrivals: open-loop
             UNKNOWN,                during.p42=1s,          10 5 0,   10 5 0,   cannot be checked
             """)
     void a_limit_holds_only_if_the_load_shows_it(String expected, String limit, String during, String after, String says) {
@@ -104,6 +104,8 @@ class ServiceLimitsTest {
             UNKNOWN,        during.errors=5%,       no-free-client
             low-throughput, during.throughput=80/s, no-leader
             UNKNOWN,        during.throughput=80/s, no-free-client
+            VALID,          during.p90=100ms,       no-leader
+            UNKNOWN,        during.p90=100ms,       no-free-client
             """)
     void requests_that_found_no_free_client_neither_blame_the_store_nor_pass(String expected, String limit, String error) {
         LoadHistory input = run("50 5 0", "10 5 0");
@@ -125,6 +127,31 @@ class ServiceLimitsTest {
         input.run.putObject(AvailabilityCheck.LIMITS).put("elsewhere", 1000);
 
         assertThat(outcome(new AvailabilityCheck().check(input.history(MILLI), Budget.unlimited()))).isEqualTo(expected);
+    }
+
+    /** The clients of n1 wait or rest for 400 ms each time, and those of n2 make up the rate. */
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(textBlock = """
+            UNKNOWN, during.errors=10%, 400, timeout
+            UNKNOWN, during.errors=10%, 1,   no-leader
+            VALID,   during.errors=40%, 400, timeout
+            UNKNOWN, during.p90=200ms,  400,
+            VALID,   during.p50=200ms,  400,
+            VALID,   during.p90=400ms,  400,
+            """)
+    void one_bad_node_does_not_hide_behind_the_requests_that_its_clients_held_back(String expected, String limit, long latency,
+            String error) {
+        var input = new LoadHistory().fault(4000, 8000, "n1");
+        load(input, 1, 4000, 10, 5, 0);
+        for (long tick = 4001; tick < 8000; tick += 10) {
+            boolean isBad = tick % 400 == 1;
+            input.calls.add(new Call(isBad ? "n1" : "n2", true, tick, tick + (isBad ? latency : 5), isBad ? error : null, 1));
+        }
+
+        CheckResult result = judge(input, limit);
+
+        assertThat(outcome(result)).isEqualTo(expected);
+        assertThat(result.reason().contains("use arrivals: open-loop")).isEqualTo(expected.equals("UNKNOWN"));
     }
 
     @Test
@@ -188,6 +215,16 @@ class ServiceLimitsTest {
         Judgement recovered = withHypothesis(run("80 80 0", "10 5 0"));
         assertThat(recovered.availability().service().degradation()).isEmpty();
         assertThat(recovered.experiment().hypothesis().outcome()).isEqualTo(Verdict.VALID);
+    }
+
+    @Test
+    void neither_few_requests_nor_busy_processors_hide_a_store_that_stays_slow() {
+        Judgement slowest = withHypothesis(run("10 5 0", "500 900 0"));
+        assertThat(slowest.availability().degradation().orElseThrow()).contains("900 ms").doesNotContain("blame");
+
+        Judgement busy = withHypothesis(run("10 5 0", "80 80 0").interval(F.PROCESSORS_BUSY, 8000, 12_000));
+        assertThat(busy.availability().degradation().orElseThrow()).contains("may not be to blame", "processors were saturated");
+        assertThat(busy.experiment().hypothesis().outcome()).isEqualTo(Verdict.UNKNOWN);
     }
 
     @Test
