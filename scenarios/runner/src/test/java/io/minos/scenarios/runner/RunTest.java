@@ -350,7 +350,15 @@ class RunTest {
 
     @Test
     void limits_are_kept_in_the_history_and_judged_again() throws Exception {
-        Judgement first = run(scenario("limits: {withoutSuccess: 1ms, newLeader: 1s}"), new MemoryCluster(), (recorder, random) -> new Idle());
+        var slow = new MemoryCluster() {
+            /** Only a request that waits shows an outage; a gap between the requests does not. */
+            @Override
+            Outcome<Answer> intercept(String node, Operation operation) {
+                java.util.concurrent.locks.LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+                return null;
+            }
+        };
+        Judgement first = run(scenario("limits: {withoutSuccess: 1ms, newLeader: 1s}"), slow, (recorder, random) -> new Idle());
         assertThat(first.checks()).filteredOn(check -> check.check().equals("availability")).singleElement().satisfies(check -> {
             assertThat(check.verdict()).isEqualTo(Verdict.INVALID);
             assertThat(check.reason()).contains("no operation succeeded for", "the limit withoutSuccess is 1 ms");
