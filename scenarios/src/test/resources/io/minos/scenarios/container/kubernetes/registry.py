@@ -8,7 +8,7 @@ MEDIA_TYPE, DIGEST = subprocess.check_output(["ctr", "images", "list", "name==lo
 
 
 class Registry(http.server.BaseHTTPRequestHandler):
-    def do_GET(self):
+    def do_GET(self) -> None:
         if self.headers["Authorization"] != "Basic " + base64.b64encode(b"user:password").decode():
             self.send_response(401)
             self.send_header("WWW-Authenticate", 'Basic realm="test"')
@@ -19,7 +19,7 @@ class Registry(http.server.BaseHTTPRequestHandler):
         content = subprocess.check_output(["ctr", "content", "get", digest])
         self.send_response(200)
         self.send_header("Content-Type", MEDIA_TYPE)
-        self.send_header("Content-Length", len(content))
+        self.send_header("Content-Length", str(len(content)))
         self.send_header("Docker-Content-Digest", digest)
         self.end_headers()
         if self.command == "GET":
