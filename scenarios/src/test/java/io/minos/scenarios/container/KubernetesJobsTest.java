@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs Jobs in a real cluster. The experiments start together to save time, and each test waits for its own. */
+/** Runs Jobs in a real cluster. Most experiments start together to save time, and each test waits for its own. */
 @Tag("programs")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubernetesJobsTest {
@@ -98,6 +98,7 @@ class KubernetesJobsTest {
                 kubectl -n crashing rollout status statefulset/kv --timeout 3m
                 kubectl exec etcd-0 -- etcdctl put of-another-client kept
                 kubectl label namespace --all pod-security.kubernetes.io/warn=restricted
+                mv experiment-job.yaml experiment-later.yaml
                 kubectl apply --warnings-as-errors $(printf ' -f %s' *-job.yaml)
                 bash crash.sh >crash.out 2>&1 &
                 """);
@@ -212,8 +213,12 @@ class KubernetesJobsTest {
                 """)).contains("someone is forbidden on namespace default");
     }
 
+    /** Beside the other Jobs, etcd gets so little processor time that Minos rightly finds no steady state. */
     @Test
+    @Order(Integer.MAX_VALUE - 3)
     void etcd_stays_valid_while_its_leaders_pod_is_deleted_and_bystanders_are_unharmed() throws IOException {
+        cluster.run(0, "kubectl apply --warnings-as-errors -f experiment-later.yaml");
+
         assertThat(outputOf("default", "leader-pod", 0)).contains("Healed: f1", "\nVALID: ", "\nRemoved: ")
                 .containsPattern("evidence: n\\d: the pod etcd-\\d with the UID \\S+ is gone");
 
@@ -225,6 +230,7 @@ class KubernetesJobsTest {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE - 2)
     void the_job_has_rights_only_on_its_own_targets() throws IOException {
         assertThat(cluster.run(0, """
                 for right in 'create pod/etcd-1 --subresource eviction' 'create pod/kv-0 --subresource eviction' \\
@@ -253,6 +259,7 @@ class KubernetesJobsTest {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE - 2)
     void a_pod_that_would_not_come_back_is_not_deleted_and_yields_no_evidence() throws IOException {
         assertThat(cluster.run(0, """
                 for verb in kill gone; do
