@@ -261,7 +261,7 @@ public enum FaultKind {
                         + Arrays.stream(values()).map(FaultKind::text).collect(Collectors.joining(", "))));
     }
 
-    /** Whom it is for if nobody says: any node, or all for a surge and where one after the other has its turn. */
+    /** Returns the default target: all nodes for a surge and for a fault that hits them in turn, and else any node. */
     public Target usualTarget() {
         if (needs().contains(Capability.STANDBYS)) {
             return new Target.Leader();

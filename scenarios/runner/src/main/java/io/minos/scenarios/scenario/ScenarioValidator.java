@@ -71,7 +71,7 @@ public final class ScenarioValidator {
         }
     }
 
-    /** The store must not be blamed for requests that nobody sends. */
+    /** Refuses a throughput limit above the rate of the load, which no store could meet. */
     private void check(List<ServiceLimit> limits, String path) {
         if (scenario.faultKinds().contains(FaultKind.SURGE)) return;
         for (ServiceLimit limit : limits) {

@@ -103,7 +103,7 @@ public final class StallMeter implements AutoCloseable {
         try {
             close(System.nanoTime());
         } catch (HarnessFailure e) {
-            // Whoever closes the history reports that it has failed.
+            // The run reports the failed history when it closes the file.
             closed = true;
         }
     }

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
  * and the retries. The time of a request depends on nothing that the store does.
  */
 final class ArrivalSchedule {
-    /** Older arrivals are skipped. Sent all at once after a stall, they would be a surge that nobody planned. */
+    /** Older arrivals are skipped. Sent all at once after a stall, they would be an unplanned surge. */
     static final Duration ARREARS_MAX = Duration.ofMillis(200);
 
     private final List<String> nodes;

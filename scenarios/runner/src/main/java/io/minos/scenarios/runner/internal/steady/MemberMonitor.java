@@ -71,7 +71,7 @@ public final class MemberMonitor implements AutoCloseable {
         }
     }
 
-    /** Begins to probe. The console is told of each member that goes down or comes back. */
+    /** Begins to probe. Prints a line for each member that goes down or comes back. */
     public MemberMonitor(Subject subject, HistoryWriter history, Consumer<String> console) {
         this.history = history;
         this.console = console;
