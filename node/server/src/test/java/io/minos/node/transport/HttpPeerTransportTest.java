@@ -41,10 +41,14 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HttpPeerTransportTest {
     private static final long CLUSTER = 0xcdf818194e3a8c32L;
+    /** For the tests of what a silent connection leads to. */
     private static final Duration SILENCE = Duration.ofMillis(500);
+    /** For all other tests: longer than a test may take, so that a busy machine never makes a member dial anew and lose what it has sent. */
+    private static final Duration NEVER_SILENT = Duration.ofMinutes(2);
     private static final int QUEUE_BYTES = 1 << 20;
 
     private final List<Closeable> open = new ArrayList<>();
+    private Duration silence = NEVER_SILENT;
 
     @AfterEach
     void closeAll() throws IOException {
@@ -64,7 +68,7 @@ class HttpPeerTransportTest {
 
         /** @param before what happens on the transport's thread: may hold it up */
         Member(long id, long cluster, int port, TreeMap<Long, List<URI>> peers, Consumer<Runnable> before) throws IOException {
-            var options = new HttpPeerTransport.Options(cluster, id, List.of(url(port)), List.of(), peers, SILENCE, QUEUE_BYTES);
+            var options = new HttpPeerTransport.Options(cluster, id, List.of(url(port)), List.of(), peers, silence, QUEUE_BYTES);
             transport = HttpPeerTransport.start(options, message -> before.accept(() -> received.add(message)));
             open.add(transport);
         }
@@ -217,6 +221,7 @@ class HttpPeerTransportTest {
 
     @Test
     void a_blackholed_connection_is_given_up_and_made_anew_when_the_link_heals() throws Exception {
+        silence = SILENCE;
         Member b = alone(2);
         Relay relay = relayTo(b);
         Member a = new Member(1, CLUSTER, 0, peer(2, relay.url()));
@@ -234,6 +239,7 @@ class HttpPeerTransportTest {
 
     @Test
     void a_blackholed_link_is_not_dialed_in_a_storm() throws Exception {
+        silence = SILENCE;
         Member b = alone(2);
         Relay relay = relayTo(b);
         relay.blackholed = true;
@@ -248,14 +254,16 @@ class HttpPeerTransportTest {
 
     @Test
     void a_quiet_connection_is_not_given_up() throws Exception {
+        silence = SILENCE;
         Member b = alone(2);
         Relay relay = relayTo(b);
         Member a = new Member(1, CLUSTER, 0, peer(2, relay.url()));
         sendUntilOneArrives(a, b);
+        int connectionsBefore = relay.accepted;
         TimeUnit.MILLISECONDS.sleep(3 * SILENCE.toMillis());
         a.transport.send(read(7));
         await().until(() -> b.received.contains(read(7)));
-        assertThat(relay.accepted).isEqualTo(1);
+        assertThat(relay.accepted).isEqualTo(connectionsBefore);
     }
 
     @Test

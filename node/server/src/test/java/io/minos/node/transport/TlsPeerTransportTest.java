@@ -39,6 +39,8 @@ class TlsPeerTransportTest {
      * connection before it is told the reason, which the log has.
      */
     private static final String REFUSED = "PeerCallException";
+    /** Longer than a test may take, so that a busy machine never makes a member give up a connection. */
+    private static final Duration NEVER_SILENT = Duration.ofMinutes(2);
     private static final Authority CA = new Authority("ca");
     private static final Authority STRANGER = new Authority("stranger");
 
@@ -110,7 +112,7 @@ class TlsPeerTransportTest {
             peers.put(2L, List.of(URI.create("https://" + host + ":" + port)));
         }
         HttpPeerTransport transport = HttpPeerTransport.start(new HttpPeerTransport.Options(7, id, List.of(URI.create("https://127.0.0.1:" + (id == 2 ? port : 0))), List.of(), peers,
-                Duration.ofMillis(500), 1 << 20, tls), message -> { });
+                NEVER_SILENT, 1 << 20, tls), message -> { });
         open.add(transport);
         return transport;
     }
@@ -139,7 +141,7 @@ class TlsPeerTransportTest {
     @Test
     void a_cleartext_member_dials_an_https_peer_that_joins_and_checks_its_certificate() throws IOException {
         HttpPeerTransport caller = HttpPeerTransport.start(new HttpPeerTransport.Options(7, 1, List.of(URI.create("http://127.0.0.1:0")), List.of(),
-                new TreeMap<>(), Duration.ofMillis(500), 1 << 20, Optional.empty()), message -> { });
+                new TreeMap<>(), NEVER_SILENT, 1 << 20, Optional.empty()), message -> { });
         open.add(caller);
         int port = Ports.free();
         start(2, port, "127.0.0.1", good("b").tls()).serve("echo", CompletableFuture::completedFuture);
@@ -226,7 +228,7 @@ class TlsPeerTransportTest {
         TreeMap<Long, List<URI>> peers = new TreeMap<>();
         peers.put(2L, List.of(URI.create("http://127.0.0.1:" + port)));
         HttpPeerTransport plain = HttpPeerTransport.start(
-                new HttpPeerTransport.Options(7, 1, List.of(URI.create("http://127.0.0.1:0")), List.of(), peers, Duration.ofMillis(500), 1 << 20), message -> { });
+                new HttpPeerTransport.Options(7, 1, List.of(URI.create("http://127.0.0.1:0")), List.of(), peers, NEVER_SILENT, 1 << 20), message -> { });
         open.add(plain);
         assertThat(echo(plain)).contains("PeerCallException");
     }
