@@ -3,9 +3,9 @@ package io.minos.checker.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.History;
-import io.minos.checker.internal.levels.IsolationAnomaly;
-import io.minos.checker.internal.levels.LevelTable;
 import io.minos.checker.internal.workload.listappend.ListAppendCheck;
+import io.minos.checker.judge.internal.levels.IsolationAnomaly;
+import io.minos.checker.judge.internal.levels.LevelTable;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.internal.check.TxnsCheck;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.minos.checker.interop.internal;
 
-import io.minos.checker.check.Check;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.SavedText;
@@ -8,16 +7,11 @@ import io.minos.checker.interop.Format;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.interop.internal.PlainEvents.PlainTxn;
-import io.minos.checker.judge.Judge;
-import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.PairMap;
 import io.minos.checker.model.named.Datum;
-import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.txn.Names;
 import io.minos.checker.txn.Txns;
 import io.minos.checker.txn.TxnsBuilder;
-import io.minos.checker.txn.internal.check.TxnsCheck;
-import io.minos.checker.verdict.CheckResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -89,13 +83,21 @@ public final class TxnFile {
         }
     }
 
-    /** Judges the transactions. Those of the anomalies are read once more, so that they can be drawn. */
-    public CheckResult judge(String model, List<ConsistencyModel> levels, Judge judge) throws IOException {
-        Check check = new TxnsCheck(model, txns, finalReads, namesNodes, levels);
-        CheckResult result = judge.judge(History.of(List.of()), List.of(check)).checks().get(0);
-        if (result.anomalies().isEmpty()) return result;
-        Set<Long> shown = new HashSet<>();
-        result.anomalies().forEach(anomaly -> shown.addAll(anomaly.operations()));
+    public Txns txns() {
+        return txns;
+    }
+
+    /** Returns the indices of the transactions that are marked as final reads. */
+    public Set<Long> finalReads() {
+        return finalReads;
+    }
+
+    public boolean namesNodes() {
+        return namesNodes;
+    }
+
+    /** Reads the transactions with these indices once more. Returns empty if the file is no longer plain. */
+    public Optional<History> excerpt(Set<Long> shown) throws IOException {
         List<Recorded> operations = new ArrayList<>();
         try (InputStream in = SavedText.open(file)) {
             var events = new PlainEvents(in, format == Format.JSON, lists);
@@ -103,10 +105,9 @@ public final class TxnFile {
                 if (shown.contains(txn.invoked)) operations.add(recorded(txn, events));
             });
         } catch (ByteTokens.NotPlain changedMeanwhile) {
-            return result;
+            return Optional.empty();
         }
-        History excerpt = new Recording(file.toString(), format, operations).history();
-        return judge.judge(excerpt, List.of(new Found(model, result))).checks().get(0).in(result.millis());
+        return Optional.of(new Recording(file.toString(), format, operations).history());
     }
 
     private Recorded recorded(PlainTxn txn, PlainEvents events) {
@@ -123,13 +124,6 @@ public final class TxnFile {
         return new Recorded(txn.invoked, 0, events.tokens.text(txn.process), "txn", null, new Datum.Items(asked),
                 new Datum.Items(answered), Event.Type.valueOf(txn.outcome.name()), Datum.NIL, txn.invoked, txn.returned,
                 txn.invokedNanos, txn.returnedNanos, datum.apply(txn.node).text(), txn.isFinal, null);
-    }
-
-    private record Found(String name, CheckResult result) implements Check {
-        @Override
-        public CheckResult check(History history, Budget budget) {
-            return result;
-        }
     }
 
     /** Numbers codes from 0 on, because keys and processes are indices of arrays. */

@@ -8,6 +8,7 @@ import io.minos.checker.interop.HistoryFile;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.ModelSpec;
+import io.minos.checker.judge.internal.levels.TxnFileJudge;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
@@ -62,7 +63,7 @@ class TxnFileTest {
             if (plain.isEmpty()) continue;
             Recording recording = spec.prepare(HistoryFile.read(file, format));
             CheckResult expected = JUDGE.judge(recording.history(), List.of(spec.check(recording))).checks().get(0);
-            CheckResult result = plain.get().judge(spec.model(), spec.consistency(), JUDGE);
+            CheckResult result = TxnFileJudge.judge(plain.get(), spec, JUDGE);
             assertThat(result.reason()).isEqualTo(expected.reason());
             assertThat(result.anomalies().stream().map(Anomaly::calls).toList())
                     .isEqualTo(expected.anomalies().stream().map(Anomaly::calls).toList());

@@ -7,7 +7,6 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.internal.custom.CustomCheck;
-import io.minos.checker.internal.levels.LevelTable;
 import io.minos.checker.interop.DeclaredModel;
 import io.minos.checker.interop.Export;
 import io.minos.checker.interop.Format;
@@ -17,6 +16,8 @@ import io.minos.checker.interop.internal.TxnFile;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.judge.internal.QuotedScalars;
+import io.minos.checker.judge.internal.levels.LevelTable;
+import io.minos.checker.judge.internal.levels.TxnFileJudge;
 import io.minos.checker.linear.Engine;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
@@ -343,7 +344,7 @@ public final class CheckCommand extends StoreCommand {
         Format written = Objects.requireNonNullElseGet(given(), () -> HistoryFile.format(file));
         Optional<TxnFile> txns = TxnFile.read(file, written, model.model().equals("list-append"));
         if (txns.isEmpty()) return Optional.empty();
-        CheckResult result = txns.get().judge(model.model(), model.consistency(), judge.requiringProofs(proofs));
+        CheckResult result = TxnFileJudge.judge(txns.get(), model, judge.requiringProofs(proofs));
         return elle.directory().isPresent() && result.verdict() != Verdict.VALID ? Optional.empty() : Optional.of(
                 new CheckedFile(file.toString(), written.toString(), result.verdict(), result, null, null, null));
     }

@@ -1,4 +1,4 @@
-package io.minos.checker.internal.levels;
+package io.minos.checker.judge.internal.levels;
 
 import io.minos.checker.history.History;
 import io.minos.checker.internal.workload.listappend.ListAppendCheck;

@@ -1,4 +1,4 @@
-package io.minos.checker.internal.levels;
+package io.minos.checker.judge.internal.levels;
 
 import io.minos.checker.history.ObjectAction.Elements;
 import io.minos.checker.history.ObjectAction.ListOp;
