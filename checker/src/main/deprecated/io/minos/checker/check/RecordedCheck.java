@@ -7,6 +7,6 @@ import java.util.function.Function;
 @Deprecated
 public final class RecordedCheck extends ForwardingCheck {
     public RecordedCheck(Recording recording, boolean isSet, Function<Recording, Check> model) {
-        super(new io.minos.checker.internal.evidence.RecordedCheck(recording, isSet, model));
+        super(new io.minos.checker.internal.response.RecordedCheck(recording, isSet, model));
     }
 }

@@ -4,7 +4,7 @@ import io.minos.checker.check.Check;
 import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.internal.etcd.watch.ReportedWatchCheck;
-import io.minos.checker.internal.evidence.RecordedCheck;
+import io.minos.checker.internal.response.RecordedCheck;
 import io.minos.checker.internal.weak.SequentialRegisters;
 import io.minos.checker.internal.workload.ledger.RecordedLedgerCheck;
 import io.minos.checker.interop.Format;

@@ -3,9 +3,9 @@ package io.minos.checker.check.told;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.workload.Promise;
-import io.minos.checker.internal.workload.Words;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
+import io.minos.checker.interop.internal.Words;
 import io.minos.checker.model.named.Datum;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.minos.checker.check.told;
 
-import io.minos.checker.internal.workload.Words;
 import io.minos.checker.interop.Accesses;
 import io.minos.checker.interop.Recorded;
+import io.minos.checker.interop.internal.Words;
 import io.minos.checker.model.named.Datum;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.minos.checker.internal.workload.counter;
 
-import io.minos.checker.internal.workload.Words;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
+import io.minos.checker.interop.internal.Words;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

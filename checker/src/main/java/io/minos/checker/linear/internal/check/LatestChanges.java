@@ -1,6 +1,5 @@
 package io.minos.checker.linear.internal.check;
 
-import io.minos.checker.internal.facts.Contradiction;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Counterexample;
 import io.minos.checker.linear.Engine;

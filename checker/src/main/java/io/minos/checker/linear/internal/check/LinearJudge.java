@@ -4,7 +4,6 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.facts.Contradiction;
 import io.minos.checker.internal.facts.Keys;
 import io.minos.checker.internal.facts.LossWindows;
 import io.minos.checker.internal.facts.RegisterAccess;

@@ -1,8 +1,9 @@
-package io.minos.checker.internal.facts;
+package io.minos.checker.linear.internal.check;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Counterexample;
 import io.minos.checker.linear.Finding;

@@ -1,4 +1,4 @@
-package io.minos.checker.internal.workload;
+package io.minos.checker.interop.internal;
 
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.model.named.Datum;

@@ -1,11 +1,10 @@
-package io.minos.checker.internal.evidence;
+package io.minos.checker.internal.response;
 
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
-import io.minos.checker.internal.response.FailedWrites;
-import io.minos.checker.internal.response.MalformedResponses;
+import io.minos.checker.internal.evidence.MissingEvidence;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
