@@ -1,5 +1,7 @@
 package io.minos.checker.check;
 
+import io.minos.checker.internal.etcd.ApiErrors;
+
 /** @deprecated get the check by its name from {@link io.minos.checker.registry.CheckRegistry#named} */
 @Deprecated
 public final class ApiCheck extends ForwardingCheck {
@@ -12,6 +14,6 @@ public final class ApiCheck extends ForwardingCheck {
     }
 
     public static boolean isAboutTheRequest(String error) {
-        return io.minos.checker.internal.etcd.api.ApiCheck.isAboutTheRequest(error);
+        return ApiErrors.contains(error);
     }
 }

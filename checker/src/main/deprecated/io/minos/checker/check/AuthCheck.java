@@ -1,6 +1,7 @@
 package io.minos.checker.check;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.internal.etcd.AuthErrors;
 
 /** @deprecated get the check by its name from {@link io.minos.checker.registry.CheckRegistry#named} */
 @Deprecated
@@ -12,7 +13,7 @@ public final class AuthCheck extends ForwardingCheck {
     }
 
     public static boolean isAboutTheCaller(String error) {
-        return io.minos.checker.internal.etcd.auth.AuthCheck.isAboutTheCaller(error);
+        return AuthErrors.contains(error);
     }
 
     public static boolean isDecision(Action request, String error) {

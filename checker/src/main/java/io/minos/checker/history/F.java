@@ -134,6 +134,8 @@ public final class F {
     public static final String ASSERTIONS_UNREAD = "assertions-unread";
     /** The workload whose operations are whole programs, and not requests to a node. */
     public static final String TEST_COMMANDS = "test-commands";
+    /** The workload whose keys are written before the load. */
+    public static final String BALLAST = "ballast";
     /** The files that the nodes ran; see docs/reference/history.md. */
     public static final String BUILD = "build";
     public static final String RAFT_LOG = "raft-log";

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  */
 public record BallastWorkload(int keys, int valueBytes, int keysPerRange, Duration within)
         implements CompanionWorkload, ShapedWorkload {
-    public static final String KIND = "ballast";
+    public static final String KIND = F.BALLAST;
     static final String PREFIX = KIND + "/";
 
     private static final int KEYS_MAX = 100_000;

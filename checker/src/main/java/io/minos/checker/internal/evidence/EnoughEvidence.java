@@ -12,8 +12,8 @@ import io.minos.checker.history.Kv;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.etcd.api.ApiCheck;
-import io.minos.checker.internal.etcd.auth.AuthCheck;
+import io.minos.checker.internal.etcd.ApiErrors;
+import io.minos.checker.internal.etcd.AuthErrors;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.facts.Changes;
@@ -211,7 +211,7 @@ public final class EnoughEvidence implements Check {
     /** The workloads api and auth send some requests that the store must refuse. */
     private static boolean isRefusal(Operation request) {
         return request.action() instanceof ApiCall && request.error() != null
-                && (ApiCheck.isAboutTheRequest(request.error()) || AuthCheck.isAboutTheCaller(request.error()));
+                && (ApiErrors.contains(request.error()) || AuthErrors.contains(request.error()));
     }
 
     /** The users of the workload auth lack rights on purpose, so to them a denial is an answer, which its check judges. */

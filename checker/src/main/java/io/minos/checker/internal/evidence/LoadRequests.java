@@ -7,7 +7,6 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.durability.BallastWorkload;
 import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.internal.facts.RunOrigin;
 import io.minos.checker.verdict.Anomaly;
@@ -28,7 +27,7 @@ record LoadRequests(List<Operation> all, Map<String, List<Operation>> byWorkload
         LoadRequests load = new LoadRequests(new ArrayList<>(), new TreeMap<>());
         planned.forEach(kind -> load.byWorkload.put(kind.asText(), new ArrayList<>()));
         load.byWorkload.remove(F.TEST_COMMANDS); // Their own check has their evidence.
-        load.byWorkload.remove(BallastWorkload.KIND); // It is written before the load.
+        load.byWorkload.remove(F.BALLAST); // It is written before the load.
         int entered = 0;
         boolean own = false;
         for (Operation operation : history.operations()) {

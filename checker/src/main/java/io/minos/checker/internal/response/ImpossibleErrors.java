@@ -13,7 +13,7 @@ import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.MaintenanceAction;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.etcd.api.AuthErrors;
+import io.minos.checker.internal.etcd.AuthErrors;
 import io.minos.checker.internal.facts.Told;
 import java.util.Set;
 

@@ -6,7 +6,8 @@ import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.WorkloadAction;
-import io.minos.checker.internal.etcd.api.ApiCheck;
+import io.minos.checker.internal.etcd.ApiErrors;
+import io.minos.checker.internal.etcd.AuthErrors;
 import io.minos.checker.internal.etcd.auth.AuthCheck;
 import io.minos.checker.internal.plan.ArrivalAccount;
 import io.minos.client.CallError;
@@ -23,9 +24,9 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -369,7 +370,7 @@ public final class LoadPlan<C> {
     public static Duration rest(Outcome<?> outcome) {
         if (outcome instanceof Outcome.Fail<?> fail) {
             String error = fail.error().name();
-            return ApiCheck.isAboutTheRequest(error) || AuthCheck.isAboutTheCaller(error) ? Duration.ZERO : REST_AFTER_FAIL;
+            return ApiErrors.contains(error) || AuthErrors.contains(error) ? Duration.ZERO : REST_AFTER_FAIL;
         }
         return outcome instanceof Outcome.Ok ? Duration.ZERO : REST_AFTER_INFO;
     }

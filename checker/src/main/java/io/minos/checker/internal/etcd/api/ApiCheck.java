@@ -10,6 +10,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.etcd.AuthErrors;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.facts.ForeignWrites;
@@ -42,11 +43,6 @@ public final class ApiCheck implements Check {
     @Override
     public String name() {
         return NAME;
-    }
-
-    /** Returns whether a healthy store answers with this error if the request deserves it, so that the model judges it. */
-    public static boolean isAboutTheRequest(String error) {
-        return CallOutcomes.isModelled(error);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.minos.checker.internal.etcd.api;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.etcd.ApiErrors;
 import io.minos.checker.internal.facts.Told;
 import io.minos.checker.internal.revision.CompactionRequests;
 import io.minos.checker.model.etcd.Answer;
@@ -9,28 +10,11 @@ import io.minos.checker.model.etcd.EtcdError;
 import io.minos.checker.model.etcd.KeySpace;
 import io.minos.checker.model.etcd.Request;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /** Decides whether a call may succeed and whether it may fail, as far as that does not depend on the keys. */
 final class CallOutcomes {
-    /** The errors of etcd itself and of its gRPC server, whose limit is higher. */
-    private static final Set<String> TOO_LARGE = Set.of("request-too-large", "message-too-large");
-    /** The errors of the model by their names in the history. Others, such as a refused connection, are not its business. */
-    private static final Map<String, EtcdError> ERRORS = Map.ofEntries(
-            Map.entry("empty-key", EtcdError.EMPTY_KEY),
-            Map.entry("key-not-found", EtcdError.KEY_NOT_FOUND),
-            Map.entry("value-provided", EtcdError.VALUE_PROVIDED),
-            Map.entry("lease-provided", EtcdError.LEASE_PROVIDED),
-            Map.entry("too-many-operations", EtcdError.TOO_MANY_OPERATIONS),
-            Map.entry("duplicate-key", EtcdError.DUPLICATE_KEY),
-            Map.entry("compacted", EtcdError.COMPACTED),
-            Map.entry("future-revision", EtcdError.FUTURE_REVISION),
-            Map.entry("lease-not-found", EtcdError.LEASE_NOT_FOUND),
-            Map.entry("lease-exists", EtcdError.LEASE_EXISTS),
-            Map.entry("lease-ttl", EtcdError.LEASE_TTL_TOO_LARGE));
     private static final long TTL_SECONDS_MAX = 9_000_000_000L;
     /** etcd raises a shorter time to live to 1.5 election timeouts, and those are at most 50 s. */
     private static final long TTL_SECONDS_KEPT = 75;
@@ -112,11 +96,7 @@ final class CallOutcomes {
     static boolean isRefusal(Operation operation) {
         // A gateway says this also of a response that is too large for it.
         boolean ofResponse = "message-too-large".equals(operation.error()) && operation.action().readOnly();
-        return operation.failed() && operation.error() != null && isModelled(operation.error()) && !ofResponse;
-    }
-
-    static boolean isModelled(String error) {
-        return ERRORS.containsKey(error) || TOO_LARGE.contains(error);
+        return operation.failed() && operation.error() != null && ApiErrors.contains(operation.error()) && !ofResponse;
     }
 
     /**
@@ -127,10 +107,10 @@ final class CallOutcomes {
      * @param keys the keys at that time
      */
     boolean explainsRefusal(ModelledCall call, List<Request> taken, KeySpace keys) {
-        if (TOO_LARGE.contains(String.valueOf(call.operation().error()))) {
+        if (ApiErrors.TOO_LARGE.contains(String.valueOf(call.operation().error()))) {
             return payloadBytes(call) + OVERHEAD_BYTES * (call.request().leaves().size() + 1L) > requestBytesMax;
         }
-        EtcdError error = Objects.requireNonNull(ERRORS.get(call.operation().error()));
+        EtcdError error = Objects.requireNonNull(ApiErrors.OF_MODEL.get(call.operation().error()));
         Optional<EtcdError> invalid = KeySpace.invalid(call.request(), txnOperationsMax);
         if (error == EtcdError.DUPLICATE_KEY && KeySpace.putsAndDeletesOneKey(call.request())) {
             return true;

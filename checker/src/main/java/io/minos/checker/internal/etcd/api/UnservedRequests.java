@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.etcd.ApiErrors;
+import io.minos.checker.internal.etcd.AuthErrors;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +59,7 @@ final class UnservedRequests {
         String error = String.valueOf(operation.error());
         if (operation.ok()) {
             count.succeeded++;
-        } else if (CallOutcomes.isModelled(error) || AuthErrors.contains(error) || error.equals("no-space")) {
+        } else if (ApiErrors.contains(error) || AuthErrors.contains(error) || error.equals("no-space")) {
             count.refused++;
         } else {
             count.unserved++;

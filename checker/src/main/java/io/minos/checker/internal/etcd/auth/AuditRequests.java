@@ -6,7 +6,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.etcd.api.AuthErrors;
+import io.minos.checker.internal.etcd.AuthErrors;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.minos.checker.history.Credentials;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
-import io.minos.checker.internal.etcd.api.AuthErrors;
+import io.minos.checker.internal.etcd.AuthErrors;
 import io.minos.checker.internal.facts.MemberProgress;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
@@ -26,18 +26,13 @@ public final class AuthCheck implements Check {
         return NAME;
     }
 
-    /** Returns whether a healthy store answers with this error because of who asks, or of its users and roles. */
-    public static boolean isAboutTheCaller(String error) {
-        return AuthErrors.contains(error);
-    }
-
     /**
      * Returns whether the error is the member's decision about a request, so that sending it again would show nothing
      * new. A refusal of root's token passes, because Minos renews it. A login is refused if authentication is off.
      */
     public static boolean isDecision(Action request, String error) {
         return Credentials.of(request) == null ? error.endsWith("-not-found")
-                : isAboutTheCaller(error) || error.equals("users-and-roles");
+                : AuthErrors.contains(error) || error.equals("users-and-roles");
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.Credentials;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.etcd.api.AuthErrors;
+import io.minos.checker.internal.etcd.AuthErrors;
 import io.minos.checker.internal.facts.MemberProgress;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Impossible;

@@ -5,7 +5,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.ByteText;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.etcd.api.AuthErrors;
+import io.minos.checker.internal.etcd.AuthErrors;
 import io.minos.checker.internal.etcd.auth.AuthStore.Fact;
 import io.minos.checker.internal.etcd.auth.AuthStore.Membership;
 import io.minos.checker.internal.etcd.auth.AuthStore.Permission;

@@ -5,7 +5,7 @@ import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.AuthCall;
 import io.minos.checker.history.Credentials;
 import io.minos.checker.history.Operation;
-import io.minos.checker.internal.etcd.api.AuthErrors;
+import io.minos.checker.internal.etcd.AuthErrors;
 import io.minos.checker.internal.facts.MemberProgress;
 import java.util.ArrayList;
 import java.util.HashMap;

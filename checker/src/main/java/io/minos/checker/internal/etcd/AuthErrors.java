@@ -1,4 +1,4 @@
-package io.minos.checker.internal.etcd.api;
+package io.minos.checker.internal.etcd;
 
 import java.util.Set;
 
