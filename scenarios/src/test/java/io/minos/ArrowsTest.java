@@ -15,6 +15,8 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.check.Ruling;
+import io.minos.checker.internal.liveness.CatchUpEvidence;
+import io.minos.checker.internal.plan.PlanAccounting;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.cluster.ClusterLifecycle;
@@ -40,7 +42,7 @@ class ArrowsTest {
             .importPackages("io.minos");
 
     /** The runner's rooms from the bottom up, with their packages. The longest name that fits a package counts. */
-    private static final List<Map.Entry<String, String>> ROOMS = List.of(
+    private static final List<Map.Entry<String, String>> RUNNER_ROOMS = List.of(
             Map.entry("support", "files identity logs assertion maelstrom"),
             Map.entry("scenario", "scenario catalogue plan generator workload shape container etcd"),
             Map.entry("clusters", "cluster attach store.program maelstrom.network etcd.internal.attach"),
@@ -49,30 +51,66 @@ class ArrowsTest {
             Map.entry("many runs", "hunt draw sweep shrink suite policy baseline"),
             Map.entry("launch", "launch console doctor job BugHunt ScenarioRun"));
 
+    /** The checker's rooms, in the same form. A released type cannot move, so it may be named apart from its package. */
+    private static final List<Map.Entry<String, String>> CHECKER_ROOMS = List.of(
+            Map.entry("ground", "history model verdict check workload logs internal.events internal.facts"
+                    + " internal.profile internal.shape internal.excuse internal.origin internal.discovery"
+                    + " internal.workload internal.etcd linear.Budget linear.Span linear.PairMap txn.internal"
+                    + " txn.ConsistencyModel txn.Phenomenon txn.Options txn.Names txn.Numbering txn.Txns"
+                    + " txn.TxnsBuilder txn.Lists txn.Ints txn.Longs txn.Bytes"),
+            Map.entry("readers", "interop internal.etcd.report"),
+            Map.entry("evidence", "internal.evidence internal.plan internal.state internal.logs internal.assertion"
+                    + " check.SuccessfulRequests"),
+            Map.entry("service", "internal.service internal.liveness"),
+            Map.entry("safety", "certificate linear txn txn.internal.check knossos check.told internal.isolation"
+                    + " internal.weak internal.relaxation internal.durability internal.response internal.revision"
+                    + " internal.lease internal.watch internal.etcd.admin internal.etcd.api internal.etcd.auth"
+                    + " internal.etcd.election internal.etcd.watch internal.workload.bank internal.workload.counter"
+                    + " internal.workload.ledger internal.workload.listappend internal.workload.longfork"
+                    + " internal.workload.objects internal.workload.predicate internal.workload.queue"
+                    + " internal.workload.register internal.workload.set"),
+            Map.entry("judge", "judge registry known internal.custom"));
+
     private static boolean isOfRunner(JavaClass type) {
         return !type.getSimpleName().equals("package-info") && type.getSource()
                 .filter(source -> source.getUri().toString().matches(".*/(runner/target|scenarios-runner)/.*")).isPresent();
     }
 
-    private static int room(JavaClass type) {
-        String name = type.getName().replace("io.minos.scenarios.", "").replaceFirst("\\$.*", "");
+    private static int room(JavaClass type, String root, List<Map.Entry<String, String>> rooms) {
+        String name = type.getName().replace(root, "").replaceFirst("\\$.*", "");
         for (; !name.isEmpty(); name = name.replaceFirst("\\.?[^.]+$", "")) {
-            for (int room = 0; room < ROOMS.size(); room++) {
-                if (List.of(ROOMS.get(room).getValue().split(" ", -1)).contains(name)) return room;
+            for (int room = 0; room < rooms.size(); room++) {
+                if (List.of(rooms.get(room).getValue().split(" ", -1)).contains(name)) return room;
             }
         }
-        throw new AssertionError(type.getName() + " is in no room; add its package to ROOMS");
+        throw new AssertionError(type.getName() + " is in no room; add its package to the rooms in ArrowsTest");
+    }
+
+    private Stream<Dependency> upwardUses(Predicate<JavaClass> members, String root,
+            List<Map.Entry<String, String>> table) {
+        Map<JavaClass, Integer> rooms = minos.stream().filter(members)
+                .collect(Collectors.toMap(type -> type, type -> room(type, root, table)));
+
+        assertThat(rooms).hasSizeGreaterThan(300);
+        return rooms.keySet().stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(use -> rooms.getOrDefault(use.getTargetClass(), 0) > rooms.get(use.getOriginClass()));
     }
 
     @Test
     void a_room_of_the_runner_uses_only_rooms_below_it() {
-        Map<JavaClass, Integer> rooms = minos.stream().filter(ArrowsTest::isOfRunner)
-                .collect(Collectors.toMap(type -> type, ArrowsTest::room));
+        assertThat(upwardUses(ArrowsTest::isOfRunner, "io.minos.scenarios.", RUNNER_ROOMS)).isEmpty();
+    }
 
-        assertThat(rooms).hasSizeGreaterThan(300);
-        assertThat(rooms.keySet().stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                .filter(use -> rooms.getOrDefault(use.getTargetClass(), 0) > rooms.get(use.getOriginClass())))
-                .isEmpty();
+    @Test
+    void a_room_of_the_checker_uses_only_rooms_below_it() {
+        // Two packages are deprecated as a whole.
+        Predicate<JavaClass> inUse = within("checker").and(within("checker.online checker.availability").negate())
+                .and(type -> !isDeprecated(type) && !type.getSimpleName().equals("package-info"));
+
+        // The account of the plan asks the check of recovery which nodes have caught up.
+        assertThat(upwardUses(inUse, "io.minos.checker.", CHECKER_ROOMS))
+                .filteredOn(use -> !use.getOriginClass().isEquivalentTo(PlanAccounting.class)
+                        || !use.getTargetClass().isEquivalentTo(CatchUpEvidence.class)).isEmpty();
     }
 
     @Test
