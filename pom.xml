@@ -10,6 +10,7 @@
   <licenses><license><name>Apache-2.0</name><url>https://www.apache.org/licenses/LICENSE-2.0.txt</url></license></licenses>
 
   <modules>
+    <module>checker/verifier</module>
     <module>checker</module>
     <module>client</module>
     <module>nemesis</module>
@@ -63,6 +64,7 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency><groupId>io.minos</groupId><artifactId>verifier</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>checker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.minos</groupId><artifactId>node</artifactId><version>${project.version}</version></dependency>

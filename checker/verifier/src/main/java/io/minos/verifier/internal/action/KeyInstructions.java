@@ -1,0 +1,169 @@
+package io.minos.verifier.internal.action;
+
+import io.minos.verifier.internal.store.Cell;
+import io.minos.verifier.internal.store.Execution;
+import io.minos.verifier.internal.store.KeyEntry;
+import io.minos.verifier.internal.store.KeySpan;
+import io.minos.verifier.internal.store.KeyVersion;
+import io.minos.verifier.internal.store.SequentialStore;
+import io.minos.verifier.internal.store.SequentialStore.View;
+import io.minos.verifier.internal.store.StoreContract;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The instructions that read and write keys. */
+public final class KeyInstructions {
+    /** A number that the response does not state. */
+    public static final long UNSTATED = -1;
+
+    private KeyInstructions() {}
+
+    /** An instruction about a single key. */
+    public interface OnKey extends Instruction {
+        String key();
+
+        @Override
+        default KeySpan keys() {
+            return KeySpan.of(key());
+        }
+    }
+
+    /** Claims that a key holds an entry, or is absent if the entry is null. */
+    public record Get(String key, @Nullable KeyEntry shown) implements OnKey {
+        @Override
+        public void perform(Execution execution) {
+            execution.requireEntry(key, shown, execution.get(key));
+        }
+    }
+
+    /**
+     * Sets a key.
+     *
+     * @param value null to keep the key's value
+     * @param keepsLease whether the key keeps its lease in place of {@code lease}
+     */
+    public record Put(String key, @Nullable String value, long lease, boolean keepsLease) implements OnKey {
+        public Put(String key, String value, long lease) {
+            this(key, value, lease, false);
+        }
+
+        @Override
+        public void perform(Execution execution) {
+            if (lease != 0) LeaseInstructions.refuseIfEnded(execution, lease);
+            if (value != null && !keepsLease) {
+                execution.put(key, value, lease);
+                return;
+            }
+            KeyEntry old = execution.get(key);
+            execution.refuseIf(old == null, "key-not-found", new Cell.OfKey(key));
+            if (old != null) execution.put(key, value == null ? old.value() : value, keepsLease ? old.lease() : lease);
+        }
+
+        @Override
+        public boolean writes() {
+            return true;
+        }
+    }
+
+    /** Deletes keys, and claims how many there were unless that is {@link #UNSTATED}. */
+    public record Delete(KeySpan keys, long deleted) implements Instruction {
+        @Override
+        public void perform(Execution execution) {
+            List<KeyEntry> held = deleted == UNSTATED ? execution.store().range(keys, View.PRESENT)
+                    : execution.range(keys);
+            execution.require(deleted == UNSTATED || deleted == held.size(), new Cell.OfKey(keys.first()),
+                    () -> "it has deleted " + deleted + " keys from " + keys.first() + " on, but there are "
+                    + held.size());
+            held.forEach(entry -> execution.delete(entry.key()));
+        }
+
+        @Override
+        public boolean writes() {
+            return true;
+        }
+    }
+
+    /**
+     * Claims which keys have a prefix, in any order.
+     *
+     * @param shown no key twice
+     * @param since present if the read need not be atomic, so that each key may show any state from that step on,
+     *     or in a stale read any state at all
+     */
+    public record Listing(KeySpan keys, List<KeyEntry> shown,
+            Instruction.@Nullable Begin since) implements Instruction {
+        @Override
+        public void perform(Execution execution) {
+            int agreeing = 0;
+            for (KeyEntry entry : shown) {
+                if (!execution.contract().isListed().test(entry.key())) continue;
+                KeyEntry held = execution.get(entry.key());
+                if (held != null) agreeing++;
+                compare(execution, entry.key(), entry, held);
+            }
+            List<KeyEntry> held = execution.range(keys);
+            if (held.size() == agreeing) return;
+            Set<String> shownKeys = shown.stream().map(KeyEntry::key).collect(Collectors.toSet());
+            for (KeyEntry entry : held) {
+                if (!shownKeys.contains(entry.key()) && execution.contract().isListed().test(entry.key())) {
+                    compare(execution, entry.key(), null, entry);
+                }
+            }
+        }
+
+        private void compare(Execution execution, String key, @Nullable KeyEntry entry, @Nullable KeyEntry held) {
+            if (execution.contract().agrees(entry, held) || wasReplacedMeanwhile(execution, key, entry)) return;
+            execution.requireEntry(key, entry, held);
+        }
+
+        private boolean wasReplacedMeanwhile(Execution execution, String key, @Nullable KeyEntry entry) {
+            Integer begun = since == null ? null : since.position(execution);
+            if (begun == null) return false;
+            List<KeyVersion> versions = execution.store().versions(key);
+            int before = execution.isCurrent() ? SequentialStore.countWhile(versions, one -> one.position() < begun)
+                    : 0;
+            StoreContract contract = execution.contract();
+            return contract.agrees(entry, execution.store().get(key, new View(Long.MAX_VALUE, begun)))
+                    || versions.subList(before, versions.size()).stream()
+                            .anyMatch(later -> contract.agrees(entry, later.entry())
+                            || contract.agrees(entry, later.previous()));
+        }
+    }
+
+    /** Claims what a key held at a revision. The store refuses a revision that it does not have. */
+    public record GetAt(String key, long revision, boolean answered, @Nullable KeyEntry shown) implements OnKey {
+        @Override
+        public void perform(Execution execution) {
+            if (RevisionInstructions.isReadable(execution, revision) && answered) {
+                execution.requireEntry(key, shown, execution.store().get(key, View.ofRevision(revision)));
+            }
+        }
+    }
+
+    /**
+     * Claims who owns a lock in etcd's recipe, which is the oldest key under the lock's prefix.
+     *
+     * @param owner null if the response only says that the contender does not own the lock
+     * @param create the create revision of the contender's key
+     */
+    public record Owner(KeySpan keys, String contender, long create, @Nullable KeyEntry owner) implements Instruction {
+        @Override
+        public void perform(Execution execution) {
+            KeyEntry oldest = execution.range(keys).stream().min(Comparator.comparingLong(KeyEntry::create))
+                    .orElse(null);
+            // Without revisions, a store says only which key owns the lock.
+            boolean agrees = oldest != null && (owner == null ? !oldest.key().equals(contender)
+                    : execution.contract().revisions() ? execution.contract().agrees(owner, oldest)
+                    : owner.key().equals(oldest.key()));
+            execution.require(agrees, new Cell.OfKey(oldest == null ? contender : oldest.key()),
+                    () -> "it names " + (owner == null ? "another key" : owner.key()) + " as the lock's owner, but "
+                            + (oldest == null ? "the lock is free" : "the owner is " + oldest.key() + ", " + oldest));
+            KeyEntry own = execution.get(contender);
+            execution.require(execution.contract().agrees(create, own == null ? 0 : own.create()),
+                    new Cell.OfKey(contender), () -> contender + " was not created at revision " + create);
+        }
+    }
+}

@@ -1,0 +1,8 @@
+package io.minos.verifier.internal.history;
+
+/** Says in one line why a history or a certificate proves nothing. */
+public final class Rejection extends RuntimeException {
+    public Rejection(String reason) {
+        super(reason, null, false, false);
+    }
+}

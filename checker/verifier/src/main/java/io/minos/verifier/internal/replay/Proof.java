@@ -1,0 +1,136 @@
+package io.minos.verifier.internal.replay;
+
+import io.minos.verifier.internal.action.Instruction;
+import io.minos.verifier.internal.history.OperationFamily;
+import io.minos.verifier.internal.history.ParsedHistory;
+import io.minos.verifier.internal.history.RecordedOperation;
+import io.minos.verifier.internal.history.Rejection;
+import io.minos.verifier.internal.replay.Allowances.AcceptedBug;
+import io.minos.verifier.internal.replay.CertificateStep.Deviate;
+import io.minos.verifier.internal.replay.CertificateStep.Perform;
+import io.minos.verifier.internal.store.Mismatch;
+import io.minos.verifier.internal.store.StoreContract;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** What an accepted certificate has shown. Only {@link #verify} makes one. */
+public final class Proof {
+    private final long responses;
+    private final Map<String, Long> notCovered;
+    private final Set<OperationFamily> wholeFamilies = EnumSet.noneOf(OperationFamily.class);
+    private final Map<Deviation, Long> deviations = new EnumMap<>(Deviation.class);
+    private final StoreContract contract;
+    private final boolean isWhole;
+    private final boolean ignoresRevisions;
+
+    /**
+     * Replays a certificate. This is the only way to a proof.
+     *
+     * @param accepted the bugs that may be steps, beside what the history's own guarantees allow
+     * @throws Rejection if the certificate does not explain the history
+     */
+    public static Proof verify(ParsedHistory history, RunCertificate certificate, Collection<AcceptedBug> accepted) {
+        if (!certificate.history().equals(history.fingerprint())) {
+            throw new Rejection("the certificate belongs to another history");
+        }
+        var allowances = new Allowances(history, accepted);
+        var scope = new ReplayScope(history, allowances, certificate.claim());
+        var replay = new Replay(scope, allowances);
+        for (CertificateStep step : certificate.steps()) {
+            try {
+                replay.take(step);
+            } catch (Mismatch | Rejection e) {
+                String operation = step instanceof Perform perform ? ", operation #" + perform.operation() + "," : "";
+                throw new Rejection("step " + replay.position() + operation + " is impossible: " + e.getMessage());
+            }
+            replay.store().journal().forget();
+        }
+        replay.missing().ifPresent(operation -> {
+            throw new Rejection("the certificate has no step for operation " + operation);
+        });
+        return new Proof(history, scope, certificate);
+    }
+
+    private Proof(ParsedHistory history, ReplayScope scope, RunCertificate certificate) {
+        contract = scope.contract();
+        isWhole = certificate.claim().isWhole();
+        ignoresRevisions = !contract.revisions() && history.operations().stream().anyMatch(one -> one.revision() != 0);
+        responses = history.responses().values().stream().mapToLong(Long::longValue).sum();
+        notCovered = new TreeMap<>(history.responses());
+        for (RecordedOperation operation : scope.operations()) {
+            boolean isFirstOfTwo = operation.instruction().contains(Instruction.Begin.class::isInstance);
+            if (operation.outcome() != RecordedOperation.Outcome.ANSWERED || isFirstOfTwo) continue;
+            notCovered.merge(operation.f(), -1L, Long::sum);
+            wholeFamilies.add(operation.family());
+        }
+        notCovered.values().removeIf(count -> count == 0);
+        // Without revisions, a read of a member's own state is the subject of no guarantee that is proved here.
+        int next = 0;
+        for (RecordedOperation operation : history.operations()) {
+            if (next < scope.operations().size() && scope.operations().get(next).id() == operation.id()) next++;
+            else if (!operation.serializable() && operation.mayTakeEffect()) wholeFamilies.remove(operation.family());
+        }
+        for (CertificateStep step : certificate.steps()) {
+            if (step instanceof Deviate deviate) deviations.merge(deviate.deviation(), 1L, Long::sum);
+        }
+    }
+
+    /** Returns the number of all responses in the history. */
+    public long responses() {
+        return responses;
+    }
+
+    public long replayed() {
+        return responses - notCovered.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Returns the number of the responses that were not replayed, by {@code f}. */
+    public Map<String, Long> notCovered() {
+        return Map.copyOf(notCovered);
+    }
+
+    public Map<Deviation, Long> deviations() {
+        return new EnumMap<>(deviations);
+    }
+
+    /** Returns whether the family has operations, and all of them were replayed. */
+    public boolean coversAllOf(OperationFamily family) {
+        return wholeFamilies.contains(family);
+    }
+
+    public StoreContract contract() {
+        return contract;
+    }
+
+    /** Returns whether the certificate has left out nothing that the verifier could have replayed. */
+    public boolean isWhole() {
+        return isWhole;
+    }
+
+    /** Returns a clause that says what was replayed, and what was not. It names so many kinds of response at most. */
+    public String describe(int kindsMax) {
+        List<Map.Entry<String, Long>> kinds = new ArrayList<>(notCovered.entrySet());
+        kinds.sort(Map.Entry.<String, Long>comparingByValue().reversed());
+        List<String> gaps = new ArrayList<>();
+        kinds.stream().limit(kindsMax)
+                .forEach(kind -> gaps.add(String.format(Locale.ROOT, "%,d %s", kind.getValue(), kind.getKey())));
+        long others = kinds.stream().skip(kindsMax).mapToLong(Map.Entry::getValue).sum();
+        if (others > 0) gaps.add(String.format(Locale.ROOT, "%,d others", others));
+        if (ignoresRevisions) gaps.add("all revisions");
+        if (coversAllOf(OperationFamily.WATCHES) && contract.skipsEvents()) gaps.add("the events that watches skip");
+        String steps = deviations.entrySet().stream()
+                .map(one -> String.format(Locale.ROOT, "%,d %s", one.getValue(), one.getKey()))
+                .collect(Collectors.joining(", "));
+        return String.format(Locale.ROOT, "%,d of %,d responses replayed", replayed(), responses)
+                + (steps.isEmpty() ? "" : ", with the allowed steps " + steps)
+                + (gaps.isEmpty() ? "" : "; not covered: " + String.join(", ", gaps));
+    }
+}

@@ -1,0 +1,31 @@
+package io.minos.verifier.internal.replay;
+
+import io.minos.verifier.internal.history.OperationFamily;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * One story for a whole history: what happened, in which order.
+ *
+ * @param history the fingerprint of the history
+ */
+public record RunCertificate(String history, Claim claim, List<CertificateStep> steps) {
+    /**
+     * How much a certificate sets out to explain. Whatever it leaves out is reported as not proved.
+     *
+     * @param exact whether it has no deviation. Only then are revisions replayed, since a loss may set them back.
+     * @param withoutOperations operations that are left out, together with everything that depends on their writes
+     */
+    public record Claim(boolean exact, Set<OperationFamily> withoutFamilies, Set<Long> withoutOperations) {
+        public static final Claim EXACT = new Claim(true, Set.of(), Set.of());
+
+        public Claim {
+            withoutFamilies = Set.copyOf(withoutFamilies);
+            withoutOperations = Set.copyOf(withoutOperations);
+        }
+
+        public boolean isWhole() {
+            return withoutFamilies.isEmpty() && withoutOperations.isEmpty();
+        }
+    }
+}
