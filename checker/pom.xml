@@ -7,6 +7,7 @@
   <!-- These tests only compute, so they do without the barriers of a collector with short pauses. -->
   <properties><surefire.flags>-XX:+UseParallelGC</surefire.flags></properties>
   <dependencies>
+    <dependency><groupId>io.minos</groupId><artifactId>verifier</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>

@@ -140,6 +140,16 @@ class ArrowsTest {
     }
 
     @Test
+    void the_verifier_uses_nothing_else_of_minos() {
+        assertNoUse(within("verifier"), within("checker client nemesis reports scenarios node etcd"));
+    }
+
+    @Test
+    void only_the_certification_calls_the_search_for_certificates() {
+        assertNoUse(within("checker.certificate").negate(), within("checker.certificate.internal.search"));
+    }
+
+    @Test
     void the_checker_knows_no_other_room() {
         assertNoUse(within("checker"), within("client nemesis reports scenarios node etcd"));
     }

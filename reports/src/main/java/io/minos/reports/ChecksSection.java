@@ -46,7 +46,8 @@ record ChecksSection(Markup page, Judgement judgement) {
         VerdictMark.badge(page, check.verdict());
         page.leaf("strong", check.check()).open("span", "class", "reason");
         if (check.verdict() == Verdict.VALID) {
-            page.leaf("span", check.passed(), "class", check.proved() ? "passed proved" : "passed").text(" ");
+            CheckResult.Basis basis = check.basis().orElseThrow();
+            page.leaf("span", basis.toString(), "class", basis == CheckResult.Basis.PROVED ? "passed proved" : "passed").text(" ");
         }
         String losses = check.lostWriteCount() == 0 ? "" : " (" + Units.count(check.lostWriteCount(), "lost write") + ")";
         page.text(check.reason() + losses).close().close();

@@ -1,5 +1,6 @@
 package io.minos.reports;
 
+import io.minos.checker.history.Quantity;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Hypothesis;
@@ -17,8 +18,11 @@ import io.minos.reports.plot.Markup;
 import io.minos.reports.text.Demand;
 import io.minos.reports.text.Sighting;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The head of the page: the verdict, and what happened, or why it is no other. */
@@ -106,10 +110,15 @@ record VerdictHeader(Markup page, RunReport report) {
     }
 
     private static String proofs(Judgement judgement) {
-        long proved = judgement.checks().stream().filter(CheckResult::proved).count();
-        long all = judgement.checks().size();
-        return proved == 0 ? "The checks found no anomaly. " : proved == all ? "Every check proved its guarantee for this history. "
-                : proved + " of " + all + " checks proved their guarantee for this history, and the rest found no anomaly. ";
+        Map<CheckResult.Basis, Long> bases = judgement.checks().stream().flatMap(check -> check.basis().stream())
+                .collect(Collectors.groupingBy(basis -> basis, TreeMap::new, Collectors.counting()));
+        if (bases.keySet().stream().allMatch(CheckResult.Basis.NO_ANOMALY_FOUND::equals)) return "The checks found no anomaly. ";
+        return bases.entrySet().stream().map(one -> switch (one.getKey()) {
+            case PROVED -> "the verifier proved " + one.getValue();
+            case DEMONSTRATED -> one.getValue() + " demonstrated the guarantee without the verifier";
+            case MEASURED -> one.getValue() + " measured the run";
+            case NO_ANOMALY_FOUND -> one.getValue() + " found no anomaly";
+        }).collect(Collectors.joining(", ", "Of " + Quantity.of(judgement.checks().size(), "check") + ", ", ". "));
     }
 
     private void why() {

@@ -31,10 +31,18 @@ class PassedChecksReportTest {
     @Test
     void every_report_says_how_each_check_passed() {
         assertThat(Summary.markdown(PASSED))
-                .contains("| watch | no anomaly found: it held |", "| set | proved: it held |");
+                .contains("| watch | no anomaly found: it held |", "| set | demonstrated: it held |");
         assertThat(JunitXml.of(PASSED))
-                .contains("<system-out>no anomaly found: it held<", "<system-out>proved: it held");
-        assertThat(html()).containsSubsequence("watch", ">no anomaly found<", "set", ">proved<");
+                .contains("<system-out>no anomaly found: it held<", "<system-out>demonstrated: it held");
+        assertThat(html()).containsSubsequence("watch", ">no anomaly found<", "set", ">demonstrated<");
+    }
+
+    @Test
+    void the_verdict_says_that_a_users_checker_is_no_proof() {
+        var judgement = new Judgement(1, Verdict.VALID, "a reason", Map.of(),
+                List.of(check("workload-cart", Map.of(CheckResult.USERS_CHECKER, true))), List.of(), PASSED.availability(), PASSED.counts());
+
+        assertThat(Headline.of(judgement).sentence()).endsWith("Your own checker has passed workload-cart, which is no proof.");
     }
 
     @Test

@@ -2,9 +2,11 @@ package io.minos.checker.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.internal.HistorySource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +37,9 @@ public final class HistoryReader {
      * @throws HarnessFailure if it cannot be read, is no history, or breaks the harness's rules; one line, with the line number
      */
     public static History read(Path file) {
-        return opened(file, stream -> history(file, stream, Runtime.getRuntime().maxMemory()));
+        History history = opened(file, stream -> history(file, stream, Runtime.getRuntime().maxMemory()));
+        if (Files.isRegularFile(file)) history.derived(HistorySource.class, read -> new HistorySource(file));
+        return history;
     }
 
     /**

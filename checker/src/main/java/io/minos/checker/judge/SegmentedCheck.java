@@ -16,11 +16,13 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** The results of one check in the segments of a long run. It keeps one example for each fingerprint. */
 final class SegmentedCheck {
@@ -42,6 +44,7 @@ final class SegmentedCheck {
     private final AssertionCoverage assertions = new AssertionCoverage();
     private long lostWriteCount;
     private boolean allProved = true;
+    private final Set<CheckResult.Basis> bases = EnumSet.noneOf(CheckResult.Basis.class);
     private String gaveUp = "";
     private int alike;
     private int segments;
@@ -67,6 +70,7 @@ final class SegmentedCheck {
         millis += result.millis();
         assertions.add(result);
         allProved &= result.proved();
+        result.basis().ifPresent(bases::add);
         result.whySearchGaveUp().ifPresent(why -> gaveUp = why + " in segment " + segment);
         lostWriteCount += result.lostWriteCount();
         result.lostWrites().stream().limit(LOST_WRITES_MAX - lostWrites.size())
@@ -152,7 +156,8 @@ final class SegmentedCheck {
         String reason = shown.verdict() == Verdict.VALID
                 ? "held in " + Quantity.of(segments, "segment") + "; in the last: " + shown.reason()
                 : "In segment " + shownSegment + (alike == 1 ? "" : " and " + (alike - 1) + " more") + ": " + shown.reason();
-        return new CheckResult(shown.check(), shown.promise(), shown.verdict(), reason, anomalies, anomalyCount,
+        var whole = new CheckResult(shown.check(), shown.promise(), shown.verdict(), reason, anomalies, anomalyCount,
                 List.copyOf(violations.values()), facts, millis);
+        return bases.size() == 1 ? whole.resting(bases.iterator().next()) : whole;
     }
 }

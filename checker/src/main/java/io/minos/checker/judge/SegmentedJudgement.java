@@ -249,7 +249,7 @@ public final class SegmentedJudgement {
         var counts = new Counts(kinds.stream().mapToLong(Performance::operations).sum(), kinds.stream().mapToLong(Performance::ok).sum(),
                 kinds.stream().mapToLong(Performance::fail).sum(), kinds.stream().mapToLong(Performance::info).sum(), errors);
         boolean aCheckDecides = checks.values().stream().anyMatch(check -> check.result().verdict() == verdict);
-        String reason = verdict == Verdict.VALID || aCheckDecides ? Judge.reason(verdict, results, counts, faults)
+        String reason = verdict == Verdict.VALID || aCheckDecides ? RunVerdict.reason(verdict, results, counts, faults)
                 : segments.stream().filter(segment -> segment.verdict() == verdict).findFirst()
                         .map(segment -> "In segment " + segment.number() + ": " + segment.reason()).orElse(completeness().reason());
         Map<String, Object> facts = new LinkedHashMap<>(run);

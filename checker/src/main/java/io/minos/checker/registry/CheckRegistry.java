@@ -132,6 +132,9 @@ public final class CheckRegistry {
             of(new FaultsEffective()),
             of(new EnoughEvidence(), SIMULATED, IMPLIED));
 
+    private static final Set<String> MEASURED =
+            Set.of("node-logs", "recovery", "stuck-keys", "leaks", "availability", "faults", "evidence");
+
     private static final List<ModelDefinition> MODELS = Stream.of(
             Models.all().stream().map(ModelDefinition::searching),
             Stream.of(
@@ -172,6 +175,11 @@ public final class CheckRegistry {
     /** Returns the names of {@link #checks}. */
     public static List<String> names() {
         return checks().stream().map(CheckDefinition::name).toList();
+    }
+
+    /** Returns whether the check of this name measures times, logs or faults. */
+    public static boolean isMeasured(String name) {
+        return MEASURED.contains(name);
     }
 
     /** Returns the models for operations in Jepsen's terms. */

@@ -3,6 +3,7 @@ package io.minos.checker.verdict;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,10 +28,32 @@ public record CheckResult(String check, String promise, Verdict verdict, String 
     /** The fact with the reason for which a search ended without a decision. */
     public static final String SEARCH_GAVE_UP = "search";
 
+    /** The fact of a result that rests on a user's own checker. */
+    public static final String USERS_CHECKER = "usersChecker";
     /** The fact of a VALID result that says how it passed: {@value #PROVED} or {@value #NO_ANOMALY_FOUND}. */
     private static final String PASSED = "passed";
     private static final String PROVED = "proved";
     private static final String NO_ANOMALY_FOUND = "no anomaly found";
+
+    /** The fact of a VALID result that says what the pass rests on, if that is the verifier or a measurement. */
+    private static final String BASIS = "basis";
+
+    /** What a pass rests on. Reports show these words. */
+    public enum Basis {
+        /** The verifier has accepted a certificate from which the guarantee follows. */
+        PROVED,
+        /** The check itself has replayed an order, or has compared every response. The verifier does not cover it. */
+        DEMONSTRATED,
+        /** The check is about times, logs or faults, which no certificate can show. */
+        MEASURED,
+        /** The check has found none of the violations that it looks for. */
+        NO_ANOMALY_FOUND;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+    }
 
     public CheckResult {
         reason = Brief.of(reason);
@@ -48,7 +71,7 @@ public record CheckResult(String check, String promise, Verdict verdict, String 
         return facts.containsKey(CRASHED);
     }
 
-    /** Returns whether the check passed by a proof for this history. Otherwise it has at best found no anomaly. */
+    /** Returns whether the pass was shown for this history, as policies demand it. {@link #basis} says by what. */
     public boolean proved() {
         return verdict == Verdict.VALID && PROVED.equals(facts.get(PASSED));
     }
@@ -58,9 +81,26 @@ public record CheckResult(String check, String promise, Verdict verdict, String 
         return verdict != Verdict.VALID ? "" : proved() ? PROVED : NO_ANOMALY_FOUND;
     }
 
-    /** Returns the reason, which for a pass begins with how the check passed. */
+    /** Returns what the pass rests on; empty if the result is not VALID. */
+    public Optional<Basis> basis() {
+        if (verdict != Verdict.VALID) return Optional.empty();
+        if (Basis.MEASURED.toString().equals(facts.get(BASIS))) return Optional.of(Basis.MEASURED);
+        return Optional.of(!proved() ? Basis.NO_ANOMALY_FOUND : PROVED.equals(facts.get(BASIS)) ? Basis.PROVED : Basis.DEMONSTRATED);
+    }
+
+    /** Returns the same pass on another basis, and any other result as it is. A proof outweighs a search that gave up. */
+    public CheckResult resting(Basis basis) {
+        if (verdict != Verdict.VALID) return this;
+        Map<String, Object> stated = new LinkedHashMap<>(facts);
+        if (basis != Basis.MEASURED) stated.put(PASSED, basis == Basis.NO_ANOMALY_FOUND ? NO_ANOMALY_FOUND : PROVED);
+        if (basis == Basis.PROVED) stated.remove(SEARCH_GAVE_UP);
+        stated.compute(BASIS, (name, earlier) -> basis == Basis.PROVED || basis == Basis.MEASURED ? basis.toString() : null);
+        return new CheckResult(check, promise, verdict, reason, anomalies, anomalyCount, violations, stated, millis);
+    }
+
+    /** Returns the reason, which for a pass begins with what the pass rests on. */
     public String passedAndReason() {
-        return passed() + (whySearchGaveUp().isPresent() ? ", but the search gave up" : "")
+        return basis().map(Basis::toString).orElse("") + (whySearchGaveUp().isPresent() ? ", but the search gave up" : "")
                 + (passed().isEmpty() || reason.isEmpty() ? "" : ": ") + reason;
     }
 

@@ -12,6 +12,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Finding.Place;
 import io.minos.reports.gate.Policy.Bugs;
 import io.minos.reports.internal.PlanText;
+import io.minos.reports.internal.RunBacking;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
@@ -20,6 +21,7 @@ import io.minos.reports.runs.Violation;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -58,6 +60,7 @@ final class Demands {
         violations();
         suspects();
         counted();
+        backing();
         undecided();
         harnessFailures();
         toConfirm();
@@ -261,6 +264,25 @@ final class Demands {
                 Units.count(judged.size(), "counted run") + demands(least) + caveats
                         + (violated == 0 ? "" : " The check found violations in " + Units.count(violated, "run") + ".")
                         + (tooFew ? whySkipped(check) : "")));
+    }
+
+    /** Says how far the results of the counted runs were confirmed from their histories. */
+    private void backing() {
+        Map<RunBacking, List<Place>> places = new EnumMap<>(RunBacking.class);
+        for (WeighedRun run : counted) {
+            if (run.run().judgement().run().get(RunBacking.FACT) instanceof RunBacking backing) {
+                places.computeIfAbsent(backing, absent -> new ArrayList<>()).add(run.place(""));
+            }
+        }
+        List<String> sentences = new ArrayList<>();
+        places.forEach((backing, some) -> sentences.add(switch (backing) {
+            case CERTIFICATE -> "The verifier accepted the certificates of " + Units.count(some.size(), "run") + " again.";
+            case HISTORY -> "Minos judged the histories of " + Units.count(some.size(), "run") + " again.";
+            case RESULT_ALONE -> "No history was kept of " + Units.count(some.size(), "run") + ", so the stored results count unverified.";
+        }));
+        if (sentences.isEmpty()) return;
+        findings.add(new Finding("certificates", "", Verdict.VALID, String.join(" ", sentences),
+                places.getOrDefault(RunBacking.RESULT_ALONE, List.of())));
     }
 
     /** A check that found a violation, even a waived one, has proved nothing. */

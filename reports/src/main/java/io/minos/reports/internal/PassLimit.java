@@ -33,7 +33,8 @@ public record PassLimit(String text, String topic) {
                         new PassLimit(excusedViolations(judgement), EXCUSED_VIOLATIONS),
                         new PassLimit(skipped(judgement), "skipped checks"),
                         new PassLimit(excusedCrashes(judgement), "excused crashes"),
-                        new PassLimit(searchesGaveUp(judgement), "a search that gave up"))
+                        new PassLimit(searchesGaveUp(judgement), "a search that gave up"),
+                        new PassLimit(usersCheckers(judgement), "your own checker"))
                 .filter(limit -> !limit.text().isEmpty()).toList();
     }
 
@@ -95,6 +96,12 @@ public record PassLimit(String text, String topic) {
         String checks = judgement.checks().stream().filter(check -> check.whySearchGaveUp().isPresent())
                 .map(CheckResult::check).collect(Collectors.joining(", "));
         return checks.isEmpty() ? "" : " The search gave up in " + checks + ", so this pass is no proof.";
+    }
+
+    private static String usersCheckers(Judgement judgement) {
+        String checks = judgement.checks().stream().filter(check -> check.facts().containsKey(CheckResult.USERS_CHECKER))
+                .map(CheckResult::check).collect(Collectors.joining(", "));
+        return checks.isEmpty() ? "" : " Your own checker has passed " + checks + ", which is no proof.";
     }
 
     private static String skipped(Judgement judgement) {

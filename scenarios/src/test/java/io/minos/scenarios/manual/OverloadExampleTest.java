@@ -50,9 +50,9 @@ class OverloadExampleTest {
             thread.join();
         }
 
-        assertThat(budget).endsWith("exit code 0").containsPattern(" VALID +availability +proved");
+        assertThat(budget).endsWith("exit code 0").containsPattern(" VALID +availability +measured");
         assertThat(storm.get()).endsWith("exit code 1").contains("Findings: 1 new", "availability/lasting-errors")
-                .containsPattern(" VALID +faults +proved").containsPattern(" VALID +linearizable-register +proved");
+                .containsPattern(" VALID +faults +measured").containsPattern(" VALID +linearizable-register +proved");
         assertThat(directory.resolve("retry-storm/history.jsonl")).content().contains("\"attempt\":4")
                 .doesNotContain("\"attempt\":5");
     }

@@ -148,7 +148,7 @@ public class CustomWorkloadTest {
 
         assertThat(minos(0, "run", Manual.ROOT.resolve("examples/inventory/inventory.yaml"), "--time-limit", "4s",
                 "--out", run))
-                .containsPattern("VALID +workload-stock +proved").doesNotContain("skipped");
+                .containsPattern("VALID +workload-stock +demonstrated").doesNotContain("skipped");
         assertThat(run.resolve("report.html")).content().contains("Commonest texts");
         assertThat(minos(254, "recheck", run)).contains("--scenario FILE");
         assertThat(recheck(2, "model", "print('{\"state\": 0}')\njson.loads(input())['amount']"))

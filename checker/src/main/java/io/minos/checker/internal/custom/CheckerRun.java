@@ -36,6 +36,7 @@ record CheckerRun(HistoryChecker<Object> checker, UserCode code) {
                     + " results");
         }
         ruling.noAnomalyFound();
+        ruling.fact(CheckResult.USERS_CHECKER, true);
         return ruling.result("the checker passes " + Quantity.of(entries.size(), "operation")
                 + ", and rejects a corrupted copy");
     }

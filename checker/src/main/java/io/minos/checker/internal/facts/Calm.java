@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Since when, at any time, no fault was active and the same leader has led, as the notes of nemesis and runner tell. */
 public final class Calm {
@@ -18,6 +19,8 @@ public final class Calm {
 
     /** From this time on the value holds; {@link Long#MAX_VALUE}: a fault is active. */
     private final TreeMap<Long, Long> sinceNanos = new TreeMap<>();
+    /** The elections, and the starts and exits of nodes, any of which may have changed the leader unseen. */
+    private final TreeSet<Long> leaderChanges = new TreeSet<>();
 
     public static Calm of(History history) {
         return history.derived(Calm.class, Calm::new);
@@ -32,7 +35,7 @@ public final class Calm {
                 case F.FAULT_HEALED -> {
                     if (EventIndex.of(history).endsFault(note)) active.remove(id);
                 }
-                case F.LEADER, F.NODE_STATE -> { }
+                case F.LEADER, F.NODE_STATE -> leaderChanges.add(note.timeNanos());
                 default -> {
                     continue;
                 }
@@ -51,6 +54,19 @@ public final class Calm {
         long since = sinceNanos(nanos);
         if (ttlSeconds == 0 || since == Long.MAX_VALUE) return -1;
         return Math.max(0, nanos - Math.max(renewedNanos, since)) - Math.min(ttlSeconds, Long.MAX_VALUE / SECOND) * SECOND;
+    }
+
+    /**
+     * Returns the same, added up over all stable periods of the last leader. A fault may hold an expiry up, but a lease
+     * that outlasts many such periods is not explained by that.
+     */
+    public long overdueUnderLeaderNanos(long renewedNanos, long ttlSeconds, long nanos) {
+        long from = Math.max(renewedNanos, Objects.requireNonNullElse(leaderChanges.floor(nanos), 0L));
+        long sum = Math.max(0, overdueNanos(renewedNanos, ttlSeconds, nanos));
+        for (long end : from < nanos ? sinceNanos.subMap(from, false, nanos, true).keySet() : Set.<Long>of()) {
+            sum += Math.max(0, overdueNanos(renewedNanos, ttlSeconds, end - 1));
+        }
+        return sum;
     }
 
     /** Returns whether an operation began at least so long after the last disturbance, and ended before the next. */

@@ -31,6 +31,7 @@ final class LeaseEnds {
     private final Map<Lease, Long> touched = new HashMap<>();
     /** One anomaly a lease is enough: who looks again sees the same again. */
     private final Set<Lease> broken = new HashSet<>();
+    private final Set<Lease> doubted = new HashSet<>();
     private final Set<String> keysGone = new HashSet<>();
     private final Set<Lease> expired = new HashSet<>();
 
@@ -92,7 +93,15 @@ final class LeaseEnds {
         if (!guarantees.hasLinearizableReads() && !read.f().equals(F.FINAL_READ)) return;
         long settleNanos = guarantees.hasLinearizableReads() ? 0 : guarantees.settle().toNanos();
         long overdue = calm.overdueNanos(touched.computeIfAbsent(lease, Lease::lastRenewedNanos), lease.ttlSeconds(), read.invokedNanos());
-        if (overdue < boundNanos + settleNanos) return;
+        if (overdue < boundNanos + settleNanos) {
+            long summed = calm.overdueUnderLeaderNanos(touched.computeIfAbsent(lease, Lease::lastRenewedNanos), lease.ttlSeconds(), read.invokedNanos());
+            // Each stable period may begin with a delay of its own, so only a multiple of the bound is a doubt.
+            if (summed >= 3 * (boundNanos + settleNanos) && doubted.add(lease)) {
+                ruling.suspect("lease " + lease.id + " of " + lease.ttlSeconds() + " s still had " + kv.key() + " after it was overdue for "
+                        + summed / 1_000_000_000 + " s between the faults, under one leader");
+            }
+            return;
+        }
         anomaly(lease, "outlives", kv.key() + " was there " + overdue / 1_000_000 + " ms after its lease " + lease.id + " of " + lease.ttlSeconds() + " s must have expired: no request can have renewed it since, and no fault was active.", kv.key(), lease.grants.get(0), look);
     }
 

@@ -1,6 +1,7 @@
 package io.minos.checker.internal.profile;
 
 import io.minos.checker.verdict.KnownBug;
+import io.minos.verifier.internal.replay.Deviation;
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +20,11 @@ import java.util.Set;
  * @param consequences further symptoms, which count only for the key or the request of an anomaly that fits
  * @param triggers the parameters of a scenario without which it cannot happen
  * @param heldBack whether a run sends these triggers only after its final reads
+ * @param step the step of a certificate that the bug amounts to, if there is one
  */
 public record BugDescription(KnownBug bug, List<Versions> versions, Set<String> symptoms, BugSignature signature,
         Optional<CircumstanceRule> after, boolean atSameMember, boolean corrupts, Set<String> consequences,
-        List<String> triggers, boolean heldBack) {
+        List<String> triggers, boolean heldBack, Optional<Deviation> step) {
     /** @param isFixed whether {@code end} is the first version without the bug, and not the last known to have it */
     public record Versions(Version from, Version end, boolean isFixed) {
         private static Versions read(ProfileNode range) {
@@ -43,7 +45,7 @@ public record BugDescription(KnownBug bug, List<Versions> versions, Set<String> 
 
     static BugDescription read(ProfileNode bug, Map<String, CircumstanceRule> circumstances) {
         bug.withOnly("name", "link", "what", "versions", "symptoms", "crash", "variant", "operations", "words", "after",
-                "atSameMember", "corrupts", "consequences", "triggers", "heldBack");
+                "atSameMember", "corrupts", "consequences", "triggers", "heldBack", "step");
         List<Versions> versions = bug.at("versions").list(Versions::read);
         List<String> fixedIn = versions.stream().filter(Versions::isFixed).map(range -> range.end.toString()).toList();
         Optional<CircumstanceRule> after = bug.at("after")
@@ -59,7 +61,8 @@ public record BugDescription(KnownBug bug, List<Versions> versions, Set<String> 
                 versions, Set.copyOf(bug.required("symptoms").list(ProfileNode::text)),
                 BugSignature.read(bug), after, atSameMember, corrupts,
                 Set.copyOf(bug.at("consequences").list(ProfileNode::text)),
-                bug.at("triggers").list(ProfileNode::text), bug.at("heldBack").truth(false));
+                bug.at("triggers").list(ProfileNode::text), bug.at("heldBack").truth(false),
+                bug.at("step").optional(name -> name.oneOf(List.of(Deviation.values()), Deviation::toString)));
     }
 
     static Optional<Version> parsed(String version) {

@@ -17,7 +17,6 @@ import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Prelude;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -84,7 +83,7 @@ public final class RelaxationSearch {
                 .sorted(Comparator.comparingInt(result -> CHECKS.indexOf(result.check()))).toList();
         Set<String> shown = anomalies(results).flatMap(RelaxationSearch::words).collect(Collectors.toSet());
         if (searched.isEmpty() || !Guarantees.of(history).hasLinearizableReads()
-                || !Collections.disjoint(shown, OF_FORK) || anomalies(searched).anyMatch(one -> one.looksLike() != null)
+                || showsFork(results) || anomalies(searched).anyMatch(one -> one.looksLike() != null)
                 || !new ViolationExcuses(history, false).isEmpty()) {
             return results;
         }
@@ -96,6 +95,11 @@ public final class RelaxationSearch {
                 .collect(Collectors.toCollection(HashSet::new));
         return results.stream().map(one -> searched.contains(one) ? search.named(one, illustrated, dated) : one)
                 .toList();
+    }
+
+    /** Returns whether the results show that the nodes have no common history. */
+    public static boolean showsFork(List<CheckResult> results) {
+        return anomalies(results).flatMap(RelaxationSearch::words).anyMatch(OF_FORK::contains);
     }
 
     private static Stream<Anomaly> anomalies(List<CheckResult> results) {

@@ -41,6 +41,6 @@ class WitnessBenchTest {
     void the_bench_finds_its_loads_right_and_says_how_long_it_took() throws IOException {
         List<String> lines = new ArrayList<>();
         assertThat(new WitnessBench(directory, 50, 1, lines::add).run(List.of(1_000, 3_000))).as("%s", lines).isTrue();
-        assertThat(lines).hasSize(4).last().asString().contains("valid", "indeterminate writes placed");
+        assertThat(lines).hasSize(3).last().asString().endsWith(" proved");
     }
 }

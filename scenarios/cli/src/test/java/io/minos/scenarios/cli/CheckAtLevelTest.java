@@ -95,14 +95,14 @@ class CheckAtLevelTest {
             check @stale.jsonl --consistency-model serializable       | 254 | the history has none
             check @stale.jsonl --model register --reads eventual      | 254 | without --model
             check @lists.jsonl -m list-append                         | 1   | G2-item
-            check @lists.jsonl -m list-append -c snapshot-isolation   | 0   | proved: 3 transactions
+            check @lists.jsonl -m list-append -c snapshot-isolation   | 0   | demonstrated: 3 transactions
             check @run -m rw-register                                 | 1   | G2-item
-            check -m rw-register -c causal --require-proof @run       | 0   | proved: 3 transactions
+            check -m rw-register -c causal --require-proof @run       | 0   | demonstrated: 3 transactions
             levels @stale.jsonl                                       | 254 | has no transactions
             levels @run --model list-append                           | 254 | has no transactions of list-append
             check --require-proof @run                                | 254 | --require-proof=linearizable-register
             check @run --require-proof=isolatoin                      | 254 | there is no check isolatoin
-            check @run --require-proof=evidence                       | 0   | proved:
+            check @run --require-proof=evidence                       | 0   | measured:
             check @run --require-proof=evidence,watch                 | 2   | a proof is required
             """)
     void a_run_is_checked_against_the_guarantees_of_the_command_line(String line, int code, String words) {
@@ -114,9 +114,9 @@ class CheckAtLevelTest {
     @ValueSource(strings = {"run", "lists.jsonl", "skew.edn"})
     void levels_names_the_strongest_level_that_holds_and_the_weakest_that_does_not(String file) throws IOException {
         assertThat(minos("levels @" + file)).as(printed).isZero();
-        assertThat(printed).containsPattern("\n  snapshot-isolation +proved +proved +proved\\R")
+        assertThat(printed).containsPattern("\n  snapshot-isolation +demonstrated +demonstrated +demonstrated\\R")
                 .containsPattern("\n  serializable( +violated: G2-item){3}\\R")
-                .contains("Strongest levels that hold: strong-snapshot-isolation (proved)",
+                .contains("Strongest levels that hold: strong-snapshot-isolation (demonstrated)",
                         "Violated: repeatable-read. T1 ");
 
         assertThat(minos("levels --json @" + file)).isZero();
@@ -143,7 +143,7 @@ class CheckAtLevelTest {
         Files.writeString(directory.resolve("silent.edn"), EDN.lines().findFirst().orElseThrow());
 
         assertThat(minos("levels @silent.edn")).as(printed).isEqualTo(2);
-        assertThat(printed).contains("Strongest levels that hold: none", "Undecided: ").doesNotContain("proved");
+        assertThat(printed).contains("Strongest levels that hold: none", "Undecided: ").doesNotContain("demonstrated");
     }
 
     @Test

@@ -50,7 +50,7 @@ class CheckCommandTest {
     @Test
     void a_valid_history_is_one_line() throws IOException {
         assertThat(check(file("good.edn", VALID), "--model", "register")).isZero();
-        assertThat(out.toString()).matches("VALID +\\S+good.edn  (proved|no anomaly found): 2 operations on register, linearizable \\([\\d,.]+ ms\\)\\R");
+        assertThat(out.toString()).matches("VALID +\\S+good.edn  (demonstrated|no anomaly found): 2 operations on register, linearizable \\([\\d,.]+ ms\\)\\R");
         assertThat(err.toString()).isEmpty();
     }
 

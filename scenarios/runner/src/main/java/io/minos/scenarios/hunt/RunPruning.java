@@ -1,5 +1,6 @@
 package io.minos.scenarios.hunt;
 
+import io.minos.checker.certificate.internal.StoredCertificate;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.reports.PageHead;
 import io.minos.reports.Reports;
@@ -31,6 +32,7 @@ final class RunPruning {
             FileTrees.delete(directory.resolve(NODES));
             FileTrees.delete(directory.resolve(TestCommandsWorkload.KIND));
             Files.deleteIfExists(directory.resolve(Reports.HISTORY));
+            Files.deleteIfExists(directory.resolve(StoredCertificate.FILE));
             if (Files.exists(directory.resolve(Reports.TIMELINE))) {
                 Reports.replace(directory.resolve(Reports.TIMELINE), noTimeline());
             }

@@ -27,7 +27,7 @@ public final class GateEvidence {
 
     /** @param found the runs in the directories */
     public static Evidence of(RecordedRuns found, List<Path> directories, List<RecordedRun> baseline) {
-        RecordedRuns runs = Sweeps.addedTo(found, directories);
+        RecordedRuns runs = Sweeps.addedTo(Reverification.of(found), directories);
         Set<String> named = runs.runs().stream().map(run -> run.scenario().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
         Map<String, BuiltInScenario> builtIn = Catalogue.names().stream().filter(named::contains)

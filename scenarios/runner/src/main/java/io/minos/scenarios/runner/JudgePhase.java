@@ -1,5 +1,6 @@
 package io.minos.scenarios.runner;
 
+import io.minos.checker.certificate.internal.StoredCertificate;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
@@ -45,12 +46,14 @@ final class JudgePhase {
     }
 
     static Result perform(Path directory, Map<String, Supplier<Stream<String>>> logs, Duration timePerCheck,
-            List<WorkloadDefinition> workloads) {
+            List<WorkloadDefinition> workloads) throws IOException {
         ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
         try {
             History history = history(directory, Reports.history(directory));
             var judge = new Judge(threads, timePerCheck).growing().withWorkloads(workloads);
-            return new Result(judge(directory, history, logs, judge), history.events());
+            Judgement judgement = judge(directory, history, logs, judge);
+            StoredCertificate.write(history, directory);
+            return new Result(judgement, history.events());
         } finally {
             threads.shutdownNow();
         }

@@ -1,6 +1,7 @@
 package io.minos.scenarios.segment;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.certificate.internal.StoredCertificate;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
@@ -110,6 +111,7 @@ public final class SegmentJudge {
                 judgement.run().containsKey(Judge.EXCUSED_VIOLATIONS) ? " It has violations that the store's guarantees allow."
                         : judgement.checksWithLostWrites().isEmpty() ? "" : " It lost writes, which the store's guarantees allow."));
         try {
+            StoredCertificate.write(history, directory);
             write(directory, judgement, logs);
         } catch (IOException | UncheckedIOException e) {
             warn(directory, e);

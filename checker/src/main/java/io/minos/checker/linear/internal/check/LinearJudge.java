@@ -195,8 +195,14 @@ public final class LinearJudge {
         }
         decided++;
         if (finding instanceof Finding.NotLinearizable not) explain(name, spans, reduced, not, model);
-        else if (LinearizationReplay.holds(((Finding.Linearizable) finding).order(), spans, model)) ruling.proved();
-        else ruling.noAnomalyFound();
+        else replay(name, ((Finding.Linearizable) finding).order(), spans, model);
+    }
+
+    /** Knossos gives no order. An order that the replay rejects is a bug of Minos, and no pass. */
+    private <S, A> void replay(String name, List<Long> order, List<Span<A>> spans, Model<S, A> model) {
+        if (LinearizationReplay.holds(order, spans, model)) ruling.proved();
+        else if (order.isEmpty()) ruling.noAnomalyFound();
+        else throw new IllegalStateException("the replay rejects the order that the search has found for " + name);
     }
 
     /** Lets this judge tell a violation without an order, where the states of that order would mislead. */

@@ -83,7 +83,7 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
                 .forEach(check -> brief.row("unknown", check.check() + ": " + check.reason()));
         hypothesis(brief);
         long passed = judgement.checks().stream().filter(check -> check.verdict() == Verdict.VALID).count();
-        long proved = judgement.checks().stream().filter(CheckResult::proved).count();
+        long proved = judgement.checks().stream().filter(check -> check.basis().equals(Optional.of(CheckResult.Basis.PROVED))).count();
         brief.row("checked", operations() + "; " + Units.count(passed, "check") + " passed, " + proved + " by proof");
         brief.items("faults", countByKind(FaultRecord::effective).entrySet().stream()
                 .map(kind -> kind.getKey() + (kind.getValue() == 1 ? "" : " (" + kind.getValue() + ")")).toList());

@@ -52,6 +52,7 @@ knownBugs:
     # The refusal shows the request's own value.
     operations: [{f: [cas], value: {succeeded: false, value: $own, kv.value: $own}}]
     after: leader-change
+    step: failed-write-applied
     consequences: [linearizable-register/from-nowhere, versions, watch/phantom, responses/unwritten]
   # Another request reads the value that was refused.
   - name: Minos finding nats-refused-update
@@ -60,6 +61,7 @@ knownBugs:
     symptoms: [responses/unwritten]
     operations: [{f: [cas], culprit: false}]
     after: leader-change
+    step: failed-write-applied
     consequences: [linearizable-register/from-nowhere, versions, watch/phantom, responses/unwritten]
   - name: Minos finding nats-slow-catch-up
     what: a former leader needs 2 s for each uncommitted write before it catches up
@@ -71,6 +73,7 @@ knownBugs:
     versions: [2.15 to 2.15.99]
     symptoms: [watch/unique]
     after: server-crash
+    step: repeated-event
 
 # max_payload is 1 MiB with the headers. Keys allow few characters, and the client escapes the others.
 accepts: [numbers, wide-numbers, empty, text, unicode, control, bytes, similar-keys, repeated-values, prefixes, 1000KiB-values, 256B-keys]

@@ -12,13 +12,13 @@ import picocli.CommandLine.Option;
 
 @Command(name = "witness",
         description = {
-            "Benchmarks the checker for histories with revisions.",
-            "It measures the time from reading the history file to the verified verdict."
+            "Benchmarks the certificate of a history with revisions.",
+            "It measures reading the history file, searching for the certificate, and replaying it."
         },
-        footer = {"  minos bench witness", "  MINOS_JAVA_OPTS=-Xmx4g minos bench witness --operations 1000000,10000000"})
+        footer = {"  minos bench witness", "  MINOS_JAVA_OPTS=-Xmx4g minos bench witness --operations 250000,500000,1000000"})
 final class BenchWitnessCommand extends Subcommand {
     @Option(names = "--operations", split = ",", defaultValue = "100000,1000000", paramLabel = "N",
-            description = "Operations per history; ten million need a 3 GiB file (default: ${DEFAULT-VALUE}).")
+            description = "Operations per history (default: ${DEFAULT-VALUE}).")
     private List<Integer> operations;
 
     @Option(names = "--unknown", defaultValue = "1000", paramLabel = "N",

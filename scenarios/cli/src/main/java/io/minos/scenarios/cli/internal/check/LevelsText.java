@@ -110,7 +110,7 @@ record LevelsText(String file, List<String> models, LevelTable table, List<Strin
 
     private static String cell(CheckResult result) {
         return switch (result.verdict()) {
-            case VALID -> result.passed() + (result.lostWriteCount() > 0 ? ", with losses" : "");
+            case VALID -> result.basis().orElseThrow() + (result.lostWriteCount() > 0 ? ", with losses" : "");
             case INVALID -> "violated: " + result.anomalies().get(0).kind();
             case UNKNOWN -> "undecided";
         };

@@ -1,5 +1,6 @@
 package io.minos.scenarios.cli.internal.check;
 
+import io.minos.checker.certificate.internal.StoredCertificate;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.interop.HistoryFile;
@@ -52,6 +53,7 @@ public final class RunHistory {
         } else {
             Files.copy(file, out.resolve(Reports.HISTORY));
         }
+        StoredCertificate.write(history, out);
         Run.report(out, judgement, RunLogs.in(directory), history.events());
     }
 }

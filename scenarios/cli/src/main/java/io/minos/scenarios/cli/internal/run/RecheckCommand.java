@@ -1,5 +1,6 @@
 package io.minos.scenarios.cli.internal.run;
 
+import io.minos.checker.certificate.internal.StoredCertificate;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
@@ -119,6 +120,7 @@ public final class RecheckCommand extends StoreCommand {
             History history = Run.history(directory, Reports.history(directory));
             Judgement judgement = SweepCheck.restore(directory, Run.judge(directory, history,
                     RunLogs.in(directory), judge.withWorkloads(workloads)));
+            StoredCertificate.write(history, directory);
             Run.report(directory, judgement, RunLogs.in(directory), history.events());
             return judgement;
         } finally {
