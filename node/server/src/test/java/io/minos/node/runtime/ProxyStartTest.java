@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -46,8 +47,11 @@ class ProxyStartTest {
     private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
     private static final String STREAM = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n";
     private static final int DEADLINE_MILLIS = 10_000;
+    private static final int POLL_MILLIS = 20;
 
     private final List<AutoCloseable> opened = new ArrayList<>();
+    /** The accepted connections on which no request has arrived. */
+    private final List<Socket> silent = new ArrayList<>();
     /** They are in the order in which the proxy tries them. */
     private final List<ServerSocket> endpoints = new CopyOnWriteArrayList<>();
 
@@ -71,7 +75,7 @@ class ProxyStartTest {
     private void start(String flags) throws Exception {
         for (int port : Ports.free(2)) {
             var endpoint = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
-            endpoint.setSoTimeout(DEADLINE_MILLIS);
+            endpoint.setSoTimeout(POLL_MILLIS);
             endpoints.add(endpoint);
             opened.add(endpoint);
         }
@@ -102,10 +106,29 @@ class ProxyStartTest {
         return client.ask("GET", "/v2/config/local/proxy", "").body();
     }
 
-    /** Accepts a request, reads it up to the given line, and responds. */
+    /** Jetty's pool may dial a spare connection, so the request need not come on the connection that is accepted next. */
+    private Socket awaitRequest(ServerSocket endpoint) throws IOException {
+        for (long end = System.nanoTime() + DEADLINE_MILLIS * 1_000_000L; System.nanoTime() < end;) {
+            for (Socket socket : silent) {
+                if (socket.getLocalPort() == endpoint.getLocalPort() && socket.getInputStream().available() > 0) {
+                    silent.remove(socket);
+                    return socket;
+                }
+            }
+            try {
+                Socket socket = endpoint.accept();
+                opened.add(socket);
+                silent.add(socket);
+            } catch (SocketTimeoutException e) {
+                // A connection that was accepted earlier may have the request by now.
+            }
+        }
+        throw new AssertionError("no request has arrived at " + url(endpoint));
+    }
+
+    /** Awaits a request, reads it up to the given line, and responds. */
     private Socket respond(int endpoint, String expectedLine, String response) throws IOException {
-        Socket socket = endpoints.get(endpoint).accept();
-        opened.add(socket);
+        Socket socket = awaitRequest(endpoints.get(endpoint));
         socket.setSoTimeout(DEADLINE_MILLIS);
         var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
         List<String> lines = new ArrayList<>();
