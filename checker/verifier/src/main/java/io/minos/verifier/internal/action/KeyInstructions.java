@@ -72,11 +72,12 @@ public final class KeyInstructions {
     public record Delete(KeySpan keys, long deleted) implements Instruction {
         @Override
         public void perform(Execution execution) {
-            List<KeyEntry> held = deleted == UNSTATED ? execution.store().range(keys, View.PRESENT)
-                    : execution.range(keys);
-            execution.require(deleted == UNSTATED || deleted == held.size(), new Cell.OfKey(keys.first()),
-                    () -> "it has deleted " + deleted + " keys from " + keys.first() + " on, but there are "
-                    + held.size());
+            // A deletion does not depend on the values that it removes, but it leaves no trace if there is none.
+            List<KeyEntry> held = execution.store().range(keys, View.PRESENT);
+            if (deleted != UNSTATED || held.isEmpty()) held = execution.range(keys);
+            int count = held.size();
+            execution.require(deleted == UNSTATED || deleted == count, new Cell.OfKey(keys.first()),
+                    () -> "it has deleted " + deleted + " keys from " + keys.first() + " on, but there are " + count);
             held.forEach(entry -> execution.delete(entry.key()));
         }
 
