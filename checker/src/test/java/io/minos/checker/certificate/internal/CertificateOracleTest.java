@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.certificate.internal.search.CertificateSearch;
 import io.minos.checker.certificate.internal.search.SearchResult;
+import io.minos.checker.history.HistoryReader;
 import io.minos.checker.linear.Budget;
 import io.minos.verifier.internal.history.ParsedHistory;
 import io.minos.verifier.internal.history.RecordedOperation;
@@ -21,12 +22,14 @@ import io.minos.verifier.internal.replay.ReplayScope;
 import io.minos.verifier.internal.replay.RunCertificate;
 import io.minos.verifier.internal.replay.RunCertificate.Claim;
 import io.minos.verifier.internal.store.Mismatch;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,6 +86,32 @@ class CertificateOracleTest {
 
             assertThat(accepts(run.parsed(), Claim.EXACT, certificate(run), List.of())).as("seed %d", seed).isTrue();
         }
+    }
+
+    /** A leader that was cut off commits all that it was sent, and only the last read shows anything of that. */
+    @Test
+    void a_burst_of_writes_that_had_timed_out_has_a_certificate(@TempDir Path directory) {
+        for (int seed = 0; seed < 5; seed++) {
+            var random = new Random(seed);
+            var store = new PlainStore(true);
+            var script = new Script("'sparseRevisions':false").write("k/z", "first", 2);
+            store.perform("write", JsonNodeFactory.instance.objectNode().put("key", "k/z").put("value", "first"), 0);
+            for (int i = 0; i < 80; i++) {
+                String f = random.nextInt(6) == 0 ? "delete" : "write";
+                ObjectNode request = JsonNodeFactory.instance.objectNode().put("key", "k/" + random.nextInt(8));
+                if (f.equals("write")) request.put("value", "v" + i);
+                store.perform(f, request, 0);
+                script.timeOut(f, withoutBraces(request));
+            }
+            script.ok("range", "'prefix':'k/'", withoutBraces(store.perform("range", JsonNodeFactory.instance.objectNode(), 0)), store.revision);
+            ParsedHistory history = HistoryLines.parse(HistoryReader.read(script.writeTo(directory)));
+
+            assertThat(search(history, Claim.EXACT, List.of())).as("seed %d", seed).isInstanceOf(SearchResult.Found.class);
+        }
+    }
+
+    private static String withoutBraces(ObjectNode value) {
+        return value.toString().substring(1, value.toString().length() - 1);
     }
 
     /** Whatever bug a search has, it can only produce another list of steps. */

@@ -16,6 +16,7 @@ import io.minos.verifier.internal.store.Cell;
 import io.minos.verifier.internal.store.SequentialStore;
 import io.minos.verifier.internal.store.StoreContract;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -215,7 +216,14 @@ final class Candidates {
             List<Cell> more = writer.footprint.writes().stream()
                     .flatMap(cell -> representatives.getOrDefault(cell, Set.of()).stream())
                     .distinct().toList();
-            if (!more.isEmpty()) writer.footprint = writer.footprint.changing(more);
+            if (more.isEmpty()) continue;
+            if (!writer.isDue) {
+                more.stream().filter(cell -> !writer.footprint.writes().contains(cell))
+                        .forEach(cell -> optionalWriters.computeIfAbsent(cell, absent -> new ArrayList<>())
+                        .add(writer));
+            }
+            writer.footprint = writer.footprint.changing(more);
         }
+        optionalWriters.values().forEach(writers -> writers.sort(Comparator.comparingLong(Candidate::invoked)));
     }
 }

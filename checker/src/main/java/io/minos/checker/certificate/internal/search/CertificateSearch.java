@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +30,13 @@ import org.jspecify.annotations.Nullable;
  * choice that concerned the same cells (Prosser, 1993), so independent keys cost no more than separate searches would.
  *
  * <p>The first pass leaves out optional steps that no response asks for. A second pass tries those too, but only if the
- * first has failed where it had left one out.
+ * first has failed where it had left one out. If the causes of revisions are hard to find, passes that follow a
+ * {@link RevisionSchedule} come before both.
  */
 public final class CertificateSearch {
     private static final int WORDS_PER_DEAD_END = 12;
+    private static final int REFILLS_BEFORE_SCHEDULE = 200;
+    private static final int REFILLS_WITH_SCHEDULE = 2000;
 
     /** A state in which the search has made a choice. */
     private static final class Choice {
@@ -75,6 +79,8 @@ public final class CertificateSearch {
     private final Map<Long, Set<Cell>> deadEnds = new HashMap<>();
     /** The moves that have replaced a first choice. A jump further back must not make the search find them again. */
     private final Map<Place, Move> corrections = new HashMap<>();
+    /** How often the search has taken back the cause of a revision that no response shows. */
+    private int refills;
     private boolean isThorough;
     private boolean hasLeftOut;
     private boolean isUnsure;
@@ -91,10 +97,14 @@ public final class CertificateSearch {
     public static SearchResult search(ReplayScope scope, Allowances allowances, Budget budget, long attemptsMax) {
         var search = new CertificateSearch(new SearchState(scope, allowances, budget, attemptsMax));
         try {
-            boolean found = search.pass();
+            boolean found = search.pass(REFILLS_BEFORE_SCHEDULE);
+            if (!found && search.refills > REFILLS_BEFORE_SCHEDULE) {
+                found = Stream.of(RevisionSchedule.Policy.values()).anyMatch(search::passWithSchedule)
+                        || search.pass(Long.MAX_VALUE);
+            }
             if (!found && search.hasLeftOut) {
                 search.isThorough = true;
-                found = search.pass();
+                found = search.pass(Long.MAX_VALUE);
             }
             return found ? new SearchResult.Found(List.copyOf(search.state.steps)) : search.failed(!search.isUnsure);
         } catch (SearchState.OutOfBudget e) {
@@ -113,9 +123,22 @@ public final class CertificateSearch {
         return new SearchResult.Failed(isExhausted, last, Set.copyOf(conflict));
     }
 
-    private boolean pass() {
+    private boolean passWithSchedule(RevisionSchedule.Policy policy) {
+        state.journal.undoTo(0);
+        RevisionHints hints = Objects.requireNonNull(state.candidates.hints);
+        state.schedule = new RevisionSchedule(policy, state.candidates, hints, state.store);
+        boolean found = pass(REFILLS_WITH_SCHEDULE);
+        state.schedule = null;
+        return found;
+    }
+
+    /** @param refillsMax after so many {@link #refills}, the pass ends without a certificate */
+    private boolean pass(long refillsMax) {
         state.journal.undoTo(0);
         deadEnds.clear();
+        choices.clear();
+        corrections.clear();
+        refills = 0;
         RevisionHints hints = state.candidates.hints;
         if (hints != null && hints.firstRevision() > state.store.revision()) {
             var start = new CertificateStep.Advance(hints.firstRevision());
@@ -124,6 +147,7 @@ public final class CertificateSearch {
         state.takeHarmless(null, 0);
         for (Candidate urgent = state.mostUrgent(); urgent != null; urgent = state.mostUrgent()) {
             if (!takeKnownRevision(urgent) && !choose(urgent) && !jumpBack()) return false;
+            if (refills > refillsMax) return false;
         }
         return true;
     }
@@ -240,7 +264,10 @@ public final class CertificateSearch {
                 if (!choice.untried.isEmpty()) {
                     Move move = choice.untried.remove(choice.untried.size() - 1);
                     corrections.put(choice.place, move);
-                    if (choice.filler != null) choice.filler = move;
+                    if (choice.filler != null) {
+                        choice.filler = move;
+                        refills++;
+                    }
                     make(move);
                     return true;
                 }

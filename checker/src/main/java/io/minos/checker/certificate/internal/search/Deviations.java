@@ -38,11 +38,25 @@ final class Deviations {
                 .orElse(null);
     }
 
-    /** Returns whether an operation was invoked by the end of the window that a step names. */
-    static boolean beganInWindow(SearchState state, Candidate candidate, Deviate step) {
-        long invoked = Objects.requireNonNull(candidate.operation).invoked().nanos();
-        return state.allowances.windows(step.deviation()).stream().anyMatch(one -> one.fault() == step.fault()
-                && invoked <= one.toNanos());
+    /**
+     * Returns whether a step that comes too late for a cell might have been possible earlier. That is so if the urgent
+     * operation began in the step's window, or if since then only refused conditions have depended on the cell.
+     */
+    static boolean mayFitEarlier(SearchState state, Candidate urgent, Deviate step, Cell cell) {
+        long end = state.allowances.windows(step.deviation()).stream().filter(one -> one.fault() == step.fault())
+                .mapToLong(Window::toNanos).max().orElse(Long.MIN_VALUE);
+        if (Objects.requireNonNull(urgent.operation).invoked().nanos() <= end) return true;
+        boolean hasRefusal = false;
+        for (int i = state.taken.size() - 1; i >= 0; i--) {
+            Candidate earlier = state.taken.get(i);
+            RecordedOperation operation = earlier.operation;
+            if (operation == null) continue;
+            if (operation.completed().nanos() <= end) break;
+            if (operation.invoked().nanos() <= end || !earlier.footprint.touchesAny(List.of(cell))) continue;
+            if (!operation.hasFailedCondition()) return false;
+            hasRefusal = true;
+        }
+        return hasRefusal;
     }
 
     /** Returns a step that takes an operation although that is impossible now; null if there is none. */

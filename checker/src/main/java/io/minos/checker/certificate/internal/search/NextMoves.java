@@ -48,7 +48,7 @@ final class NextMoves {
     boolean hasManyFillers;
     /** Whether a move was left out only because it is unlikely. */
     boolean isIncomplete;
-    /** Whether a deviation came too late, perhaps only because a concurrent read was taken for harmless. */
+    /** Whether a deviation came too late, perhaps only because a read was taken for harmless. */
     boolean isUnsure;
     SearchResult.@Nullable Obstacle obstacle;
 
@@ -140,7 +140,9 @@ final class NextMoves {
         int mark = state.journal.mark();
         Mismatch mismatch = state.take(candidate, step);
         if (mismatch != null) {
-            if (step instanceof CertificateStep.Deviate late) isUnsure |= Deviations.beganInWindow(state, urgent, late);
+            if (step instanceof CertificateStep.Deviate late && !isUnsure) {
+                isUnsure = Deviations.mayFitEarlier(state, urgent, late, mismatch.cell());
+            }
             blocked(candidate, mismatch);
             return;
         }
@@ -335,6 +337,7 @@ final class NextMoves {
         // A gap gets any other write only after that write's key has been the cause of a dead end.
         boolean isNeeded = urgency != RevisionHints.UNNEEDED && urgency != RevisionHints.UNLIKELY;
         if (hasGap && !isNeeded && !candidate.isDue) return null;
+        if (state.schedule != null) return state.schedule.rank(candidate, step, urgency);
         if (urgency == RevisionHints.UNLIKELY) return new Move(candidate, step, false, Rank.OTHER, Long.MAX_VALUE);
         // A request that has timed out has mostly taken effect soon after it was sent.
         return urgency != RevisionHints.UNNEEDED ? new Move(candidate, step, false, Rank.NEEDED, urgency)

@@ -43,7 +43,7 @@ final class RevisionHints {
     private static final int LISTINGS_AHEAD_MAX = 200;
 
     /** The state of a key at a revision. */
-    private record Sighting(long revision, @Nullable KeyEntry entry) {}
+    record Sighting(long revision, @Nullable KeyEntry entry) {}
 
     private record Listed(long revision, KeyInstructions.Listing listing) {}
 
@@ -190,7 +190,8 @@ final class RevisionHints {
         }
     }
 
-    private NavigableMap<Long, Boolean> known(String key) {
+    /** Returns the revisions at which a key has changed or may have, each with whether that may be a deletion. */
+    NavigableMap<Long, Boolean> known(String key) {
         return knownChanges.computeIfAbsent(key, absent -> new TreeMap<>());
     }
 
@@ -208,6 +209,20 @@ final class RevisionHints {
     /** Returns the revision that the store had before the first change that the history shows. */
     long firstRevision() {
         return first == Long.MAX_VALUE ? SequentialStore.FIRST_REVISION : first;
+    }
+
+    long lastRevision() {
+        return milestones.isEmpty() ? 0 : milestones.get(milestones.size() - 1);
+    }
+
+    /** Returns whether no response shows what has changed at a revision. */
+    boolean isUnshown(long revision) {
+        return !makers.containsKey(revision) && !changedKeys.containsKey(revision);
+    }
+
+    /** Returns the keys that a candidate without a revision may write. */
+    Set<String> uncertainKeys() {
+        return sightings.keySet();
     }
 
     /** Returns the operation whose response shows that it has made a revision. */
@@ -286,7 +301,7 @@ final class RevisionHints {
         return isUnique ? revisionsOfValues.getOrDefault(value, 0L) : 0;
     }
 
-    private @Nullable Sighting nextSighting(String key, long revision) {
+    @Nullable Sighting nextSighting(String key, long revision) {
         Sighting single = Optional.ofNullable(sightings.get(key)).map(all -> all.ceilingEntry(revision))
                 .map(Map.Entry::getValue).orElse(null);
         int from = SequentialStore.countWhile(listings, one -> one.revision < revision);

@@ -46,8 +46,13 @@ final class SearchState {
     final Journal journal;
     final Candidates candidates;
     final List<CertificateStep> steps = new ArrayList<>();
+    /** The candidate of each step. */
+    final List<Candidate> taken = new ArrayList<>();
     /** The leases that exist, each with its expiry. */
     final Map<Long, Candidate> liveLeases = new TreeMap<>();
+
+    /** Null except in the pass that follows the schedule. */
+    @Nullable RevisionSchedule schedule;
 
     private final Replay replay;
     private final Budget budget;
@@ -167,6 +172,7 @@ final class SearchState {
             return mismatch;
         }
         journal.append(steps, step);
+        journal.append(taken, candidate);
         long before = hash;
         boolean isUsedUp = candidate.operation != null;
         if (isUsedUp) setTaken(candidate, true);
