@@ -49,7 +49,7 @@ class PurityTest {
 
     @Test
     void engines_know_models_and_nothing_of_histories() {
-        noClasses().that().resideInAnyPackage(ENGINES).and().resideOutsideOfPackage("..check..").should().dependOnClassesThat().resideInAnyPackage("..history..", "..checker.internal..", "..check..", "..judge..", "..interop..", "com.fasterxml..").check(CLASSES);
+        noClasses().that().resideInAnyPackage(ENGINES).and().resideOutsideOfPackage("..check..").should().dependOnClassesThat().resideInAnyPackage("..checker.history..", "..checker.internal..", "..check..", "..judge..", "..interop..", "com.fasterxml..").check(CLASSES);
         noClasses().that().resideInAPackage("..model..").should().dependOnClassesThat().resideInAPackage("..linear..").check(CLASSES);
         noClasses().that().resideInAnyPackage("..history..", "..verdict..").should().dependOnClassesThat().resideInAnyPackage("..model..", "..linear..", "..txn..", "..availability..", "..check..", "..judge..").check(CLASSES);
         noClasses().that().resideInAnyPackage(CHECKS).and().areNotAnnotatedWith(Deprecated.class)

@@ -1,6 +1,7 @@
 package io.minos.checker.judge;
 
 import io.minos.checker.certificate.internal.Certification;
+import io.minos.checker.certificate.internal.ExactSearch;
 import io.minos.checker.check.Check;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
@@ -113,6 +114,7 @@ public final class Judge {
     /** Judges a recorded run by the checks that the registry chooses for it, and by its certificate. */
     public Judgement judgeRun(History history, CheckContext context) {
         Supplier<ParsedHistory> lines = Certification.read(history, executor);
+        ExactSearch.of(history).offer(lines);
         CheckSelection selection = select(history, context);
         CheckedHistory checked = check(history, selection.checks(), context.logs(), selection.skipped());
         UnaryOperator<CheckResult> dated = result -> Preludes.addedTo(List.of(Calls.of(result, history)), history, context.logs()).get(0);

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -150,6 +151,8 @@ public final class Certification {
     }
 
     private SearchResult search(boolean isQuick) {
+        Optional<SearchResult> early = ExactSearch.of(history).take(claim);
+        if (early.isPresent()) return tampered.apply(early.get());
         var scope = new ReplayScope(parsed, allowances, claim);
         long attempts = isQuick ? QUICK_ATTEMPTS + QUICK_ATTEMPTS_PER_OPERATION * scope.operations().size()
                 : Long.MAX_VALUE;

@@ -1,7 +1,9 @@
 package io.minos.checker.linear.witness;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Whether what the sweep found to be under a key is so, however the operations of uncertain place were placed: those of
@@ -10,21 +12,18 @@ import java.util.List;
 final class Certainty {
     private final Columns columns;
     private final Slots slots;
-    private final Unknowns unknowns;
     private final List<Integer> loose = new ArrayList<>();
-    private final List<Integer> undeclared = new ArrayList<>();
+    private final Set<Integer> undeclared = new HashSet<>();
 
     Certainty(Columns columns, Slots slots, Unknowns unknowns) {
         this.columns = columns;
         this.slots = slots;
-        this.unknowns = unknowns;
-        for (int unknown = 0; unknown < unknowns.size(); unknown++) if (!unknowns.proven(unknown)) loose.add(unknowns.op(unknown));
+        for (int unknown = 0; unknown < unknowns.size(); unknown++) if (!unknowns.placed(unknown)) loose.add(unknowns.op(unknown));
         for (int reader : slots.readers) if (slots.mayBeAdopted(columns, reader)) undeclared.add(reader);
     }
 
     /** Whether the operation certainly has its place, as far as the others of that revision go. */
     boolean placed(int op, int revision) {
-        if (columns.isIndefinite(op)) return !loose.contains(op);
         return !undeclared.contains(op) || columns.revision[op] < revision;
     }
 
@@ -34,7 +33,8 @@ final class Certainty {
         if (Part.shows(columns.kind[part]) && columns.mod[part] > revision) return true;
         int key = columns.key[part];
         // Versions and creations tell of the whole life of a key, all else of the last change.
-        boolean ofLife = columns.value[part] == store.value[key] && columns.mod[part] == store.changed[key];
+        boolean ofLife = Part.shows(columns.kind[part]) && columns.value[part] == store.value[key]
+                && (columns.mod[part] == 0 || columns.mod[part] == store.changed[key]);
         int from = ofLife ? 2 : Math.max(2, store.changed[key]);
         return loose.stream().noneMatch(op -> Operations.mayChange(columns, op, key) && hadRoom(op, from, revision))
                 && undeclared.stream().noneMatch(op -> Operations.mayChange(columns, op, key) && columns.revision[op] >= from && columns.revision[op] <= revision);
@@ -46,12 +46,7 @@ final class Certainty {
 
     /** Whether the operation may have made one of these revisions, as far as time goes. */
     private boolean hadRoom(int op, int from, int to) {
-        for (int revision = to; revision >= from; revision--) if (uncertain(revision)) return slots.inTime(columns.invoked[op], revision);
+        for (int revision = to; revision >= from; revision--) if (slots.owner[revision] == Slots.NOBODY) return slots.inTime(columns.invoked[op], revision);
         return false;
-    }
-
-    private boolean uncertain(int revision) {
-        int owner = slots.owner[revision];
-        return owner == Slots.NOBODY || columns.isIndefinite(owner) && loose.contains(owner);
     }
 }

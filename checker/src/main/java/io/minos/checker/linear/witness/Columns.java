@@ -25,8 +25,6 @@ public final class Columns {
     final int[] mod;
     final int[] create;
     final int[] version;
-    /** Changes that watchers were told of: key, value, revision, one after the other. */
-    final int[] told;
     /** Whether others than these operations may have made revisions. */
     final boolean others;
     private final Names keys;
@@ -47,7 +45,6 @@ public final class Columns {
         mod = from.mod;
         create = from.create;
         version = from.version;
-        told = Arrays.copyOf(from.told, from.toldSize);
         others = from.others;
         keys = from.keys;
         values = from.values;

@@ -22,8 +22,6 @@ public final class ColumnsBuilder {
     int[] mod = new int[FIRST_ROOM];
     int[] create = new int[FIRST_ROOM];
     int[] version = new int[FIRST_ROOM];
-    int[] told = {};
-    int toldSize;
     boolean others;
     final Names keys = new Names();
     final Names values = new Names();
@@ -87,14 +85,13 @@ public final class ColumnsBuilder {
         part(Part.COUNT, prefixes.of(prefix), different, Math.min(told, Integer.MAX_VALUE), 0, 0);
     }
 
-    /** A change that a watcher was told of: helps to place an operation of unknown outcome, and proves nothing. */
-    public void told(String key, @Nullable String value, long revision) {
-        if (revision > Integer.MAX_VALUE) return;
-        if (toldSize + 3 > told.length) told = Arrays.copyOf(told, Math.max(FIRST_ROOM * 3, told.length * 2));
-        told[toldSize++] = keys.of(key);
-        told[toldSize++] = number(value);
-        told[toldSize++] = (int) revision;
-    }
+    /**
+     * Ignores a watch's event, which never proved anything.
+     *
+     * @deprecated the search needs no such hints
+     */
+    @Deprecated
+    public void told(String key, @Nullable String value, long revision) {}
 
     /** Others than these operations may have made revisions, of keys that no operation touches. */
     public void others() {

@@ -2,24 +2,17 @@ package io.minos.checker.linear.witness;
 
 import io.minos.checker.linear.witness.Testimony.Contradicted;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Places operations of unknown outcome where an answer proves them: it shows a value with the revision that put it there, no
- * answered operation made that revision, and one unknown operation alone can have left the value. Where several can, what was
- * seen is kept, for {@link Gaps} to choose among them.
+ * answered operation made that revision, and one unknown operation alone can have left the value.
  */
 final class Proofs {
     private final Columns columns;
     private final Slots slots;
     private final Unknowns unknowns;
-    /** By revision, the parts that saw what its maker left. */
-    private final Map<Integer, List<Integer>> seen = new HashMap<>();
 
     Proofs(Columns columns, Slots slots, Unknowns unknowns) {
         this.columns = columns;
@@ -68,7 +61,6 @@ final class Proofs {
             else tooLate = unknowns.op(unknown);
         }
         if (able.isEmpty()) return new Stories(columns, slots, unknowns).fromNowhere(op, part, tooLate);
-        seen.computeIfAbsent(revision, absent -> new ArrayList<>(1)).add(part);
         if (able.size() > 1) return null;
         int maker = able.get(0);
         if (unknowns.place(maker) == revision) return null;
@@ -88,47 +80,5 @@ final class Proofs {
             maker = unknown;
         }
         if (able == 1 && !unknowns.placed(maker) && slots.owner[revision] == Slots.NOBODY) unknowns.place(maker, revision, op, slots);
-    }
-
-    /** What a watcher was told places an operation too, but if it does not fit it is the watch that is wrong. */
-    void hints() {
-        Map<Integer, Map<Integer, Integer>> byRevision = new TreeMap<>();
-        for (int i = 0; i < columns.told.length; i += 3) {
-            int revision = columns.told[i + 2];
-            if (revision < 2 || revision > slots.last || slots.owner[revision] != Slots.NOBODY) continue;
-            byRevision.computeIfAbsent(revision, absent -> new TreeMap<>()).put(columns.told[i], columns.told[i + 1]);
-        }
-        byRevision.forEach(this::hint);
-    }
-
-    /** Of the operations that leave all these values, takes the one with the fewest changes that no watcher saw. */
-    private void hint(int revision, Map<Integer, Integer> events) {
-        for (int i = slots.firstReader[revision]; i < slots.firstReader[revision + 1]; i++) {
-            if (slots.mayBeAdopted(columns, slots.readers[i]) && leaves(slots.readers[i], events)) return;
-        }
-        Map.Entry<Integer, Integer> any = events.entrySet().iterator().next();
-        unknowns.leaving(any.getKey(), any.getValue()).stream()
-                .filter(unknown -> !unknowns.placed(unknown) && slots.inTime(columns.invoked[unknowns.op(unknown)], revision) && leaves(unknowns.op(unknown), events))
-                .min(Comparator.comparingInt(unknown -> unseenChanges(unknowns.op(unknown), events)))
-                .ifPresent(unknown -> unknowns.place(unknown, revision, Slots.NOBODY, slots));
-    }
-
-    private boolean leaves(int op, Map<Integer, Integer> events) {
-        return events.entrySet().stream().allMatch(event -> Operations.mayLeave(columns, op, event.getKey(), event.getValue()));
-    }
-
-    /** A deletion that found nothing has no event, so it counts for less than a put. */
-    private int unseenChanges(int op, Map<Integer, Integer> events) {
-        int unseen = 0;
-        for (int part = columns.firstPart[op]; part < columns.firstPart[op + 1]; part++) {
-            if (Part.changes(columns.kind[part]) && !events.containsKey(columns.key[part])) unseen += columns.kind[part] == Part.PUT ? columns.parts : 1;
-        }
-        return unseen;
-    }
-
-    /** Whether the operation leaves all that was seen of the revision. */
-    boolean leavesWhatWasSeen(int op, int revision) {
-        for (int part : seen.getOrDefault(revision, List.of())) if (!Operations.mayLeave(columns, op, columns.key[part], columns.value[part])) return false;
-        return true;
     }
 }

@@ -1,6 +1,7 @@
 package io.minos.checker.linear.witness;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * The places that revisions give to operations: at revision r first whoever made it, then who was answered at it without
@@ -94,6 +95,12 @@ final class Slots {
     boolean mayBeAdopted(Columns columns, int reader) {
         int revision = columns.revision[reader];
         return revision > 1 && Operations.mayChange(columns, reader) && inTime(columns.invoked[reader], revision);
+    }
+
+    /** Returns whether one of the operations that were answered at the revision may have made it. */
+    boolean hasPossibleMaker(Columns columns, int revision) {
+        return IntStream.range(firstReader[revision], firstReader[revision + 1])
+                .anyMatch(i -> mayBeAdopted(columns, readers[i]));
     }
 
     int ownerAt(int revision) {

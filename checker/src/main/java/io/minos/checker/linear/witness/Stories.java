@@ -4,10 +4,14 @@ import io.minos.checker.linear.witness.Testimony.Contradicted;
 import io.minos.checker.verdict.Impossible;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Contradictions as data, with words for a person. Operations are named by their places in the history. */
 record Stories(Columns columns, Slots slots, Unknowns unknowns) {
+    private static final int WRITES_NAMED_MAX = 5;
+
     Contradicted doubled(int one, int other) {
         String summary = "Revision " + columns.revision[one] + " was returned for two changes, " + name(one) + " and " + name(other) + "; each change must have its own revision.";
         return new Contradicted("doubled-revision", summary, null, List.of(place(one), place(other)), List.of());
@@ -21,6 +25,19 @@ record Stories(Columns columns, Slots slots, Unknowns unknowns) {
     Contradicted gap(int revision, int gaps, int able) {
         String summary = "Revision " + revision + " has no known write: up to it " + gaps + " revisions are unexplained, and only " + able + " indeterminate changes were invoked in time.";
         return new Contradicted(Contradicted.GAP, summary, null, List.of(), List.of());
+    }
+
+    /** @param op the response at which the longest order ends */
+    Contradicted unexplained(int op) {
+        List<Long> candidates = IntStream.range(0, unknowns.size()).filter(unknown -> !unknowns.placed(unknown))
+                .map(unknowns::op).filter(write -> slots.inTime(columns.invoked[write], columns.revision[op]))
+                .mapToObj(this::place).toList();
+        List<Long> named = Stream.concat(candidates.stream().skip(Math.max(0, candidates.size() - WRITES_NAMED_MAX)),
+                Stream.of(place(op))).toList();
+        String summary = "Whichever indeterminate writes took effect, and in whichever order, they do not explain the"
+                + " responses up to " + name(op) + " at revision " + columns.revision[op] + ".";
+        return new Contradicted(Contradicted.UNEXPLAINED, summary, null, named, List.of(),
+                new Impossible(place(op), null, null));
     }
 
     Contradicted fromNowhere(int reader, int part, int tooLate) {

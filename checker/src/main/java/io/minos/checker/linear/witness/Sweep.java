@@ -16,7 +16,6 @@ final class Sweep {
     private final int[] order;
     private final int[] at;
     private BooleanSupplier goesOn = () -> false;
-    private boolean adopts = true;
     private int ordered;
     private int latestInvoked = NONE;
     private int latest = Slots.NOBODY;
@@ -37,12 +36,6 @@ final class Sweep {
         this.at = new int[columns.size];
     }
 
-    /** Makes the sweep stop at every revision without an owner, even if a deletion that was answered there could have made it. */
-    Sweep withoutAdoption() {
-        adopts = false;
-        return this;
-    }
-
     /** @return whether it got to the end */
     boolean run() {
         return run(() -> false);
@@ -57,7 +50,7 @@ final class Sweep {
         for (int revision = 0; revision <= slots.last; revision++) {
             stoppedAt = revision;
             int owner = slots.owner[revision];
-            if (owner == Slots.NOBODY && adopts) owner = adopt(revision);
+            if (owner == Slots.NOBODY) owner = adopt(revision);
             if (owner == Slots.NOBODY && revision > 1 && !columns.others && !stop(Slots.NOBODY, NONE)) return false;
             if (owner != Slots.NOBODY && !make(owner, revision)) return false;
             for (int i = slots.firstReader[revision]; i < slots.firstReader[revision + 1]; i++) {

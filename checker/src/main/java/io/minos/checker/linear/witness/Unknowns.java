@@ -13,7 +13,7 @@ final class Unknowns {
     private final Columns columns;
     private final int[] ops;
     private final int[] place;
-    /** The answered operation that proves the place; {@link Slots#NOBODY}: it is a guess, or there is none. */
+    /** The answered operation that proves the place; {@link Slots#NOBODY}: there is none. */
     private final int[] proof;
     private final Map<Long, List<Integer>> leaving = new HashMap<>();
     private final Map<Integer, List<Integer>> putting = new HashMap<>();
@@ -74,11 +74,6 @@ final class Unknowns {
         return place[unknown];
     }
 
-    /** Whether its place is certain. */
-    boolean proven(int unknown) {
-        return proof[unknown] != Slots.NOBODY;
-    }
-
     int proof(int unknown) {
         return proof[unknown];
     }
@@ -89,16 +84,11 @@ final class Unknowns {
         return Slots.NOBODY;
     }
 
-    /** @param by who proves it; {@link Slots#NOBODY}: it is a guess */
+    /** @param by who proves it */
     void place(int unknown, int revision, int by, Slots slots) {
         place[unknown] = revision;
         proof[unknown] = by;
         slots.owner[revision] = ops[unknown];
-    }
-
-    void takeBack(int unknown, Slots slots) {
-        slots.owner[place[unknown]] = Slots.NOBODY;
-        place[unknown] = NOWHERE;
     }
 
     int placedCount() {

@@ -1,5 +1,7 @@
 package io.minos.checker.linear.witness;
 
+import io.minos.checker.certificate.internal.ExactSearch;
+import io.minos.checker.certificate.internal.search.SearchResult;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.witness.Testimony.Contradicted;
 import io.minos.checker.linear.witness.Testimony.Explained;
@@ -9,26 +11,26 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges a whole etcd history by its revisions. Each answered change made the revision it was told; each other answer was
- * given at its revision; so the order is known but for operations of unknown outcome. Those are placed where an answer proves
- * them, and what is left of the revisions is shared out among the rest. Then one sweep decides. A contradiction is told only
- * if it follows from what is certain; where a guess may be to blame, the sweep resumes behind it.
+ * Judges a whole etcd history by its revisions. Each response has the revision that it made or read, so the order is
+ * known except for the indeterminate writes. Those are placed where a response proves them, and one sweep then names
+ * the first contradiction that follows from what is certain. If revisions without a known maker remain, the search
+ * for a certificate decides.
  */
 public final class Witness {
-    /** How the reason begins if no guess fitted and no contradiction is certain. */
+    /** How the reason begins if the search has found no order, and no contradiction is certain. */
     public static final String TOO_MANY_CHOICES = "indeterminate operations allow too many orders";
-    private static final int TRIES_MAX = 64;
 
     private final Columns columns;
     private final Budget budget;
+    private final ExactSearch run;
 
-    private Witness(Columns columns, Budget budget) {
+    private Witness(Columns columns, Budget budget, ExactSearch run) {
         this.columns = columns;
         this.budget = budget;
+        this.run = run;
     }
 
     /**
@@ -37,7 +39,12 @@ public final class Witness {
      * @param budget for choosing among operations of unknown outcome; all else is linear
      */
     public static Testimony of(Columns columns, Budget budget) {
-        return new Witness(columns, budget).judge();
+        return of(columns, budget, new ExactSearch());
+    }
+
+    /** @param run the search for the certificate of the history from which the columns come */
+    public static Testimony of(Columns columns, Budget budget, ExactSearch run) {
+        return new Witness(columns, budget, run).judge();
     }
 
     private Testimony judge() {
@@ -60,52 +67,51 @@ public final class Witness {
         Stories stories = new Stories(columns, slots, unknowns);
         if (slots.doubled()) return stories.doubled(slots.one(), slots.other());
         if (slots.owner[1] != Slots.NOBODY) return stories.notNew(slots.owner[1]);
-        Proofs proofs = new Proofs(columns, slots, unknowns);
-        Contradicted broken = proofs.find();
-        if (broken != null) return broken;
-        Gaps gaps = new Gaps(columns, slots, unknowns, proofs);
-        broken = gaps.tooMany();
-        if (broken != null) return broken;
-        proofs.hints();
-        Set<Integer> notAdopted = new HashSet<>();
-        for (int tries = 0; tries < TRIES_MAX; tries++) {
-            if (!gaps.fill(notAdopted, budget)) break;
-            Sweep sweep = new Sweep(columns, slots);
-            if (sweep.run()) return new Explained(sweep.order(), sweep.at(), unknowns.placedCount());
-            boolean again = sweep.stoppedBy == Slots.NOBODY ? notAdopted.add(sweep.stoppedAt) : blame(sweep, slots, gaps);
-            if (!again) break;
-        }
-        return resume(slots, unknowns, stories);
+        Contradicted broken = new Proofs(columns, slots, unknowns).find();
+        if (broken == null && !columns.others) broken = tooManyGaps(slots, unknowns, stories);
+        return broken != null ? broken : sweep(slots, unknowns, stories);
     }
 
-    /** @return whether a guess may be what does not fit: it is not made again */
-    private boolean blame(Sweep sweep, Slots slots, Gaps gaps) {
-        int guilty = sweep.stoppedBy;
-        int revision = sweep.stoppedAt;
-        if (!gaps.guessed(guilty) && sweep.stoppedPart >= 0 && columns.kind[sweep.stoppedPart] != Part.COUNT) {
-            revision = sweep.store.changed[columns.key[sweep.stoppedPart]];
-            guilty = slots.ownerAt(revision);
+    /** Each revision without a known maker needs an indeterminate write of its own that was invoked in time. */
+    private @Nullable Contradicted tooManyGaps(Slots slots, Unknowns unknowns, Stories stories) {
+        int gaps = 0;
+        int able = 0;
+        int unknown = 0;
+        for (int revision = 2; revision <= slots.last; revision++) {
+            if (slots.owner[revision] != Slots.NOBODY || slots.hasPossibleMaker(columns, revision)) continue;
+            gaps++;
+            while (unknown < unknowns.size() && slots.inTime(columns.invoked[unknowns.op(unknown)], revision)) {
+                if (!unknowns.placed(unknown++)) able++;
+            }
+            if (gaps > able) return stories.gap(revision, gaps, able);
         }
-        if (guilty == Slots.NOBODY || !gaps.guessed(guilty)) return false;
-        gaps.forbid(guilty, revision);
-        return true;
+        return null;
     }
 
-    /** No guess explains everything. Sweeps to the end all the same, past whatever a guess may be to blame for. */
-    private Testimony resume(Slots slots, Unknowns unknowns, Stories stories) {
+    /** Sweeps to the end, past whatever an indeterminate write without a place may explain. */
+    private Testimony sweep(Slots slots, Unknowns unknowns, Stories stories) {
         Certainty certainty = new Certainty(columns, slots, unknowns);
         Sweep sweep = new Sweep(columns, slots);
         List<Contradicted> found = new ArrayList<>(1);
-        Set<Integer> passed = new TreeSet<>();
+        Set<Integer> passed = new HashSet<>();
         sweep.run(() -> {
             Contradicted told = sweep.stoppedBy == Slots.NOBODY ? null : tell(sweep, certainty, stories);
             if (told != null) found.add(told);
             passed.add(sweep.stoppedAt);
-            return told == null && budget.spend(0, slots.last);
+            return told == null && budget.spend(0);
         });
         if (!found.isEmpty()) return found.get(0);
-        Optional<Testimony> exact = columns.others || budget.exhausted() ? Optional.empty() : new ExhaustiveAssignment(columns, slots.last).search();
-        return exact.orElseGet(() -> undecided(TOO_MANY_CHOICES + " at " + passed.size() + " of " + slots.last + " revisions"));
+        if (passed.isEmpty()) return new Explained(sweep.order(), sweep.at(), unknowns.placedCount());
+        var search = new GapSearch(columns, budget);
+        Optional<Explained> order = search.borrow(run);
+        if (order.isPresent()) return order.get();
+        SearchResult result = search.search();
+        if (result instanceof SearchResult.Found certificate) order = search.order(certificate.steps());
+        if (order.isPresent()) return order.get();
+        if (result instanceof SearchResult.Failed failed && failed.isExhausted() && !columns.others) {
+            return stories.unexplained(search.invokedAt(failed.obstacle().operation().id()));
+        }
+        return undecided(TOO_MANY_CHOICES + " at " + passed.size() + " of " + slots.last + " revisions");
     }
 
     private @Nullable Contradicted tell(Sweep sweep, Certainty certainty, Stories stories) {
@@ -114,7 +120,7 @@ public final class Witness {
             boolean certain = certainty.placed(sweep.tooLate, revision) && certainty.placed(sweep.stoppedBy, revision);
             return certain ? stories.realTime(sweep.tooLate, sweep.stoppedBy, revision) : null;
         }
-        // Whoever certainly made a revision certainly changed something: without a part that cannot be, a guess was wrong.
+        // A deletion that changed nothing at its revision may have followed a put that has no place yet.
         boolean certain = certainty.placed(sweep.stoppedBy, revision) && sweep.stoppedPart >= 0 && certainty.of(sweep.stoppedPart, revision, sweep.store);
         return certain ? stories.mismatch(sweep.stoppedBy, sweep.stoppedPart, revision, sweep.store) : null;
     }

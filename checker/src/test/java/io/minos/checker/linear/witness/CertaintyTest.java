@@ -54,13 +54,9 @@ class CertaintyTest {
         Slots slots = new Slots(columns, last);
         Unknowns unknowns = new Unknowns(columns);
         new Proofs(columns, slots, unknowns).find();
-        for (int unknown = 0; unknown < unknowns.size(); unknown++) {
-            boolean ofY = columns.keyText(columns.key[columns.firstPart[unknowns.op(unknown)]]).equals("y");
-            if (ofY && !unknowns.placed(unknown)) unknowns.place(unknown, 3, Slots.NOBODY, slots);
-        }
-        Sweep sweep = new Sweep(columns, slots);
-        assertThat(sweep.run()).as("what is guessed explains it").isFalse();
         Certainty certainty = new Certainty(columns, slots, unknowns);
-        return certainty.placed(sweep.stoppedBy, sweep.stoppedAt) && certainty.of(sweep.stoppedPart, sweep.stoppedAt, sweep.store);
+        Sweep sweep = new Sweep(columns, slots);
+        return !sweep.run(() -> sweep.stoppedPart < 0 || !certainty.placed(sweep.stoppedBy, sweep.stoppedAt)
+                || !certainty.of(sweep.stoppedPart, sweep.stoppedAt, sweep.store));
     }
 }

@@ -20,7 +20,6 @@ class ColumnsTest {
             builder.put("k" + i % 7, "v" + i);
             builder.operation(10L * i + 6, 10L * i + 7, 2 + i);
             builder.read("k" + i % 7, "v" + i, 2 + i, 2 + i % 7, i / 7 + 1);
-            builder.told("k" + i % 7, "v" + i, 2 + i);
         }
         Columns columns = builder.build();
         assertThat(columns.size()).isEqualTo(600);
@@ -46,15 +45,6 @@ class ColumnsTest {
         assertThatThrownBy(() -> builder.operation(1L << 31, (1L << 31) + 1, 1)).isInstanceOf(ArithmeticException.class);
         assertThatThrownBy(() -> builder.operation(1, 2, 1L << 31)).isInstanceOf(ArithmeticException.class);
         assertThatThrownBy(() -> builder.read("x", "1", 1L << 31, 1, 1)).isInstanceOf(ArithmeticException.class);
-    }
-
-    @Test
-    void a_watcher_who_is_told_a_revision_beyond_all_helps_nobody() {
-        builder.operation(0, 1, 2);
-        builder.put("x", "1");
-        builder.told("x", "1", Long.MAX_VALUE);
-        builder.told("x", "1", 1L << 31);
-        assertThat(Witness.of(builder.build(), Budget.unlimited())).isInstanceOf(Explained.class);
     }
 
     /** What is under a prefix is counted, and neither what comes before it in order nor what comes after. */

@@ -7,28 +7,12 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.internal.check.WitnessColumns;
 import io.minos.checker.linear.witness.Testimony.Contradicted;
 import io.minos.checker.linear.witness.Testimony.Explained;
-import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which of several changes of unknown outcome took effect: as watchers were told, and as creations show. */
+/** Which of several changes of unknown outcome took effect: creations show it, and no watch may mislead. */
 class HintsTest {
-    /** The first two change x and y, in this order; {@code made} is the one that made revision 2. */
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = ';', textBlock = """
-            w1 watch x from 1 | 8? w x 2 | 9? w y 3 | w1 > x=2~2 | 1 w z 3 @3;                  0
-            w1 watch y from 1 | 8? w x 2 | 9? w y 3 | w1 > y=3~2 | 1 w z 3 @3;                  1
-            w1 watch x from 1 | 8? w x 2 | 9? w x 2 | w1 > x=2~2 | 1 w z 3 @3;                  0
-            w1 watch y from 1 | 8? w x 2 | 9? w y 3 | w1 > y=3~2 | 1 r x - @2 | 1 w z 3 @3;     1
-            w1 watch x from 1 | 8? w x 2 | 9? w y 3 | w1 > x=2~2 | 1 r x - @2 | 1 w z 3 @3;     1
-            """)
-    void a_watcher_says_who_made_a_revision_unless_an_answer_says_otherwise(String line, int made) {
-        Testimony testimony = testimony(line);
-        if (made == 1 && line.contains("x=2~2")) assertThat(testimony).as("the watch is wrong, and may mislead").isNotInstanceOf(Contradicted.class);
-        else assertThat(((Explained) testimony).order()).as("%s", Arrays.toString(((Explained) testimony).order())).contains(made).doesNotContain(1 - made);
-    }
-
     /** Before the first revision, beyond the last, of a revision whose maker is known, or of who was not asked for yet. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', textBlock = """

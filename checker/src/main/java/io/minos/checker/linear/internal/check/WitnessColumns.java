@@ -10,7 +10,6 @@ import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.LockAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Seen;
-import io.minos.checker.history.WatchStream;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.ForeignWrites;
 import io.minos.checker.linear.witness.Columns;
@@ -35,7 +34,6 @@ public final class WitnessColumns {
             columns.accept(operation);
             if (columns.unfit) return columns;
         }
-        Changes.watches(history).forEach(columns::accept);
         history.notes().forEach(columns::note);
         return columns;
     }
@@ -153,12 +151,6 @@ public final class WitnessColumns {
         Set<String> keys = new HashSet<>();
         for (Kv kv : kvs) if (!keys.add(kv.key())) return false;
         return true;
-    }
-
-    private void accept(WatchStream stream) {
-        for (WatchStream.Response response : stream.responses()) {
-            for (WatchStream.WatchEvent event : response.events()) columns.told(event.kv().key(), event.delete() ? null : event.kv().value(), event.revision());
-        }
     }
 
     /** A note of nemesis or runner: filling a disk up writes keys that the history does not have, and so do others who share the store. */
