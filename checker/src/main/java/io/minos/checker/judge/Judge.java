@@ -121,7 +121,8 @@ public final class Judge {
         List<CheckResult> named = !checked.isViolated() ? checked.results() : guarded("relaxations", checked.results(),
                 results -> RelaxationSearch.name(results, history, budget(history), dated));
         return compose(checked, guarded(Certification.NAME, named,
-                results -> Certification.addTo(results, history, lines, budget(history), dated)), context.logs());
+                results -> Certification.addTo(results, history, checked.main(), lines, budget(history), dated)),
+                context.logs());
     }
 
     /** If a stage crashes, the violations stand, and neither the run nor a baseline passes. */

@@ -2,10 +2,16 @@ package io.minos.checker.certificate.internal;
 
 import io.minos.checker.certificate.internal.search.CertificateSearch;
 import io.minos.checker.certificate.internal.search.SearchResult;
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.isolation.FoundOrders;
+import io.minos.checker.internal.weak.PrimaryCheck;
+import io.minos.checker.internal.weak.WeakReads;
+import io.minos.checker.internal.workload.listappend.ListAppendCheck;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.txn.internal.check.Isolation;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.AnomalyKind;
 import io.minos.checker.verdict.CheckResult;
@@ -17,11 +23,13 @@ import io.minos.verifier.internal.history.ParsedHistory;
 import io.minos.verifier.internal.history.RecordedOperation;
 import io.minos.verifier.internal.replay.Allowances;
 import io.minos.verifier.internal.replay.Allowances.AcceptedBug;
+import io.minos.verifier.internal.replay.CertificateStep;
 import io.minos.verifier.internal.replay.Deviation;
 import io.minos.verifier.internal.replay.Proof;
 import io.minos.verifier.internal.replay.ReplayScope;
 import io.minos.verifier.internal.replay.RunCertificate;
 import io.minos.verifier.internal.replay.RunCertificate.Claim;
+import io.minos.verifier.internal.replay.WeakScope;
 import io.minos.verifier.internal.store.Cell;
 import io.minos.verifier.internal.store.KeySpan;
 import java.util.ArrayList;
@@ -66,6 +74,7 @@ public final class Certification {
     private final Allowances allowances;
     private final Ruling ruling;
     private final UnaryOperator<SearchResult> tampered;
+    private final List<CertificateStep> weakerParts = new ArrayList<>();
     private Claim claim;
 
     private Certification(History history, ParsedHistory parsed, List<CheckResult> results, Budget budget,
@@ -94,13 +103,14 @@ public final class Certification {
     /**
      * Returns the results with that of the certificate, if the verifier covers any response of the history.
      *
+     * @param checked the history that the checks have judged
      * @param dated gives the anomalies of a result their calls and origins
      * @throws io.minos.verifier.internal.history.Rejection if the verifier rejects what the search has found
      */
-    public static List<CheckResult> addTo(List<CheckResult> results, History history, Supplier<ParsedHistory> lines,
-            Budget budget, UnaryOperator<CheckResult> dated) {
+    public static List<CheckResult> addTo(List<CheckResult> results, History history, History checked,
+            Supplier<ParsedHistory> lines, Budget budget, UnaryOperator<CheckResult> dated) {
         try {
-            return addTo(results, history, lines.get(), budget, dated, UnaryOperator.identity());
+            return addTo(results, history, checked, lines.get(), budget, dated, UnaryOperator.identity());
         } catch (OutOfMemoryError e) {
             var ruling = new Ruling(NAME, GUARANTEE, history);
             String reason = "the search for a certificate gave up for lack of memory";
@@ -111,12 +121,13 @@ public final class Certification {
     }
 
     /** @param tampered changes the result of each search, so that a test can plant a bug there */
-    static List<CheckResult> addTo(List<CheckResult> results, History history, ParsedHistory parsed, Budget budget,
-            UnaryOperator<CheckResult> dated, UnaryOperator<SearchResult> tampered) {
+    static List<CheckResult> addTo(List<CheckResult> results, History history, History checked, ParsedHistory parsed,
+            Budget budget, UnaryOperator<CheckResult> dated, UnaryOperator<SearchResult> tampered) {
         long start = System.nanoTime();
         StoredCertificate.keep(history, null);
         var certification = new Certification(history, parsed, results, budget, tampered);
         if (certification.bugs.leaveNoCertificate()) return results;
+        for (WeakScope scope : WeakScope.allOf(parsed)) certification.addPart(scope, checked);
         Proof proof = certification.prove();
         List<CheckResult> all = new ArrayList<>(certification.bugs.results());
         CheckResult own = certification.result(proof);
@@ -126,6 +137,29 @@ public final class Certification {
             all.add(dated.apply(own).in((System.nanoTime() - start) / 1_000_000));
         }
         return all;
+    }
+
+    /** A weaker level needs no search here, because its own check has searched for the order. */
+    private void addPart(WeakScope scope, History checked) {
+        String check = switch (scope.part()) {
+            case READS -> new WeakReads(Guarantees.of(checked).reads()).name();
+            case TRANSACTIONS -> new Isolation().name();
+            case LISTS -> new ListAppendCheck().name();
+        };
+        History judged = Guarantees.of(checked).replicas().isPresent() ? PrimaryCheck.viewOf(checked) : checked;
+        FoundOrders.take(judged, check).flatMap(orders -> WeakSteps.of(scope, allowances, orders))
+                .ifPresent(weakerParts::addAll);
+        boolean hasGivenUp = bugs.results().stream()
+                .anyMatch(result -> result.check().equals(check) && result.whySearchGaveUp().isPresent());
+        if (!hasGivenUp) return;
+        String reason = "the search for an order of the " + scope.part() + " gave up";
+        // A store that has objects of its own is a database, whose transactions pass without a certificate too.
+        boolean hasObjects = parsed.operations().stream().anyMatch(one -> one.family().isOfObjects());
+        if (bugs.isEmpty() && parsed.header().namesStore() && !hasObjects) {
+            ruling.unfinished(reason + "; raise --check-time");
+        } else {
+            ruling.searchGaveUp(reason);
+        }
     }
 
     private @Nullable Proof prove() {
@@ -139,7 +173,8 @@ public final class Certification {
                 result = search(false);
             }
             if (result instanceof SearchResult.Found found) {
-                var certificate = new RunCertificate(parsed.fingerprint(), claim, found.steps());
+                var certificate = new RunCertificate(parsed.fingerprint(), claim,
+                        Stream.concat(found.steps().stream(), weakerParts.stream()).toList());
                 Proof proof = Proof.verify(parsed, certificate, steps);
                 if (proof.replayed() > 0) StoredCertificate.keep(history, certificate);
                 return proof;

@@ -13,6 +13,7 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import io.minos.verifier.internal.replay.Deviation;
 import io.minos.verifier.internal.replay.Proof;
+import io.minos.verifier.internal.replay.WeakScope.Part;
 import io.minos.verifier.internal.store.StoreContract;
 import java.util.Set;
 
@@ -35,7 +36,9 @@ final class ProvedChecks {
             case "set" -> proof.coversAllOf(SETS);
             case "counter" -> proof.coversAllOf(COUNTERS);
             case "bank" -> proof.coversAllOf(BANKS);
-            case "list-append" -> proof.coversAllOf(LISTS);
+            case "list-append" -> proof.coversAllOf(LISTS) || proof.coversAllOf(Part.LISTS);
+            case "isolation" -> proof.coversAllOf(Part.TRANSACTIONS);
+            case "sequential-reads", "read-your-writes", "eventual-reads" -> proof.coversAllOf(Part.READS);
             case "watch" -> proof.coversAllOf(WATCHES) && !proof.notCovered().containsKey("watch-response")
                     && contract.revisions() && !contract.skipsEvents();
             default -> false;

@@ -47,8 +47,9 @@ public final class StoredCertificate {
             ParsedHistory parsed = HistoryParser.parse(lines);
             RunCertificate certificate = CertificateFile.read(file, parsed);
             boolean needsAcceptedBug = !certificate.claim().exact() && new Allowances(parsed, List.of()).isEmpty();
-            return certificate.claim().isWhole() && !needsAcceptedBug
-                    && Proof.verify(parsed, certificate, List.of()).replayed() > 0;
+            if (!certificate.claim().isWhole() || needsAcceptedBug) return false;
+            Proof proof = Proof.verify(parsed, certificate, List.of());
+            return proof.isWhole() && proof.replayed() > 0;
         } catch (Rejection | IOException | UncheckedIOException e) {
             throw new HarnessFailure("the stored " + FILE + " proves nothing, because " + e.getMessage()
                     + "; recheck the run", e);

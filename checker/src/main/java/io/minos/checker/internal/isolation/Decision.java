@@ -2,6 +2,7 @@ package io.minos.checker.internal.isolation;
 
 import io.minos.checker.verdict.Anomaly;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What the search says about a history and an isolation level. */
 public sealed interface Decision {
@@ -9,8 +10,9 @@ public sealed interface Decision {
      * An order explains the history, and the verifier has replayed it.
      *
      * @param lost the ids of the transactions that faults undo in this order; none if an order without losses exists
+     * @param order null if another engine has found it
      */
-    record Proved(List<Long> lost) implements Decision {
+    record Proved(List<Long> lost, @Nullable FoundOrder order) implements Decision {
         public Proved {
             lost = List.copyOf(lost);
         }

@@ -108,7 +108,8 @@ public final class IsolationSearch {
             StepMeter meter) {
         OrderVerifier.verify(table, rules, windows, order, meter);
         return new Decision.Proved(windows.isEmpty() ? List.of() : IntStream.range(0, table.size())
-                .filter(txn -> order.losses[txn] != OrderCertificate.NEVER).mapToObj(table::id).distinct().toList());
+                .filter(txn -> order.losses[txn] != OrderCertificate.NEVER).mapToObj(table::id).distinct().toList(),
+                new FoundOrder(table, order));
     }
 
     /** The solver may leave a loss behind that a later move has made needless. */

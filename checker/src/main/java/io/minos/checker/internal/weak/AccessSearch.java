@@ -107,7 +107,8 @@ public final class AccessSearch {
         Map<Observation, RegisterAccess> strongest = new HashMap<>();
         List<RegisterAccess> needed = new ArrayList<>();
         for (RegisterAccess access : accesses) {
-            if (!readsElement(access) || isFinal.test(access)) {
+            // A certificate must name the state that a single read saw, so each of those gets a point.
+            if (!readsElement(access) || isFinal.test(access) || access.operation().action() instanceof Action.OfKey) {
                 needed.add(access);
             } else {
                 strongest.merge(new Observation(access.operation().process(), access.key(), access.expected()), access,

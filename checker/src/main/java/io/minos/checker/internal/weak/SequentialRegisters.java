@@ -85,7 +85,8 @@ public final class SequentialRegisters implements Check {
         ruling.fact("level", "sequential");
         if (operations == 0) ruling.doubt("no operation constrains the state");
         // A linearization is such an order, and is found much sooner.
-        Decision decision = linearizable.check(history, budget.share(8)).proved() ? new Decision.Proved(List.of())
+        Decision decision = linearizable.check(history, budget.share(8)).proved()
+                ? new Decision.Proved(List.of(), null)
                 : IsolationSearch.decide(table, ConsistencyModel.STRONG_SESSION_SERIALIZABLE, LossWindows.NONE, budget);
         if (decision instanceof Decision.Refuted refuted) ruling.anomaly(refuted.anomaly());
         else if (decision instanceof Decision.Undecided undecided) ruling.unfinished(undecided.reason());

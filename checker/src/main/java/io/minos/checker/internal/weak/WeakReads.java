@@ -12,12 +12,14 @@ import io.minos.checker.internal.facts.FinalValues;
 import io.minos.checker.internal.facts.RegisterAccess;
 import io.minos.checker.internal.facts.Workloads;
 import io.minos.checker.internal.isolation.Decision;
+import io.minos.checker.internal.isolation.FoundOrders;
 import io.minos.checker.internal.weak.AccessHistory.Cause;
 import io.minos.checker.internal.weak.AccessHistory.Explanation;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -90,7 +92,13 @@ public final class WeakReads implements Check {
         if (level == Reads.SEQUENTIAL) {
             judgeTogether(index.keys(), history, ruling, budget);
         } else {
-            index.keys().forEach(key -> judge(key, key.explain(levelOfKey(level), budget), ruling, budget));
+            List<Decision> decisions = new ArrayList<>();
+            for (AccessHistory key : index.keys()) {
+                Explanation explanation = key.explain(levelOfKey(level), budget);
+                judge(key, explanation, ruling, budget);
+                decisions.add(explanation.decision());
+            }
+            FoundOrders.keep(history, name(), decisions);
         }
         if (level == Reads.EVENTUAL) index.keys().forEach(key -> requireFinalReads(key, ruling));
         return summary(index.keys(), ruling);
@@ -101,6 +109,7 @@ public final class WeakReads implements Check {
         ConsistencyModel model = levelOfKey(level);
         Explanation whole = all.explain(model, budget.share(2));
         if (whole.decision() instanceof Decision.Proved) {
+            FoundOrders.keep(history, name(), List.of(whole.decision()));
             judge(all, whole, ruling, budget);
             return;
         }

@@ -200,7 +200,8 @@ class CertificationTest {
 
     private List<CheckResult> certified(Script script, UnaryOperator<SearchResult> bug) {
         History history = HistoryReader.read(script.writeTo(directory));
-        return Certification.addTo(List.of(), history, HistoryLines.parse(history), Budget.unlimited(), UnaryOperator.identity(), bug);
+        return Certification.addTo(List.of(), history, history, HistoryLines.parse(history), Budget.unlimited(),
+                UnaryOperator.identity(), bug);
     }
 
     @Test

@@ -57,7 +57,8 @@ class IsolationSearchTest {
             """)
     void each_anomaly_separates_two_levels_for_the_search_and_for_the_verifier(String txns, String weaker, String stronger,
             String kind) {
-        assertThat(decide(txns, weaker)).isEqualTo(new Decision.Proved(List.of()));
+        assertThat(decide(txns, weaker))
+                .isInstanceOfSatisfying(Decision.Proved.class, proved -> assertThat(proved.lost()).isEmpty());
         assertThat(anomaly(decide(txns, stronger)).kind()).isEqualTo(kind);
         TxnTable table = table(txns);
         assertThatThrownBy(() -> OrderVerifier.verify(table, IsolationRules.of(ConsistencyModel.named(stronger)),

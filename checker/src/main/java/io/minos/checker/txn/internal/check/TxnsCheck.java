@@ -8,6 +8,7 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.facts.FinalStates;
 import io.minos.checker.internal.facts.LossWindows;
 import io.minos.checker.internal.isolation.Decision;
+import io.minos.checker.internal.isolation.FoundOrders;
 import io.minos.checker.internal.isolation.IsolationSearch;
 import io.minos.checker.internal.isolation.TxnTable;
 import io.minos.checker.interop.Format;
@@ -200,6 +201,7 @@ public final class TxnsCheck implements Check {
                 }
                 return ruling.result("");
             } else if (decision instanceof Decision.Proved proof) {
+                FoundOrders.keep(history, name, List.of(proof));
                 ruling.lost(proof.lost());
                 lost |= !proof.lost().isEmpty();
             } else if (decision instanceof Decision.Undecided undecided) {

@@ -26,7 +26,7 @@ public final class ObjectInstructions {
     }
 
     /** Each element has its length, so that no two lists have the same text. */
-    private static String encode(List<String> elements) {
+    public static String encode(List<String> elements) {
         return elements.stream().map(element -> element.length() + ":" + element).collect(Collectors.joining());
     }
 

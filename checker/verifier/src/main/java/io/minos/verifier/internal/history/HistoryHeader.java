@@ -2,6 +2,7 @@ package io.minos.verifier.internal.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Optional;
 
 /** The first line of a history, which states the store's guarantees. See docs/reference/history.md. */
 public record HistoryHeader(JsonNode run) {
@@ -15,12 +16,30 @@ public record HistoryHeader(JsonNode run) {
         return list.valueStream().map(JsonNode::asText).toList();
     }
 
-    boolean hasLinearizableReads() {
-        return promises().path("reads").asText("linearizable").equals("linearizable");
+    public String reads() {
+        return promises().path("reads").asText("linearizable");
     }
 
-    boolean isStrict() {
-        return promises().path("isolation").asText("strict-serializable").equals("strict-serializable");
+    public String isolation() {
+        return promises().path("isolation").asText("strict-serializable");
+    }
+
+    public boolean hasLinearizableReads() {
+        return reads().equals("linearizable");
+    }
+
+    public boolean isStrict() {
+        return isolation().equals("strict-serializable");
+    }
+
+    /** Returns the kind of the planned workload to which a key belongs; empty if there is none. */
+    public String workloadOf(String key) {
+        return run.path("workloadPrefixes").path(key.substring(0, key.indexOf('/') + 1)).asText();
+    }
+
+    /** Returns what the workload of a key says that its keys are, such as {@code registers}. */
+    public Optional<String> typeOfKey(String key) {
+        return Optional.ofNullable(run.path("workloads").path(workloadOf(key)).path("keys").textValue());
     }
 
     public long settleNanos() {

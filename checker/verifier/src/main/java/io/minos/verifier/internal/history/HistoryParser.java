@@ -253,8 +253,9 @@ public final class HistoryParser {
 
         private void add(long id, long revision, boolean serializable, Instruction instruction) {
             Moment completed = outcome == Outcome.INDETERMINATE ? Moment.NEVER : Exchange.moment(exchange.completion());
-            operations.add(new RecordedOperation(id, fields.name(exchange.f()), family, outcome, exchange.invoked(),
-                    completed, revision, serializable, refusal, instruction));
+            operations.add(new RecordedOperation(id, fields.key(exchange.invocation(), "process"),
+                    fields.name(exchange.f()), family, outcome, exchange.invoked(), completed, revision, serializable,
+                    refusal, instruction));
         }
     }
 }

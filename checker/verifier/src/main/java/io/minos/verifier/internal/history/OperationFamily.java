@@ -38,6 +38,11 @@ public enum OperationFamily {
                 && (checks.isEmpty() || checks.stream().anyMatch(header::asksFor));
     }
 
+    /** Returns whether {@code isolation} governs these operations, and not {@code reads}. */
+    public boolean isOfTransactions() {
+        return needsStrictIsolation;
+    }
+
     /** Returns whether a store may keep these objects in any form, so that they are no keys to other operations. */
     public boolean isOfObjects() {
         return this == COUNTERS || this == BANKS || this == LISTS;

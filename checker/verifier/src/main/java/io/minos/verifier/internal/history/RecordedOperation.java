@@ -13,8 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param serializable whether a member may have answered from its own state, which is that of {@code revision}
  * @param refusal the error by which the response claims something about the store; null if it has none
  */
-public record RecordedOperation(long id, String f, OperationFamily family, Outcome outcome, Moment invoked,
-        Moment completed, long revision, boolean serializable, @Nullable String refusal, Instruction instruction) {
+public record RecordedOperation(long id, String process, String f, OperationFamily family, Outcome outcome,
+        Moment invoked, Moment completed, long revision, boolean serializable, @Nullable String refusal,
+        Instruction instruction) {
+
+    /** Creates an operation that belongs to no client's session. */
+    public RecordedOperation(long id, String f, OperationFamily family, Outcome outcome, Moment invoked,
+            Moment completed, long revision, boolean serializable, @Nullable String refusal, Instruction instruction) {
+        this(id, "", f, family, outcome, invoked, completed, revision, serializable, refusal, instruction);
+    }
 
     public enum Outcome {
         /** The operation has taken effect, or the store has refused it because of its state. */
@@ -28,6 +35,15 @@ public record RecordedOperation(long id, String f, OperationFamily family, Outco
     /** The place of a line in the history. The index orders operations, and the time bounds leases and faults. */
     public record Moment(long index, long nanos) {
         public static final Moment NEVER = new Moment(Long.MAX_VALUE, Long.MAX_VALUE);
+
+        public Moment orLater(Moment other) {
+            return new Moment(Math.max(index, other.index), Math.max(nanos, other.nanos));
+        }
+    }
+
+    /** Returns whether the request may change the store, whatever its outcome. */
+    public boolean writes() {
+        return instruction.contains(Instruction::writes);
     }
 
     public boolean isFinalRead() {

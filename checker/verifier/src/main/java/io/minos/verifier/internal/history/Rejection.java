@@ -5,4 +5,8 @@ public final class Rejection extends RuntimeException {
     public Rejection(String reason) {
         super(reason, null, false, false);
     }
+
+    public static void unless(boolean holds, String reason) {
+        if (!holds) throw new Rejection(reason);
+    }
 }

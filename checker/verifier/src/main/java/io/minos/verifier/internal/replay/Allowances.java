@@ -5,6 +5,7 @@ import io.minos.verifier.internal.history.Disturbance;
 import io.minos.verifier.internal.history.HistoryHeader;
 import io.minos.verifier.internal.history.ParsedHistory;
 import io.minos.verifier.internal.history.RecordedOperation;
+import io.minos.verifier.internal.history.Rejection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -73,6 +74,14 @@ public final class Allowances {
 
     public List<Window> windows(Deviation deviation) {
         return windows.getOrDefault(deviation, List.of());
+    }
+
+    /** @throws Rejection if the fault that the step names does not allow it */
+    Window window(CertificateStep.Deviate step, RecordedOperation operation) {
+        return windows(step.deviation()).stream()
+                .filter(one -> one.fault() == step.fault() && one.admits(step.deviation(), operation)).findFirst()
+                .orElseThrow(() -> new Rejection("line " + step.fault() + " allows no " + step.deviation()
+                        + " in that operation"));
     }
 
     public boolean allows(Deviation deviation) {

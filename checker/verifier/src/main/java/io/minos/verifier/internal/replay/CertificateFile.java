@@ -8,6 +8,8 @@ import io.minos.verifier.internal.history.OperationFamily;
 import io.minos.verifier.internal.history.ParsedHistory;
 import io.minos.verifier.internal.history.Rejection;
 import io.minos.verifier.internal.replay.CertificateStep.Advance;
+import io.minos.verifier.internal.replay.CertificateStep.BeginPart;
+import io.minos.verifier.internal.replay.CertificateStep.Commit;
 import io.minos.verifier.internal.replay.CertificateStep.Deviate;
 import io.minos.verifier.internal.replay.CertificateStep.Expire;
 import io.minos.verifier.internal.replay.CertificateStep.Perform;
@@ -61,6 +63,11 @@ public final class CertificateFile {
             if (expire.key() != null) line.put("key", expire.key());
         } else if (step instanceof Advance advance) {
             line.put("advance", advance.revision());
+        } else if (step instanceof BeginPart begin) {
+            line.put("part", begin.part().toString());
+        } else if (step instanceof Commit commit) {
+            line.put("commit", commit.operation()).put("snapshot", commit.snapshot());
+            commit.reads().forEach(read -> line.withArrayProperty("reads").addArray().add(read.key()).add(read.step()));
         } else if (step instanceof Deviate deviate) {
             line.put("deviation", deviate.deviation().toString()).put("operation", deviate.operation())
                     .put("fault", deviate.fault());
@@ -108,9 +115,19 @@ public final class CertificateFile {
                 .orElseThrow(() -> new Rejection("the certificate leaves out a family of operations that does not exist"));
     }
 
+    private static WeakScope.Part part(JsonNode name) {
+        return Stream.of(WeakScope.Part.values()).filter(part -> part.toString().equals(name.asText())).findFirst()
+                .orElseThrow(() -> new Rejection("the certificate has a part that does not exist"));
+    }
+
     private static CertificateStep step(JsonNode line) {
         if (line.has("expire")) return new Expire(number(line.path("expire")), line.path("key").textValue());
         if (line.has("advance")) return new Advance(number(line.path("advance")));
+        if (line.has("part")) return new BeginPart(part(line.path("part")));
+        if (line.has("commit")) {
+            return new Commit(number(line.path("commit")), line.path("snapshot").asInt(), line.path("reads")
+                    .valueStream().map(read -> new Commit.Read(read.path(0).asText(), read.path(1).asInt())).toList());
+        }
         if (!line.has("deviation")) return new Perform(number(line));
         Deviation deviation = Deviation.named(line.path("deviation").asText())
                 .orElseThrow(() -> new Rejection("the certificate has a deviation that does not exist"));

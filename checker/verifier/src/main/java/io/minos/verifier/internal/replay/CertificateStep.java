@@ -1,11 +1,26 @@
 package io.minos.verifier.internal.replay;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One step of a certificate. Steps are numbered from 1. */
 public sealed interface CertificateStep {
     /** An operation takes effect, exactly as it was recorded. */
     record Perform(long operation) implements CertificateStep {}
+
+    /** The steps from here on belong to a part with a weaker level, and are numbered from 1 again. */
+    record BeginPart(WeakScope.Part part) implements CertificateStep {}
+
+    /**
+     * Under a weaker level, an operation takes effect after it has read earlier states.
+     *
+     * @param snapshot the step before which it sees the keys that {@code reads} does not name
+     * @param reads in the order of the operation's reads; the last one of a key also serves its further reads
+     */
+    record Commit(long operation, int snapshot, List<Read> reads) implements CertificateStep {
+        /** A read sees the state that its key had just before a step. */
+        public record Read(String key, int step) {}
+    }
 
     /**
      * A lease expires.

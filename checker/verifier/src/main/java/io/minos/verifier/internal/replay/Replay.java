@@ -102,8 +102,10 @@ public final class Replay {
             expire(expire);
         } else if (step instanceof Advance advance) {
             advance(advance.revision());
+        } else if (step instanceof Deviate deviate) {
+            deviate(deviate);
         } else {
-            deviate((Deviate) step);
+            throw new Rejection("only a weaker level has such a step");
         }
         hindsight.stepTaken();
     }
@@ -201,10 +203,7 @@ public final class Replay {
         Deviation deviation = step.deviation();
         RecordedOperation operation = operations.get(find(step.operation()));
         reject(scope.claim().exact(), "the certificate claims to be exact");
-        Window window = allowances.windows(deviation).stream()
-                .filter(one -> one.fault() == step.fault() && one.admits(deviation, operation)).findFirst()
-                .orElseThrow(() -> new Rejection("line " + step.fault() + " allows no " + deviation
-                + " in that operation"));
+        Window window = allowances.window(step, operation);
         waitUntil(0, window.fromNanos());
         Execution execution = execution(operation.id());
         switch (deviation) {

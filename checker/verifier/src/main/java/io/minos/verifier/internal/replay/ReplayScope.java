@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +60,16 @@ public final class ReplayScope {
 
     /** @throws Rejection if the claim is less than exact, although nothing allows a deviation */
     public ReplayScope(ParsedHistory history, Allowances allowances, Claim claim) {
+        this(history, allowances, claim, null);
+    }
+
+    /** Covers the members of a {@link WeakScope} in place of the operations that the sequential store replays. */
+    ReplayScope(ParsedHistory history, Predicate<RecordedOperation> isMember) {
+        this(history, new Allowances(history, List.of()), Claim.EXACT, isMember);
+    }
+
+    private ReplayScope(ParsedHistory history, Allowances allowances, Claim claim,
+            @Nullable Predicate<RecordedOperation> isMember) {
         if (!claim.exact() && allowances.isEmpty()) {
             throw new Rejection("the certificate is not exact, and no deviation is allowed");
         }
@@ -83,7 +94,7 @@ public final class ReplayScope {
         int before;
         do {
             before = covered.size();
-            covered = withoutUncovered(covered);
+            covered = withoutUncovered(covered, isMember == null ? this::isReplayable : isMember);
         } while (covered.size() < before);
     }
 
@@ -115,10 +126,11 @@ public final class ReplayScope {
         return key.substring(0, key.indexOf('/') + 1);
     }
 
-    private List<RecordedOperation> withoutUncovered(List<RecordedOperation> operations) {
+    private List<RecordedOperation> withoutUncovered(List<RecordedOperation> operations,
+            Predicate<RecordedOperation> isKnown) {
         List<RecordedOperation> kept = new ArrayList<>(operations.size());
         for (RecordedOperation operation : operations) {
-            if (isReplayable(operation) && !operation.instruction().contains(this::dependsOnForeign)) kept.add(operation);
+            if (isKnown.test(operation) && !operation.instruction().contains(this::dependsOnForeign)) kept.add(operation);
             else if (operation.mayTakeEffect()) operation.instruction().visit(part -> makeForeign(operation, part));
         }
         return kept;
