@@ -1,5 +1,6 @@
 package io.minos.reports;
 
+import io.minos.checker.certificate.internal.Certification;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.CheckResult;
@@ -18,6 +19,7 @@ import io.minos.reports.plot.Markup;
 import io.minos.reports.text.Demand;
 import io.minos.reports.text.Sighting;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -113,12 +115,23 @@ record VerdictHeader(Markup page, RunReport report) {
         Map<CheckResult.Basis, Long> bases = judgement.checks().stream().flatMap(check -> check.basis().stream())
                 .collect(Collectors.groupingBy(basis -> basis, TreeMap::new, Collectors.counting()));
         if (bases.keySet().stream().allMatch(CheckResult.Basis.NO_ANOMALY_FOUND::equals)) return "The checks found no anomaly. ";
-        return bases.entrySet().stream().map(one -> switch (one.getKey()) {
+        return replayed(judgement) + bases.entrySet().stream().map(one -> switch (one.getKey()) {
             case PROVED -> "the verifier proved " + one.getValue();
             case DEMONSTRATED -> one.getValue() + " demonstrated the guarantee without the verifier";
             case MEASURED -> one.getValue() + " measured the run";
             case NO_ANOMALY_FOUND -> one.getValue() + " found no anomaly";
-        }).collect(Collectors.joining(", ", "Of " + Quantity.of(judgement.checks().size(), "check") + ", ", ". "));
+        }).collect(Collectors.joining("; ", "Of " + Quantity.of(judgement.checks().size(), "check") + ", ", ". "));
+    }
+
+    private static String replayed(Judgement judgement) {
+        for (CheckResult check : judgement.checks()) {
+            if (check.check().equals(Certification.NAME) && check.facts().get("replayed") instanceof Number replayed
+                    && check.facts().get("responses") instanceof Number responses) {
+                return String.format(Locale.ROOT, "The verifier has replayed %,d of %,d responses in one order. ",
+                        replayed.longValue(), responses.longValue());
+            }
+        }
+        return "";
     }
 
     private void why() {

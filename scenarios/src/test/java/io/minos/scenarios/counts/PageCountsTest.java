@@ -206,13 +206,14 @@ class PageCountsTest {
         long injected = history.f("fault-inject").count();
         claim("# checks held over # operations and # faults", held, history.operations().type("invoke").count(), injected);
         claim("Checks held # of # # broken, # undecided", held, held, 0L, 0L);
-        claim("Of # checks, the verifier proved #, # demonstrated the guarantee without the verifier, # measured the run, # found no anomaly",
+        claim("Of # checks, the verifier proved #; # demonstrated the guarantee without the verifier; # measured the run; # found no anomaly",
                 Stream.concat(Stream.of(held), Stream.of("proved", "demonstrated", "measured", "no anomaly found")
                         .map(basis -> console.lines().filter(line -> line.contains("  " + basis + ": ")).count())).toArray());
         // Each message to a watcher is a response, and so are some failures. The end of a watch is none.
         long responses = history.f("watch-response").count() + history.operations().type("ok").count();
         long failures = history.operations().type("fail").count();
         LongPredicate most = replayed -> replayed > 0.8 * responses && replayed <= responses + failures;
+        claim("The verifier has replayed # of # responses in one order", most, (LongPredicate) all -> all >= responses && all <= responses + failures);
         claim("# of # responses replayed; not covered: # [a-z-]+, # [a-z-]+, # [a-z-]+, # others", most,
                 (LongPredicate) all -> all >= responses && all <= responses + failures,
                 atMost(responses / 5), atMost(responses / 5), atMost(responses / 5), atMost(responses / 5));
