@@ -9,6 +9,7 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.internal.isolation.FoundOrders;
 import io.minos.checker.internal.weak.PrimaryCheck;
 import io.minos.checker.internal.weak.WeakReads;
+import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.internal.workload.listappend.ListAppendCheck;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.txn.internal.check.Isolation;
@@ -147,7 +148,8 @@ public final class Certification {
             case LISTS -> new ListAppendCheck().name();
         };
         History judged = Guarantees.of(checked).replicas().isPresent() ? PrimaryCheck.viewOf(checked) : checked;
-        FoundOrders.take(judged, check).flatMap(orders -> WeakSteps.of(scope, allowances, orders))
+        boolean statesWorkloads = !PlannedWorkloads.keyModels(checked).isEmpty();
+        FoundOrders.take(judged, check).flatMap(orders -> WeakSteps.of(scope, allowances, orders, statesWorkloads))
                 .ifPresent(weakerParts::addAll);
         boolean hasGivenUp = bugs.results().stream()
                 .anyMatch(result -> result.check().equals(check) && result.whySearchGaveUp().isPresent());

@@ -47,11 +47,18 @@ final class WeakSteps {
         }
     }
 
-    /** Returns nothing if the orders lose a write in a way that the verifier does not cover. */
-    static Optional<List<CertificateStep>> of(WeakScope scope, Allowances allowances, List<FoundOrder> orders) {
+    /**
+     * Returns nothing if the orders lose a write in a way that the verifier does not cover.
+     *
+     * @param statesWorkloads false if the check has inferred the workload of each key, and may have done so differently
+     */
+    static Optional<List<CertificateStep>> of(WeakScope scope, Allowances allowances, List<FoundOrder> orders,
+            boolean statesWorkloads) {
         var writer = new WeakSteps(scope, allowances, orders);
         for (RecordedOperation operation : scope.operations()) {
-            if (!writer.add(operation)) return Optional.empty();
+            boolean isLacking = operation.outcome() == Outcome.ANSWERED && !(operation.instruction() instanceof Listing)
+                    && !writer.placed.containsKey(operation.id());
+            if ((isLacking && !statesWorkloads) || !writer.add(operation)) return Optional.empty();
         }
         writer.timeline.sort(Comparator.comparingLong(Timed::time));
         List<CertificateStep> steps = new ArrayList<>(List.of(new CertificateStep.BeginPart(scope.part())));
@@ -62,7 +69,7 @@ final class WeakSteps {
     private boolean add(RecordedOperation operation) {
         List<Placed> own = placed.getOrDefault(operation.invoked().index(), List.of());
         if (operation.instruction() instanceof Listing || own.isEmpty()) {
-            if (operation.outcome() == Outcome.ANSWERED) addUnplaced(operation, own);
+            if (operation.outcome() == Outcome.ANSWERED) addRead(operation, own);
             return true;
         }
         for (Placed one : own) {
@@ -81,18 +88,18 @@ final class WeakSteps {
     }
 
     /**
-     * The search splits a read of a prefix by its keys, and omits the reads that others imply. The step comes when the
-     * last key has been read, and not before the process's previous step.
+     * The search splits a read of a prefix by its keys, and omits the reads that others imply and the refusals that
+     * show nothing. The step comes when the last key has been read, and not before the process's previous step.
      */
-    private void addUnplaced(RecordedOperation operation, List<Placed> own) {
-        Level.Order order = scope.level().order();
+    private void addRead(RecordedOperation operation, List<Placed> own) {
         long time = scope.part() == WeakScope.Part.READS || own.isEmpty()
                 ? lastTimeOfProcess.getOrDefault(operation.process(), 0L) : 0;
         for (Placed one : own) {
             for (FoundOrder.Read read : one.entry.reads()) time = Math.max(time, one.base + read.time());
         }
         lastTimeOfProcess.merge(operation.process(), time, Math::max);
-        boolean spansOrders = order == Level.Order.SESSION_PER_KEY && operation.instruction() instanceof Listing;
+        boolean spansOrders = scope.level().order() == Level.Order.SESSION_PER_KEY
+                && operation.instruction() instanceof Listing;
         timeline.add(new Timed(spansOrders ? Long.MAX_VALUE : time, number -> new Perform(operation.id())));
     }
 

@@ -134,6 +134,25 @@ class WeakLevelsTest {
         assertThat(Proof.verify(parse(script), whole, List.of()).notCovered()).isEmpty();
     }
 
+    /** To the checks, the unanswered read makes t/x a key of transactions. The verifier takes it for a register. */
+    @Test
+    void a_key_whose_workload_is_unclear_costs_the_proof_and_is_no_failure() {
+        Judgement judgement = header("sequential", "serializable", "").timeOut("txn", "'ops':[['r','t/x',null]]")
+                .write("t/x", "1").write("t/x", "2").read("t/x", "1").write("r/x", "a").read("r/x", "a").judge(directory);
+
+        assertThat(judgement.checks()).noneMatch(CheckResult::crashed);
+        assertThat(check(judgement, "sequential-reads").basis()).contains(Basis.DEMONSTRATED);
+    }
+
+    @Test
+    void a_refusal_that_the_search_omits_has_a_step() throws IOException {
+        Script script = transactions("strong-session-serializable", "A x=1 | B x?1",
+                ",'workloadPrefixes':{'t/':'txn'},'workloads':{'txn':{'keys':'transactions'}}")
+                .ok("cas", "'key':'t/x','expect':'0','value':'2'", "'succeeded':false");
+
+        assertThat(Proof.verify(parse(script), certificate(script, "isolation"), List.of()).replayed()).isEqualTo(3);
+    }
+
     @Test
     void a_level_without_a_definition_in_the_verifier_is_only_demonstrated() {
         Judgement judgement = transactions("read-atomic", "A x=1 | B x?1", "").judge(directory);

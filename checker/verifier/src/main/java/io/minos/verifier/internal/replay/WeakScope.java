@@ -77,9 +77,8 @@ public final class WeakScope {
                 .forEach(transaction -> keysOfTransactions.addAll(keysOf(transaction, access -> true)));
         all.stream().filter(RecordedOperation::isFinalRead)
                 .forEach(read -> finalStates.merge(shown(read), 1, Integer::sum));
-        lastWrite = all.stream().filter(one -> one.outcome() == Outcome.ANSWERED && one.writes() && isOnOwnKeys(one))
-                .map(RecordedOperation::completed).reduce((one, other) -> one.index() > other.index() ? one : other)
-                .orElse(Moment.NEVER);
+        lastWrite = all.stream().filter(this::isAcknowledgedWrite).map(RecordedOperation::completed)
+                .reduce(Moment::orLater).orElse(Moment.NEVER);
         quietNanos = history.disturbances().stream().filter(fault -> !fault.kinds().isEmpty())
                 .mapToLong(Disturbance::endNanos).reduce(lastWrite.nanos(), Math::max);
         var scope = new ReplayScope(history, this::isMember);
@@ -98,6 +97,13 @@ public final class WeakScope {
             if (span != null && span.isSingleKey()) keys.add(span.first());
         });
         return keys;
+    }
+
+    /** A transaction whose guard has failed counts as a read. */
+    private boolean isAcknowledgedWrite(RecordedOperation operation) {
+        return operation.outcome() == Outcome.ANSWERED && isOnOwnKeys(operation)
+                && !keysOf(operation, Instruction::writes).isEmpty()
+                && !(operation.family().isOfTransactions() && operation.hasFailedCondition());
     }
 
     private boolean isOnOwnKeys(RecordedOperation operation) {
