@@ -130,7 +130,8 @@ public final class ReplayScope {
             Predicate<RecordedOperation> isKnown) {
         List<RecordedOperation> kept = new ArrayList<>(operations.size());
         for (RecordedOperation operation : operations) {
-            if (isKnown.test(operation) && !operation.instruction().contains(this::dependsOnForeign)) kept.add(operation);
+            boolean isCovered = isKnown.test(operation) && !operation.instruction().contains(this::dependsOnForeign);
+            if (isCovered) kept.add(operation);
             else if (operation.mayTakeEffect()) operation.instruction().visit(part -> makeForeign(operation, part));
         }
         return kept;

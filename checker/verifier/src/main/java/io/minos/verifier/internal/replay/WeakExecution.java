@@ -47,7 +47,8 @@ final class WeakExecution {
         if (instruction instanceof Instruction.Sequence sequence) {
             sequence.parts().forEach(this::perform);
         } else if (instruction instanceof Get get) {
-            require(Objects.equals(get.shown() == null ? null : get.shown().value(), value(get.key(), true)), get.key());
+            String shown = get.shown() == null ? null : get.shown().value();
+            require(Objects.equals(shown, value(get.key(), true)), get.key());
         } else if (instruction instanceof Put put) {
             written.put(put.key(), put.value());
         } else if (instruction instanceof Delete delete) {

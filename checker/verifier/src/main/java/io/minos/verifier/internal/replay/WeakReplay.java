@@ -199,7 +199,8 @@ final class WeakReplay {
 
     /** Where replicas merge their writes, a deletion that has found nothing may still delete the key later. */
     private void leaveTombstone(RecordedOperation operation) {
-        boolean foundNothing = operation.instruction().contains(part -> part instanceof Delete one && one.deleted() == 0);
+        boolean foundNothing = operation.instruction()
+                .contains(part -> part instanceof Delete one && one.deleted() == 0);
         Rejection.unless(foundNothing && level.order() == Order.SESSION_PER_KEY && tombstones.add(operation.id()),
                 "the operation has already been performed");
         performedAt.put(operation.id(), position);
