@@ -15,6 +15,7 @@ import io.minos.verifier.internal.replay.RunCertificate.Claim;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,12 @@ import org.jspecify.annotations.Nullable;
  * found for a whole run is not searched for again.
  */
 public final class ExactSearch {
+    /**
+     * @param steps none unless an order was found
+     * @param refutedAt the operation at which the longest order ends, if every order was tried
+     */
+    public record ExactOrder(List<CertificateStep> steps, OptionalLong refutedAt) {}
+
     private @Nullable Supplier<ParsedHistory> lines;
     private SearchResult.@Nullable Found found;
 
@@ -45,11 +52,14 @@ public final class ExactSearch {
     }
 
     /** @param hasGaps whether other writers may have made revisions */
-    public static SearchResult search(List<RecordedOperation> operations, boolean hasGaps, Budget budget,
+    public static ExactOrder search(List<RecordedOperation> operations, boolean hasGaps, Budget budget,
             long attemptsMax) {
         var header = new HistoryHeader(JsonNodeFactory.instance.objectNode().put("sparseRevisions", hasGaps));
-        return search(new ParsedHistory(header, "", operations.size(), operations, List.of(), Map.of()), budget,
-                attemptsMax);
+        var history = new ParsedHistory(header, "", operations.size(), operations, List.of(), Map.of());
+        SearchResult result = search(history, budget, attemptsMax);
+        return new ExactOrder(result instanceof SearchResult.Found order ? order.steps() : List.of(),
+                result instanceof SearchResult.Failed failed && failed.isExhausted()
+                        ? OptionalLong.of(failed.obstacle().operation().id()) : OptionalLong.empty());
     }
 
     private static SearchResult search(ParsedHistory history, Budget budget, long attemptsMax) {

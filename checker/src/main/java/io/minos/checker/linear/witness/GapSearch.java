@@ -1,7 +1,6 @@
 package io.minos.checker.linear.witness;
 
 import io.minos.checker.certificate.internal.ExactSearch;
-import io.minos.checker.certificate.internal.search.SearchResult;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.witness.Testimony.Explained;
 import io.minos.verifier.internal.action.Branch;
@@ -54,7 +53,7 @@ final class GapSearch {
         return order(run.steps(budget, attemptsMax));
     }
 
-    SearchResult search() {
+    ExactSearch.ExactOrder search() {
         List<RecordedOperation> operations = new ArrayList<>(List.of(EMPTY_STORE));
         byInvocation.forEach(op -> operations.add(operation(op)));
         return ExactSearch.search(operations, columns.others, budget, attemptsMax);

@@ -1,7 +1,6 @@
 package io.minos.checker.linear.witness;
 
 import io.minos.checker.certificate.internal.ExactSearch;
-import io.minos.checker.certificate.internal.search.SearchResult;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.witness.Testimony.Contradicted;
 import io.minos.checker.linear.witness.Testimony.Explained;
@@ -105,13 +104,12 @@ public final class Witness {
         var search = new GapSearch(columns, budget);
         Optional<Explained> order = search.borrow(run);
         if (order.isPresent()) return order.get();
-        SearchResult result = search.search();
-        if (result instanceof SearchResult.Found certificate) order = search.order(certificate.steps());
-        if (order.isPresent()) return order.get();
-        if (result instanceof SearchResult.Failed failed && failed.isExhausted() && !columns.others) {
-            return stories.unexplained(search.invokedAt(failed.obstacle().operation().id()));
+        ExactSearch.ExactOrder own = search.search();
+        if (own.refutedAt().isPresent() && !columns.others) {
+            return stories.unexplained(search.invokedAt(own.refutedAt().getAsLong()));
         }
-        return undecided(TOO_MANY_CHOICES + " at " + passed.size() + " of " + slots.last + " revisions");
+        return search.order(own.steps()).map(Testimony.class::cast).orElseGet(
+                () -> undecided(TOO_MANY_CHOICES + " at " + passed.size() + " of " + slots.last + " revisions"));
     }
 
     private @Nullable Contradicted tell(Sweep sweep, Certainty certainty, Stories stories) {
