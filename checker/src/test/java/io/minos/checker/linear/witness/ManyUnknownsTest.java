@@ -38,7 +38,7 @@ class ManyUnknownsTest {
     private int unknown;
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"DELETED", "NOT_DELETED", "REFUSED", "VERSION"})
+    @EnumSource
     void what_is_seen_of_the_keys_says_which_took_effect(Seen seen) {
         change(seen);
         for (int key = 0; key < KEYS; key++) evidence(seen, key, changed[key]);
@@ -48,15 +48,6 @@ class ManyUnknownsTest {
         assertThat(testimony).as("%s", testimony).isInstanceOf(Explained.class);
         assertThat(((Explained) testimony).placed()).isEqualTo(unknown);
         assertThat(Verifier.holds((Explained) testimony, columns)).isTrue();
-    }
-
-    /** These responses show no value with a revision, so the search may give up. Each key is then searched alone. */
-    @ParameterizedTest
-    @EnumSource(names = {"DELETED", "NOT_DELETED", "REFUSED", "VERSION"})
-    void indirect_evidence_is_no_contradiction(Seen seen) {
-        change(seen);
-        for (int key = 0; key < KEYS; key++) evidence(seen, key, changed[key]);
-        assertThat(Witness.of(builder.build(), Budget.unlimited())).isNotInstanceOf(Testimony.Contradicted.class);
     }
 
     @ParameterizedTest

@@ -22,9 +22,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,9 @@ final class RevisionHints {
 
     private record Listed(long revision, KeyInstructions.Listing listing) {}
 
+    /** What a response requires of a key without showing it: to exist or not, or to lack a value. */
+    private record Condition(long revision, Predicate<@Nullable KeyEntry> holds) {}
+
     private record Change(String key, long revision) {}
 
     private record Value(String key, String value) {}
@@ -62,10 +67,11 @@ final class RevisionHints {
     private final Set<Value> mentionedValues = new HashSet<>();
     private final Set<String> deletableKeys = new HashSet<>();
     private final Set<String> keysWithKeptValues = new HashSet<>();
-    /** The next three are kept only for the keys that a candidate without a revision may write. */
+    /** The next four are kept only for the keys that a candidate without a revision may write. */
     private final Map<String, NavigableMap<Long, Sighting>> sightings = new HashMap<>();
     /** The revisions at which a key has changed or may have, each with whether that change may be a deletion. */
     private final Map<String, NavigableMap<Long, Boolean>> knownChanges = new HashMap<>();
+    private final Map<String, NavigableMap<Long, Condition>> conditions = new HashMap<>();
     private final List<Listed> listings = new ArrayList<>();
     private final LongStream.Builder mentioned = LongStream.builder();
     private final List<Long> milestones;
@@ -128,6 +134,11 @@ final class RevisionHints {
         } else if (part instanceof Branch branch && Boolean.TRUE.equals(branch.succeeded())
                 && candidate.makesRevision) {
             branch.comparisons().forEach(comparison -> held(comparison, revision - 1));
+        } else if (part instanceof Branch branch && Boolean.FALSE.equals(branch.succeeded())
+                && branch.comparisons().size() == 1) {
+            refused(branch.comparisons().get(0), revision);
+        } else if (part instanceof KeyInstructions.Delete delete && delete.deleted() != KeyInstructions.UNSTATED) {
+            required(delete.keys(), revision, entry -> (entry == null) == (delete.deleted() == 0));
         } else if (part instanceof KeyInstructions.GetAt get) {
             shown(get.shown());
             sighted(get.key(), get.revision(), get.shown());
@@ -164,6 +175,21 @@ final class RevisionHints {
             ofKey.putIfAbsent(revision, new Sighting(revision, new KeyEntry(key, guard.operand().value(), 0, 0, 0, 0)));
         }
         if (guard.equals(Comparison.isAbsent(key))) sighted(key, revision, null);
+    }
+
+    private void refused(Comparison guard, long revision) {
+        String key = guard.keys().first();
+        String value = guard.operand().value();
+        if (guard.equals(Comparison.isAbsent(key))) required(guard.keys(), revision, Objects::nonNull);
+        if (guard.equals(Comparison.hasValue(key, value))) {
+            required(guard.keys(), revision, entry -> !value.equals(ValueNeeds.value(entry)));
+        }
+    }
+
+    private void required(KeySpan keys, long revision, Predicate<@Nullable KeyEntry> holds) {
+        if (!keys.isSingleKey() || !sightings.containsKey(keys.first()) || revision == 0) return;
+        conditions.computeIfAbsent(keys.first(), absent -> new TreeMap<>())
+                .putIfAbsent(revision, new Condition(revision, holds));
     }
 
     private void delivered(WatchDelivery.Event event) {
@@ -246,6 +272,20 @@ final class RevisionHints {
 
     /** Returns the revision of the first response that needs a change, or one of the three constants. */
     long urgency(KeyVersion change) {
+        long bySightings = urgencyBySightings(change);
+        Condition next = Optional.ofNullable(conditions.get(change.key()))
+                .map(all -> all.ceilingEntry(change.revision())).map(Map.Entry::getValue).orElse(null);
+        if (bySightings == CONTRADICTED || next == null
+                || next.holds.test(change.previous()) == next.holds.test(change.entry())
+                || !known(change.key()).subMap(change.revision(), false, next.revision, false).isEmpty()) {
+            return bySightings;
+        }
+        long sighted = nextSightingAt(change.key(), change.revision());
+        if (sighted != 0 && sighted < next.revision) return bySightings;
+        return next.holds.test(change.entry()) ? Math.min(next.revision, bySightings) : UNLIKELY;
+    }
+
+    private long urgencyBySightings(KeyVersion change) {
         KeyEntry made = change.entry();
         String shown = valuesAtRevisions.get(new Change(change.key(), change.revision()));
         if ((made != null && belongsElsewhere(made)) || (shown != null && !shown.equals(ValueNeeds.value(made)))) {
@@ -272,6 +312,9 @@ final class RevisionHints {
             if (made == null) return put != null && put <= deletedBy ? UNLIKELY : deletedBy;
             if (!deletableKeys.contains(change.key()) || deletedBy == change.revision()) return CONTRADICTED;
             return change.previous() == null ? UNLIKELY : UNNEEDED;
+        }
+        if (seen.create() == 0 && seen.version() != 0 && made != null) {
+            return made.version() + puts > seen.version() ? UNLIKELY : until;
         }
         if (seen.create() == 0 || seen.version() == 0) return until == change.revision() ? until : UNNEEDED;
         return made == null || made.create() != seen.create() || made.version() + puts > seen.version() ? CONTRADICTED
