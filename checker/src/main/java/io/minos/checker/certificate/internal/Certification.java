@@ -155,9 +155,8 @@ public final class Certification {
                 .anyMatch(result -> result.check().equals(check) && result.whySearchGaveUp().isPresent());
         if (!hasGivenUp) return;
         String reason = "the search for an order of the " + scope.part() + " gave up";
-        // A store that has objects of its own is a database, whose transactions pass without a certificate too.
-        boolean hasObjects = parsed.operations().stream().anyMatch(one -> one.family().isOfObjects());
-        if (bugs.isEmpty() && parsed.header().namesStore() && !hasObjects) {
+        if (isIndispensable(scope.part() == WeakScope.Part.READS ? OperationFamily.REGISTERS
+                : OperationFamily.TRANSACTIONS)) {
             ruling.unfinished(reason + "; raise --check-time");
         } else {
             ruling.searchGaveUp(reason);
@@ -171,7 +170,8 @@ public final class Certification {
                 claim = new Claim(false, claim.withoutFamilies(), claim.withoutOperations());
                 result = search(true);
             }
-            if (result instanceof SearchResult.Failed failed && !failed.isExhausted() && isIndispensable(failed)) {
+            if (result instanceof SearchResult.Failed failed && !failed.isExhausted()
+                    && isIndispensable(failed.obstacle().operation().family())) {
                 result = search(false);
             }
             if (result instanceof SearchResult.Found found) {
@@ -197,11 +197,13 @@ public final class Certification {
     }
 
     /**
-     * Other programs' histories, and the objects that a store such as an SQL database implements itself, pass without a
-     * certificate.
+     * Other programs' histories pass without a certificate. So do the objects that a store such as an SQL database
+     * implements itself, and the transactions beside them.
      */
-    private boolean isIndispensable(SearchResult.Failed failed) {
-        return bugs.isEmpty() && parsed.header().namesStore() && !failed.obstacle().operation().family().isOfObjects();
+    private boolean isIndispensable(OperationFamily family) {
+        boolean isOfDatabase = family.isOfObjects() || (family == OperationFamily.TRANSACTIONS
+                && parsed.operations().stream().anyMatch(one -> one.family().isOfObjects()));
+        return bugs.isEmpty() && parsed.header().namesStore() && !isOfDatabase;
     }
 
     /** Reports a failure, and returns whether a certificate for the rest of the history is worth finding. */
@@ -209,7 +211,7 @@ public final class Certification {
         RecordedOperation operation = failed.obstacle().operation();
         if (!failed.isExhausted()) {
             String reason = "the search for a certificate gave up at " + operation;
-            if (isIndispensable(failed)) {
+            if (isIndispensable(operation.family())) {
                 ruling.unfinished(reason + "; raise --check-time");
                 return false;
             }
