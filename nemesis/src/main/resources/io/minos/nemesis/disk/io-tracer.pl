@@ -34,7 +34,10 @@ my @CALLS = (
 my ($PTRACE, $WAIT4, $SETITIMER, $CLOCK_GETTIME, $FDATASYNC, $WRITE, $PWRITE, $MSYNC)
     = $intel ? (101, 61, 38, 228, 75, 1, 18, 26) : (117, 260, 103, 113, 83, 64, 68, 227);
 # Indexes of registers in NT_PRSTATUS.
-my ($RESULT, $SECOND_ARGUMENT, $THIRD_ARGUMENT, $INTEL_CALL_NUMBER) = $intel ? (10, 13, 12, 15) : (0, 1, 2);
+my ($RESULT, $FIRST_ARGUMENT, $SECOND_ARGUMENT, $THIRD_ARGUMENT, $FIFTH_ARGUMENT, $SIXTH_ARGUMENT, $INTEL_CALL_NUMBER)
+    = $intel ? (10, 14, 13, 12, 9, 8, 15) : (0, 0, 1, 2, 4, 5);
+# disk-recorder.pl knows a sync that fails by this sixth argument.
+my $FAILED = 0x4d696e6f73454f49;
 my ($SYSCALL, $GETREGSET, $SETREGSET, $SEIZE, $INTERRUPT, $LISTEN, $GET_SYSCALL_INFO)
     = (24, 0x4204, 0x4205, 0x4206, 0x4207, 0x4208, 0x420e);
 my $OPTIONS = 0x1f;    # TRACESYSGOOD, TRACEFORK, TRACEVFORK, TRACECLONE, TRACEEXEC
@@ -94,13 +97,26 @@ sub set_register {
     transfer_registers($SETREGSET, $thread, $NT_PRSTATUS, \$registers);
 }
 
-# The kernel has no call with the new number, and disk-recorder.pl learns from it which sync has failed.
+# The result is set at the entry too, so that the call fails if this tracer is killed before it returns.
 sub skip_call {
+    my ($thread, $errno) = @_;
+    my $none = pack 'l', -1;
+    if ($intel) {
+        set_register($thread, $INTEL_CALL_NUMBER, -1);
+    } else {
+        transfer_registers($SETREGSET, $thread, $NT_ARM_SYSTEM_CALL, \$none);
+    }
+    set_register($thread, $RESULT, -$errno);
+}
+
+# disk-recorder.pl must see a sync that fails, and a container's filter refuses unknown numbers. So the sync keeps its
+# number. Its first argument moves to the fifth, and the kernel refuses the -1 that takes its place.
+sub spoil_sync {
     my ($thread, $call) = @_;
-    my $number = $call->{name} =~ /^(?:f|fdata|m)sync$/ ? 0x4000 + $call->{number} : -1;
-    return set_register($thread, $INTEL_CALL_NUMBER, $number) if $intel;
-    my $none = pack 'l', $number;
-    transfer_registers($SETREGSET, $thread, $NT_ARM_SYSTEM_CALL, \$none);
+    my @registers = unpack 'q*', registers($thread) or return;
+    $call->{replaced} = {map { $_ => $registers[$_] } $FIRST_ARGUMENT, $FIFTH_ARGUMENT, $SIXTH_ARGUMENT};
+    @registers[$FIRST_ARGUMENT, $FIFTH_ARGUMENT, $SIXTH_ARGUMENT] = (-1, $registers[$FIRST_ARGUMENT], $FAILED);
+    transfer_registers($SETREGSET, $thread, $NT_PRSTATUS, \(my $bytes = pack 'q*', @registers));
 }
 
 sub path_at {
@@ -188,6 +204,7 @@ sub freeze {
 # and answers a skipped call with an error of its own. Only the result that the thread will read counts as a hit.
 sub fail_call {
     my ($thread, $call) = @_;
+    set_register($thread, $_, $call->{replaced}{$_}) for keys %{$call->{replaced}};
     set_register($thread, $RESULT, -$ERRNO{$rule{effect}});
     my $registers = registers($thread) or return;    # it was killed meanwhile
     my $result = unpack 'q', substr $registers, 8 * $RESULT, 8;
@@ -205,9 +222,7 @@ sub take_effect {
         set_register($thread, $call->{name} eq 'msync' ? $SECOND_ARGUMENT : $THIRD_ARGUMENT, $call->{tear}[0]);
     } elsif (my $errno = $ERRNO{$rule{effect}}) {
         return fail_call($thread, $call) if $rule{position} eq 'after';
-        # The result is set at the entry too, so that the call fails if this tracer is killed before it returns.
-        skip_call($thread, $call);
-        set_register($thread, $RESULT, -$errno);
+        $call->{name} =~ /^(?:f|fdata|m)sync$/ ? spoil_sync($thread, $call) : skip_call($thread, $errno);
         $call->{skipped} = 1;
     }
     $rule{position} eq 'before' ? resume($thread) : finish($thread, $call);

@@ -207,6 +207,27 @@ final class IoTracerTest {
         assertThat(data.resolve("log")).hasSize(2);
     }
 
+    /** A container's filter would hide a call with an unknown number from the recorder. This filter kills for one. */
+    @Test
+    void a_sync_that_fails_keeps_its_number() throws Exception {
+        kill();
+        String filtered = """
+                my $intel = $ARGV[0] eq 'amd64';
+                my $filter = pack '(S C C L)*', 0x20, 0, 0, 0, 0x35, 1, 0, 1024, 6, 0, 0, 0x7fff0000, 6, 0, 0, 0x80000000;
+                my $program = pack 'S x6 P', 4, $filter;
+                syscall($intel ? 157 : 167, 38, 1, 0, 0, 0) == 0 && syscall($intel ? 157 : 167, 22, 2, $program, 0, 0) == 0 or die $!;
+                $| = 1;
+                open my $log, '>', 'log' or die $!;
+                print "filtered\\n";
+                print syscall($intel ? 74 : 82, fileno $log) == 0 ? 'synced' : 'errno ' . (0 + $!), "\\n" while <STDIN>;
+                """;
+        writer = new ProcessBuilder("perl", "-e", filtered, System.getProperty("os.arch")).directory(data.toFile()).start();
+        assertThat(writer.inputReader().readLine()).isEqualTo("filtered");
+        trace("fsync", "log", 2, false, Duration.ZERO, Effect.EIO);
+
+        assertThat(List.of(ask(""), ask(""), ask(""))).containsExactly("synced", "errno 5", "synced");
+    }
+
     @Test
     void the_time_of_a_hit_is_that_of_the_call() throws Exception {
         trace("write", "log", 1, false, Duration.ZERO, Effect.EIO);

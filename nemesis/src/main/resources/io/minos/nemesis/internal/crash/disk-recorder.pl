@@ -30,8 +30,8 @@ my @WRITES = $intel ? (1, 20) : (64, 66);    # write and writev
 my ($PAGE, $CHUNK, $IOV_MAX, $WRITE_MAX, $WHOLE) = (4096, 65536, 1024, 1 << 30, 1 << 62);
 my $EVENT = 'N/a q>5 (N/a)3';
 my $EMPTY_CHUNK = "\0" x $CHUNK;
-# io-tracer.pl adds this to the number of a sync that it makes fail.
-my $FAILED = 0x4000;
+# A sync that io-tracer.pl makes fail has this as its sixth argument, and its first argument as its fifth.
+my $FAILED = 0x4d696e6f73454f49;
 # A node that is still alive this long after its power has failed gets its disk back.
 my $POWERLESS_NANOS = 10_000_000_000;
 
@@ -57,12 +57,9 @@ my @CALLS = (
     [20, 66, sub { on_writev(@_[0 .. 2], -1, 0) }],
     [296, 70, sub { on_writev(@_[0 .. 3], 0) }],
     [328, 287, sub { on_writev(@_[0 .. 3, 5]) }],
-    [74, 82, sub { on_sync('FSYNC', @_) }],
-    [75, 83, sub { on_sync('FDATASYNC', @_) }],
-    [26, 227, sub { on_msync('SYNC_RANGE', @_) }, 2, $MS_SYNC],
-    [$FAILED + 74, $FAILED + 82, sub { on_sync('FAILED_SYNC', @_) }],
-    [$FAILED + 75, $FAILED + 83, sub { on_sync('FAILED_SYNC', @_) }],
-    [$FAILED + 26, $FAILED + 227, sub { on_msync('FAILED_SYNC', @_) }, 2, $MS_SYNC],
+    [74, 82, sub { on_sync(unless_failed('FSYNC', @_)) }],
+    [75, 83, sub { on_sync(unless_failed('FDATASYNC', @_)) }],
+    [26, 227, sub { on_msync(unless_failed('SYNC_RANGE', @_)) }, 2, $MS_SYNC],
     [162, 81, \&on_sync_all], [306, 267, \&on_syncfs],
     [77, 46, sub { on_resize($FTRUNCATE, @_) }], [285, 47, sub { on_resize($FALLOCATE, @_) }],
     [76, 45, sub { on_truncate(scalar target_at($_[0]), $_[1]) }],
@@ -436,6 +433,12 @@ sub report_content {
         @{$reported{$inode}}{@offsets} = @pages;
         $from += length $bytes;
     }
+}
+
+# Returns the kind of a sync and its arguments.
+sub unless_failed {
+    my ($kind, @arguments) = @_;
+    return $arguments[5] == $FAILED ? ('FAILED_SYNC', @arguments[4, 1, 2]) : ($kind, @arguments);
 }
 
 sub on_sync {
