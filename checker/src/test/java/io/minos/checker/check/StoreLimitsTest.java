@@ -85,6 +85,7 @@ class StoreLimitsTest {
             VALID;   2026-01-01 10:00:01.000 UTC [7] LOG:  server process (PID 9) was terminated by signal 9: Killed
             INVALID; 2026-01-01 10:00:01.000 UTC [7] LOG:  server process (PID 9) was terminated by signal 11: Segmentation fault
             INVALID; 2026-01-01 10:00:01.000 UTC [7] PANIC:  could not locate a valid checkpoint record
+            VALID;   org.postgresql.util.PSQLException: FATAL: the database system is starting up
             INVALID; FATAL cannot open the log
             """)
     void the_end_of_a_session_in_postgres_is_no_crash(Verdict expected, String line) {

@@ -50,6 +50,17 @@ public final class CrashExcuses {
      */
     public Decision decide(String line, OptionalLong stamp, OptionalLong previous, boolean clockIsOurs) {
         ExcusePeriods periods = engine.forCrash(node, line);
+        if (!periods.all().isEmpty() || !LostServer.mayBeReportedBy(line)) {
+            return decide(line, periods, stamp, previous, clockIsOurs);
+        }
+        Decision asLostServer = decide(line, engine.forLostServer(node), stamp, previous, clockIsOurs);
+        return asLostServer.outcome() != Outcome.EXCUSED ? asLostServer : new Decision(Outcome.UNDECIDED,
+                "it depends on a service that was under a fault, but its message is no known error of a connection",
+                asLostServer.nanos(), Optional.empty());
+    }
+
+    private Decision decide(String line, ExcusePeriods periods, OptionalLong stamp, OptionalLong previous,
+            boolean clockIsOurs) {
         Optional<Long> exitThen = exits.stream()
                 .filter(exit -> stamp.isPresent() && Math.abs(exit - stamp.getAsLong()) <= CLOCK_ERROR_NANOS)
                 .findFirst();

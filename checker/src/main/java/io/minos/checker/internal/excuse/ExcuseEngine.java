@@ -54,7 +54,7 @@ public final class ExcuseEngine {
     private static final Set<String> FAIL_STOP_SIGNALS = Set.of("SIGABRT", "SIGBUS");
     /** How runtimes name an exception that nothing has caught, and how Rust reports a panic. */
     private static final Pattern UNCAUGHT = Pattern.compile(
-            "^[\\w.$]*(\\wError|Exception)\\b|\\(\\w+Error\\)$| panicked at ");
+            "^[\\w.$]*(\\wError|Exception)\\b|^Error: |\\(\\w+Error\\)$| panicked at ");
     /** The faults to which a node may respond by stopping, if it says why. */
     private static final Set<FaultTrait> STOPPING =
             Set.of(FILLS_DISK, FAILS_DISK, WRITE_PROTECTS_DISK, CHANGES_MEMBERS);
@@ -98,11 +98,14 @@ public final class ExcuseEngine {
         faults.stream().filter(fault -> fault.has(DAMAGES_CHOSEN_FILES, LEAVES_DAMAGE) && !isCovered(fault))
                 .forEach(fault -> periods.add(period(fault, GRACE_NANOS, Subject.CRASH,
                         "the store does not guarantee to detect such damage")));
-        if (LostServer.isReportedBy(line)) {
-            events.exits(node).stream().filter(exit -> exit.restart().isPresent()).findFirst()
-                    .ifPresent(exit -> periods.addAll(restartPeriods(exit, Subject.CRASH).all()));
-        }
+        if (LostServer.isReportedBy(line)) periods.addAll(forLostServer(node).all());
         return new ExcusePeriods(periods);
+    }
+
+    /** Returns the periods in which the node may crash because it misses a service on which it depends. */
+    ExcusePeriods forLostServer(String node) {
+        return events.exits(node).stream().filter(exit -> exit.restart().isPresent()).findFirst()
+                .map(exit -> restartPeriods(exit, Subject.CRASH)).orElse(new ExcusePeriods(List.of()));
     }
 
     private List<Message> messages() {
@@ -140,8 +143,10 @@ public final class ExcuseEngine {
 
     /** Returns whether the process lived through a fault of its server, which an idle client notices only later. */
     boolean mayHaveLostServer(NodeExit exit) {
-        return reliesOnRestart(exit) && restartPeriods(exit, Subject.EXIT).all().stream().anyMatch(period ->
-                period.fromNanos() <= exit.nanos() && exit.startNanos() < period.toNanos() - GRACE_NANOS);
+        boolean mayRelyOnRestart = !isCrash(exit) && (!isUncaught(exit) || LostServer.mayBeReportedBy(exit.logged()));
+        return mayRelyOnRestart && restartPeriods(exit, Subject.EXIT).all().stream().anyMatch(period ->
+                period.fromNanos() <= exit.nanos()
+                && (exit.nanos() <= period.toNanos() || exit.startNanos() < period.toNanos() - GRACE_NANOS));
     }
 
     /** Returns a fault that does not excuse the exit, and yet may be behind it. An abort must have named the fault. */

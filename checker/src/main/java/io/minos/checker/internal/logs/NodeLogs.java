@@ -54,6 +54,8 @@ public final class NodeLogs implements Check {
     private static final String GO_PANIC = "panic: ";
     /** Such a panic says nothing about its cause, so its anomaly quotes the entries before it. */
     private static final String GO_RUNTIME_ERROR = GO_PANIC + "runtime error: ";
+    /** Since Rust 1.73, a panic's message is on the line after this one. */
+    private static final Pattern RUST_PANIC = Pattern.compile("thread '.* panicked at \\S+:");
     private static final int ENTRIES_QUOTED = 5;
     private static final String MISSING_CLASS = "java.lang.NoClassDefFoundError";
     /** The level of an entry below ERROR, near its beginning. */
@@ -111,6 +113,7 @@ public final class NodeLogs implements Check {
             try (Stream<String> all = reader.clock.lines(log.getValue())) {
                 Iterator<String> rest = all.iterator();
                 for (; rest.hasNext() && budget.spend(0); lines++) reader.judge(rest.next());
+                reader.completeRustPanic("");
                 reader.isUndecided |= rest.hasNext();
                 if (rest.hasNext()) ruling.doubt("the time for this check ran out before the end of " + log.getKey() + "'s log");
             } catch (LogPattern.TooSlow e) {
@@ -184,6 +187,8 @@ public final class NodeLogs implements Check {
         private @Nullable Crash crash;
         /** Of the last panic that was excused, until Go has printed it. */
         private Optional<String> lastWords = Optional.empty();
+        /** The first line of a panic whose message is yet to come. */
+        private @Nullable String rustPanic;
 
         Reader(String node, History history, Supplier<CrashLog> crashLog, List<Excuse> excused, Ruling ruling) {
             this.crashLog = crashLog;
@@ -196,7 +201,15 @@ public final class NodeLogs implements Check {
             this.routineTraces = hasRoutineTraces(history);
         }
 
+        void completeRustPanic(String message) {
+            String head = rustPanic;
+            rustPanic = null;
+            if (head == null) return;
+            judge((head + " " + message).strip(), format.crash(head).orElseThrow(), OptionalLong.empty());
+        }
+
         void judge(String line) {
+            completeRustPanic(line);
             number++;
             OptionalLong stamp = clock.nanos(line);
             CrashMessage sign = format.crash(line).orElse(null);
@@ -215,6 +228,7 @@ public final class NodeLogs implements Check {
             }
             if (sign != null && !reportsEarlierPanic(line, sign) && !belongsToLastCrash(line, sign)) {
                 if (isHandled(line, sign)) noteHandled(line);
+                else if (RUST_PANIC.matcher(line).matches()) rustPanic = line;
                 else judge(line, sign, stamp);
             }
             if (line.startsWith(GO_PANIC)) lastWords = Optional.empty();

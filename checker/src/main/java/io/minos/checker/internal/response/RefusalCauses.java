@@ -39,9 +39,11 @@ final class RefusalCauses {
 
     private static final Pattern CORRUPT = Pattern.compile("(?i)\\bcorrupt(ed|ion)?\\b|\\b(checksum|crc) mismatch"
             + "|invalid page in block|disk image is malformed|\\bXX00[12]\\b");
-    /** PostgreSQL says "possibly corrupted" after any crash of a backend, and a reset can cut a message short. */
-    private static final Pattern NOT_OF_FILES = Pattern.compile("(?i)\\b(possibl[ey]|may|might|stream|frame|packet)\\b"
-            + "|corrupt(ed)? (message|response|reply)");
+    /** PostgreSQL says this after any crash of a backend. */
+    private static final String OF_SHARED_MEMORY = "possibly corrupted shared memory";
+    /** A reset can cut a message short, so such a report is left to the user's judgement. */
+    private static final Pattern OF_MESSAGE =
+            Pattern.compile("(?i)corrupt(ed)? (message|response|reply|frame|packet)\\b");
 
     /** How adapters and stores in Java say "not now". They may also say it of a condition that does not hold. */
     private static final Set<String> UNAVAILABLE = Set.of("temporarily-unavailable", "refused");
@@ -70,8 +72,10 @@ final class RefusalCauses {
         for (Operation operation : history.operations()) {
             if (operation.error() == null) continue;
             if (reportsCorruption(operation) && !mayBeDamaged(operation)) {
-                ruling.anomaly(CORRUPTION, operation.node() + " answered #" + operation.index() + " with "
-                        + operation.errorInWords() + ", and no fault had damaged any file.", null, operation);
+                String summary = operation.node() + " answered #" + operation.index() + " with "
+                        + operation.errorInWords() + ", and no fault had damaged any file";
+                if (OF_MESSAGE.matcher(String.valueOf(operation.errorInWords())).find()) ruling.suspect(summary);
+                else ruling.anomaly(CORRUPTION, summary + ".", null, operation);
             } else if (ofApi.contradictsRequest(operation)) {
                 ruling.anomaly("wrong-outcome", "#" + operation.index() + " (" + operation.says()
                         + ") was refused with the error " + operation.error() + ", which does not apply to it.", null,
@@ -83,9 +87,8 @@ final class RefusalCauses {
     }
 
     private static boolean reportsCorruption(Operation operation) {
-        String words = String.valueOf(operation.errorInWords());
-        return !operation.f().equals(F.TEST_COMMANDS) && CORRUPT.matcher(words).find()
-                && !NOT_OF_FILES.matcher(words).find();
+        String words = String.valueOf(operation.errorInWords()).replace(OF_SHARED_MEMORY, "");
+        return !operation.f().equals(F.TEST_COMMANDS) && CORRUPT.matcher(words).find();
     }
 
     /** Damage can spread to other nodes, and can stay unnoticed for any time. */

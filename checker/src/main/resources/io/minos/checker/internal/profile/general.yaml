@@ -18,8 +18,13 @@ logs:
     - {kind: panic, message: '\b[Ii]nvariant (violated|broken|failed)'}
     - {kind: stack-trace, message: '^Traceback \(most recent call last\):'}
     - {kind: stack-trace, message: '^\s*+at [\w.$/]+\.[\w$<>]++\((\w+\.java:\d+|Native Method|Unknown Source)\)'}
+    # Rust, and the sanitizers of Clang and GCC. The process may live on after any of these.
+    - {kind: panic, message: '^thread ''[^'']*''( \(\d+\))? panicked at '}
+    - {kind: fatal, message: '^==\d+==\s?(ERROR|WARNING): (Address|Memory|HWAddress)Sanitizer: '}
+    - {kind: race, message: '^WARNING: ThreadSanitizer: '}
+    - {kind: fatal, message: '^\S+:\d+:\d+: runtime error: '}
     # In an SQL database's log, or quoted by its client, FATAL ends only one session.
-    - {kind: fatal, message: '\bFATAL\b(?!:  |.*\(SQLSTATE )'}
+    - {kind: fatal, message: '(?<!PSQLException: )\bFATAL\b(?!:  |.*\(SQLSTATE )'}
   excused:
     - {message: 'failpoint panic', under: [sets-failpoint], why: the failpoint was set to panic}
     - message: '(?i)corrupt(ed|ion)?\b|checksum|crc mismatch|\bsnap: '

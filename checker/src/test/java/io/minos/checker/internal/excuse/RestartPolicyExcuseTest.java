@@ -61,6 +61,11 @@ class RestartPolicyExcuseTest {
             INVALID; pool.rb:7: undefined method `reconnect' for nil (NoMethodError)
             INVALID; panic: interface conversion: interface {} is nil, not *db.Connection
             INVALID; thread 'main' panicked at src/connection.rs:7:5: attempt to subtract with overflow
+            INVALID; Error: the ledger is out of balance
+            UNKNOWN; Exception in thread "main" java.lang.IllegalStateException: unresolved transaction 7 was committed twice
+            UNKNOWN; panic: the timeout of transaction 7 is negative
+            UNKNOWN; Error: Connection terminated unexpectedly
+            VALID;   Error: connect ECONNREFUSED 127.0.0.1:5432
             VALID;   thread 'main' panicked at src/connection.rs:7:5: Connection refused
             VALID;   Exception in thread "main" java.net.ConnectException
             VALID;   pymysql.err.OperationalError: (2003, "Can't connect to MySQL server on 'db'")

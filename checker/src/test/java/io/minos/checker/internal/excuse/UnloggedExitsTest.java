@@ -151,6 +151,22 @@ class UnloggedExitsTest {
         assertThat(result.verdict()).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '"', textBlock = """
+            thread 'compactor' panicked at src/log.rs:88:9:|index out of bounds;         index out of bounds
+            thread 'compactor' (41) panicked at src/log.rs:88:9:;                        src/log.rs:88:9
+            thread 'compactor' panicked at 'index out of bounds', src/log.rs:88:9;       index out of bounds
+            ==16773==ERROR: AddressSanitizer: heap-use-after-free on address 0x602000;   heap-use-after-free
+            WARNING: ThreadSanitizer: data race (pid=16781);                             data race
+            log.c:4:108: runtime error: signed integer overflow: 2147483647 + 1;         signed integer overflow
+            """)
+    void a_panic_of_rust_and_a_sanitizers_report_count_although_the_process_lives_on(String lines, String quoted) {
+        CheckResult result = check("disk-full n1", lines.replace('|', '\n'));
+
+        assertThat(result.verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(result.reason()).contains(quoted);
+    }
+
     @Test
     void an_abort_may_end_a_crash_that_is_excused() {
         assertThat(check("disk-full n1, unexpected 134", "panic: no space left on device").verdict())

@@ -33,6 +33,9 @@ class RefusalCausesTest {
     @CsvSource(delimiter = ';', textBlock = """
             1; kill;      File corrupted while reading record
             1; power-cut; XX001 invalid page in block 7 of relation base/5/16384
+            1; kill;      stream KV: the message block is corrupt: checksum mismatch
+            1; kill;      the database may be corrupt
+            0; kill;      corrupt frame
             0; bit-flip;  File corrupted while reading record
             0; kill;      another server process exited abnormally and possibly corrupted shared memory
             0; kill;      java.io.StreamCorruptedException
