@@ -31,7 +31,7 @@ final class LostServer {
 
     /** A word in an unknown error excuses nothing. It only leaves the crash to the user's judgement. */
     static boolean mayBeReportedBy(String line) {
-        return !PROGRAMMING_ERROR.matcher(line).find() 
+        return !PROGRAMMING_ERROR.matcher(line).find()
                 && (isReportedBy(line) || WORDS.matcher(PLACE.matcher(line).replaceAll("")).find());
     }
 }

@@ -7,6 +7,7 @@ import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.ProcessTable;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
+import io.minos.scenarios.cluster.internal.EnglishMessages;
 import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.logs.internal.LogStamper;
 import io.minos.scenarios.process.TiedProcess;
@@ -94,6 +95,7 @@ class NodeProcess {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().keySet().removeAll(unset);
+        EnglishMessages.setIn(builder.environment());
         if (stamper != null) {
             stamper.close();
         }

@@ -25,7 +25,7 @@ class NodeProcessTest {
             Pause.brief();
         }
 
-        assertThat(Files.readString(log)).contains("PATH=" + System.getenv("PATH") + "\n").doesNotContain("\nHOME=");
+        assertThat(Files.readString(log)).contains("PATH=" + System.getenv("PATH") + "\n", "LC_MESSAGES=C\n").doesNotContain("\nHOME=");
     }
 
     @Test
