@@ -88,7 +88,7 @@ public final class Certification {
         steps = bugs.steps();
         allowances = new Allowances(parsed, steps);
         ruling = new Ruling(NAME, GUARANTEE, history);
-        claim = new Claim(steps.isEmpty(), bugs.familiesWithOwnBugs(), Set.of());
+        claim = new Claim(steps.isEmpty(), bugs.familiesWithOwnBugs(), bugs.responsesWithOwnBugs(parsed));
     }
 
     /**

@@ -13,6 +13,7 @@ import io.minos.checker.verdict.Prelude;
 import io.minos.checker.verdict.Verdict;
 import io.minos.verifier.internal.action.WatchDelivery;
 import io.minos.verifier.internal.history.OperationFamily;
+import io.minos.verifier.internal.history.ParsedHistory;
 import io.minos.verifier.internal.history.RecordedOperation;
 import io.minos.verifier.internal.replay.Allowances.AcceptedBug;
 import io.minos.verifier.internal.replay.Deviation;
@@ -26,12 +27,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The violations that the checks have found in a run, as far as they bear on its certificate. A bug that is a step
  * stays in the certificate, and accounts for another violation only if the verifier accepts that step in its place. Any
- * other bug takes its family of operations out of the certificate, and a baseline must name each of its violations.
+ * other bug takes its watch or its family of operations out of the certificate, and a baseline must name each of its
+ * violations.
  */
 final class NamedBugs {
     /** The checks whose violations concern only some families of operations. Any other check may concern every key. */
@@ -103,14 +106,30 @@ final class NamedBugs {
                 && steps(anomaly).isEmpty());
     }
 
+    private static boolean namesEachWatch(CheckResult result) {
+        return result.check().equals("watch") && result.anomalyCount() == result.anomalies().size();
+    }
+
+    private boolean isOwnBug(Anomaly anomaly, boolean hasSteps) {
+        return steps(anomaly).isEmpty() && (!hasSteps || anomaly.looksLike() != null);
+    }
+
+    /** Returns the responses of the watches whose violations are no steps. All other watches must be exact. */
+    Set<Long> responsesWithOwnBugs(ParsedHistory history) {
+        boolean hasSteps = !steps().isEmpty();
+        Set<Long> named = anomalies(NamedBugs::namesEachWatch).filter(anomaly -> isOwnBug(anomaly, hasSteps))
+                .flatMap(anomaly -> anomaly.operations().stream()).collect(Collectors.toSet());
+        return history.operations().stream().filter(one -> one.instruction() instanceof WatchDelivery delivery
+                && named.contains(delivery.watch().opened())).map(RecordedOperation::id).collect(Collectors.toSet());
+    }
+
     /** Returns the families with violations that are no steps, and that no step of the run can be the cause of. */
     Set<OperationFamily> familiesWithOwnBugs() {
         boolean hasSteps = !steps().isEmpty();
         Set<OperationFamily> families = EnumSet.noneOf(OperationFamily.class);
         for (CheckResult result : results) {
-            boolean isOwn = result.anomalies().stream().anyMatch(anomaly -> steps(anomaly).isEmpty()
-                    && (!hasSteps || anomaly.looksLike() != null));
-            if (isOwn) families.addAll(CONFINED.getOrDefault(result.check(), Set.of()));
+            boolean isOwn = result.anomalies().stream().anyMatch(anomaly -> isOwnBug(anomaly, hasSteps));
+            if (isOwn && !namesEachWatch(result)) families.addAll(CONFINED.getOrDefault(result.check(), Set.of()));
         }
         return families;
     }

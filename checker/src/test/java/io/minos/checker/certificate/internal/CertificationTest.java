@@ -125,6 +125,41 @@ class CertificationTest {
     }
 
     @Test
+    void a_repetition_that_changes_nothing_does_not_make_room_for_a_later_one() {
+        assertOnlyTwinIsProved(wrong -> new Script(STRONGEST + "'durable':true,'except':['kill']}").write("r/x", "a").write("r/x", "b")
+                .fault("kill").sleep(600).read("r/x", "b").read("r/x", wrong ? "a" : "b"));
+    }
+
+    @Test
+    void a_watch_is_not_canceled_for_a_compaction_beyond_the_stores_revision() {
+        assertOnlyTwinIsProved(wrong -> new Script("").write("r/x", "a", 2).write("r/x", "b", 3).write("r/x", "c", 4)
+                .watch("'prefix':'r/','startRevision':2").deliver("'revision':4,'created':true,'events':[]")
+                .deliver("'revision':4,'canceled':true,'events':[],'compactRevision':" + (wrong ? 999 : 4)));
+    }
+
+    @Test
+    void other_writers_may_reach_a_compaction_that_only_a_canceled_watch_shows() {
+        Script script = new Script("'sharedWithOthers':true").write("r/x", "a", 2).watch("'prefix':'r/','startRevision':2")
+                .deliver("'revision':2,'created':true,'events':[]").deliver("'revision':0,'canceled':true,'events':[],'compactRevision':999");
+
+        assertThat(certificate(script).verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    @Test
+    void a_bug_of_one_watch_hides_no_other_bug_of_another_watch() {
+        Function<Integer, CheckResult> withProgress = revision -> certificate(new Script("")
+                .watch("'prefix':'r/','startRevision':0").deliver("'revision':1,'created':true,'events':[]")
+                .line("901", "invoke", "watch", "'watch':'v','prevKv':false,'prefix':'q/','startRevision':0", "")
+                .line("901", "info", "watch-response", "'watch':'v','revision':1,'created':true,'events':[]", "")
+                .write("r/x", "a", 2).write("r/x", "b", 3)
+                .deliver("'revision':3,'events':[{'type':'put','kv':" + kv("r/x", "b", 2, 3, 2, 0) + "}]")
+                .line("901", "info", "watch-response", "'watch':'v','events':[],'revision':" + revision, ""));
+
+        assertThat(withProgress.apply(3).verdict()).isEqualTo(Verdict.VALID);
+        assertThat(withProgress.apply(99).verdict()).isEqualTo(Verdict.INVALID);
+    }
+
+    @Test
     void a_write_that_is_not_durable_is_lost_as_a_step_and_the_guards_still_hold() {
         Function<Boolean, Script> history = wrong -> new Script(STRONGEST + "'durable':false},'checks':['linearizable-txn']")
                 .ok("txn", "'ops':[['w','t/a','1']]", "").ok("txn", "'ops':[['w','t/a','lost']]", "").fault("kill").sleep(3)

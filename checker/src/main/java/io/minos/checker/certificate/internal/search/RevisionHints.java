@@ -159,7 +159,7 @@ final class RevisionHints {
                 if (at >= entry.mod()) sighted(entry.key(), at, entry);
             }
         } else if (part instanceof WatchDelivery delivery) {
-            mentioned.add(delivery.revision());
+            mentioned.add(delivery.revision()).add(delivery.compactRevision());
             delivery.events().forEach(this::delivered);
         } else if (part instanceof RevisionInstructions.Compact compact) {
             mentioned.add(compact.revision());

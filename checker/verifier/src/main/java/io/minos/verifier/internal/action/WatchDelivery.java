@@ -127,9 +127,10 @@ public record WatchDelivery(Watch watch, long revision, List<Event> events, Endi
     }
 
     private void requireCompaction(Execution execution, long nextRevision) {
-        boolean wasCompacted = execution.contract().othersCompact()
-                || execution.store().wasCompactedAt(compactRevision);
-        execution.require(wasCompacted && nextRevision < compactRevision, Cell.COMPACTION,
+        boolean wasCompacted = execution.contract().othersCompact() ? compactRevision <= execution.revision()
+                : execution.store().wasCompactedAt(compactRevision);
+        execution.require(wasCompacted && nextRevision < compactRevision,
+                execution.contract().othersCompact() ? Cell.REVISION : Cell.COMPACTION,
                 () -> "no compaction at revision " + compactRevision + " has removed the next events of the watch");
     }
 

@@ -78,6 +78,7 @@ public final class CertificateFile {
 
     /** @throws Rejection if the file is no certificate, is cut off, or is larger than one of this history can be */
     public static RunCertificate read(Path file, ParsedHistory history) throws IOException {
+        Rejection.unless(history.lines() > 0, "the history is empty");
         if (Files.size(file) > BYTES_PER_LINE_MAX * (history.lines() + 1)) {
             throw new Rejection("the certificate is too large for a history of " + history.lines() + " lines");
         }

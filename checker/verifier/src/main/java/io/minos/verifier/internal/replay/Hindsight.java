@@ -87,11 +87,12 @@ final class Hindsight implements Execution.Memory {
     void requireUnnoticed(int step, long byNanos) {
         for (KeyVersion made : changesOf(step)) {
             KeyVersion replaced = store.beneath(made);
-            boolean isUnnoticed = lastReadNanos(orAbsence(replaced, made.key())) <= byNanos
-                    || Objects.equals(value(made), value(replaced));
+            long lastRead = lastReadNanos(orAbsence(replaced, made.key()));
+            boolean isUnnoticed = lastRead <= byNanos || Objects.equals(value(made), value(replaced));
             Mismatch.unless(isUnnoticed && (replaced == null || wasMadeBy(replaced, byNanos)),
                     new Cell.OfKey(made.key()),
                     () -> made.key() + " was used after the fault's window");
+            markRead(made, lastRead);
         }
     }
 
