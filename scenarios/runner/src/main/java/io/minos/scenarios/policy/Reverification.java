@@ -1,8 +1,11 @@
 package io.minos.scenarios.policy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.minos.checker.certificate.internal.Certification;
 import io.minos.checker.certificate.internal.StoredCertificate;
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.judge.Judge;
@@ -71,6 +74,7 @@ final class Reverification {
             return;
         }
         try {
+            requireSameRun(history, isWholeRun);
             if (stored.verdict() != Verdict.INVALID && StoredCertificate.provesAllOf(history, directory)) return;
             if (backing == RunBacking.CERTIFICATE) backing = RunBacking.HISTORY;
             var judge = new Judge(ForkJoinPool.commonPool(), TIME_PER_CHECK).growing();
@@ -79,6 +83,17 @@ final class Reverification {
         } catch (HarnessFailure | IOException e) {
             checks.put(Certification.NAME, new CheckResult(Certification.NAME, "", Verdict.UNKNOWN,
                     String.valueOf(e.getMessage()), List.of(), 0, Map.of(), 0));
+        }
+    }
+
+    /** Each segment of a long run has a seed and a start of its own. */
+    private void requireSameRun(Path history, boolean isWholeRun) {
+        JsonNode header = HistoryReader.run(history).orElse(MissingNode.getInstance());
+        for (String field : isWholeRun ? List.of("scenarioSha256", "seed", "started") : List.of("scenarioSha256")) {
+            if (!header.path(field).asText().equals(String.valueOf(stored.run().getOrDefault(field, "")))) {
+                throw new HarnessFailure("its result and its history are of different runs, because they differ in "
+                        + field + "; recheck the run");
+            }
         }
     }
 

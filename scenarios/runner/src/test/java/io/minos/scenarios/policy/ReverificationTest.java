@@ -76,6 +76,16 @@ class ReverificationTest {
     }
 
     @Test
+    void a_result_does_not_count_by_the_proof_of_another_run() throws IOException {
+        judged(WRITE_A, READ_A);
+        Path result = run.resolve("result.json");
+        Files.writeString(result, Files.readString(result).replaceFirst("\"scenario\"", "\"seed\":7,\"scenario\""));
+
+        assertThat(atGate().verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(atGate().reason()).contains("of different runs, because they differ in seed");
+    }
+
+    @Test
     void a_baseline_of_stale_reads_accepts_the_balances_of_an_earlier_state_and_no_others() throws IOException {
         var baseline = new Baseline("baseline.yaml", "2027-01-01", List.of(new Baseline.Accepted("stale-read", "", List.of("stale-read in read"), "lag", "")));
         String balances = "balances 'accounts':['b/0','b/1'] 'balances':[{'account':'b/0','balance':%d},{'account':'b/1','balance':%d}]";
