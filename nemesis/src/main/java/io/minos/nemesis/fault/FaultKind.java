@@ -5,6 +5,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.canary.Canary;
 import io.minos.nemesis.internal.clock.FalseClock;
 import io.minos.nemesis.internal.command.ByCommand;
 import io.minos.nemesis.internal.disk.BadSyncs;
@@ -220,7 +221,8 @@ public enum FaultKind {
 
     /** What this machine lacks for it, and what to do; empty: it can be injected here. */
     public Optional<String> missing() {
-        return MISSING.computeIfAbsent(this, kind -> HostNeed.missingHere(kind.definition.need()));
+        return MISSING.computeIfAbsent(this, kind -> HostNeed.missingHere(kind.definition.need()))
+                .or(() -> Canary.failureOf(definition).map(Canary.Failure::reason));
     }
 
     /** Whether the nodes' disks have to be devices that can fail. */
@@ -232,7 +234,7 @@ public enum FaultKind {
     public Optional<String> missing(Host host) throws IOException {
         HostNeed filter = needsPacketFilter() ? HostNetwork::missing : HostNeed.NONE;
         HostNeed tc = definition.uses(Mechanism.TRAFFIC_CONTROL) ? SlowLane::missing : HostNeed.NONE;
-        return definition.need().and(filter).and(tc).missing(host);
+        return definition.need().and(Canary.prerequisitesOf(definition)).and(filter).and(tc).missing(host);
     }
 
     /** Whether, on nodes with hosts of their own, it is made by those hosts' packet filters. */

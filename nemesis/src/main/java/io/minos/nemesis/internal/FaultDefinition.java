@@ -3,7 +3,6 @@ package io.minos.nemesis.internal;
 import io.minos.checker.internal.events.FaultFacts;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
-import io.minos.nemesis.disk.Devices;
 import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.nemesis.network.Way;
@@ -60,7 +59,7 @@ public final class FaultDefinition {
         List<Way> ways(Map<String, String> parameters, List<String> nodes, List<String> targets);
     }
 
-    /** How a fault is injected, as far as other faults or the cluster's set-up depend on that. */
+    /** How a fault is injected, as far as other faults, the cluster's set-up or the machine matter for that. */
     public enum Mechanism {
         /** It attaches to the process, which can have only one tracer. */
         TRACER,
@@ -69,7 +68,27 @@ public final class FaultDefinition {
         /** It needs tc(8) on the nodes' hosts. */
         TRAFFIC_CONTROL,
         /** It needs disks that are devices which can fail. */
-        DEVICES
+        DEVICES,
+        /** It fills a small file system. */
+        SMALL_DISKS,
+        /** It drops what the recorder of a node's calls knows to be unsynced. */
+        RECORDER,
+        /** It fails or delays a system call, or crashes a process at one. */
+        IO_POINTS,
+        /** Its tracer tells the recorder which syncs have failed. */
+        FAILED_SYNCS,
+        /** It lets strace(1) hold a thread. */
+        STRACE,
+        /** It limits the time of processes by a cgroup or by signals. */
+        CPU_LIMIT,
+        /** It replaces the clock functions in the memory of a process. */
+        VDSO,
+        /** It lets the packet filter choose packets at random. */
+        RANDOM_PACKETS,
+        /** It lets the packet filter duplicate packets. */
+        COPIED_PACKETS,
+        /** It lets the packet filter reject packets. */
+        REJECTED_PACKETS
     }
 
     /** Collects a definition, which {@link #says} completes. */
@@ -120,7 +139,7 @@ public final class FaultDefinition {
             return this;
         }
 
-        /** Declares the programs and privileges that it needs on the nodes' hosts. */
+        /** Declares the programs that it needs on the nodes' hosts, beyond those of its mechanisms. */
         public Builder needing(HostNeed what) {
             need = what;
             return this;
@@ -128,7 +147,7 @@ public final class FaultDefinition {
 
         public Builder by(Mechanism mechanism) {
             mechanisms.add(mechanism);
-            return mechanism == Mechanism.DEVICES ? needing(here -> Devices.missing()) : this;
+            return this;
         }
 
         /** Puts it on other ways than those between the targets and the other nodes. */

@@ -26,6 +26,16 @@ public final class Prerequisites {
         assumeTrue(succeeds("unshare --net --mount true"), "needs root, to make network namespaces");
     }
 
+    /** The recorder needs Perl, Linux 5.19, and the right to take a descriptor from another process. */
+    public static void assumeRecorder() {
+        String take = "perl -e '$p = fork or sleep 30, exit; $taken = syscall 438, syscall(434, $p, 0), 1, 0;"
+                + " kill KILL => $p; exit($taken < 0)'";
+        assumeTrue(succeeds("case $(uname -r) in [1-4].*|5.[0-9].*|5.1[0-8].*) exit 1;; esac; " + take
+                + " && sh -c 'sleep 30 & head -c 0 /proc/$!/mem; s=$?; kill $!; exit $s'"
+                + " || unshare --user --map-root-user --mount " + take),
+                "recording needs perl, Linux 5.19, and user namespaces or the right to debug processes");
+    }
+
     public static void assumePrograms(String... programs) {
         for (String program : programs) {
             assumeTrue(succeeds("PATH=$PATH:/usr/sbin:/sbin command -v " + program), "there is no " + program + " on the PATH");

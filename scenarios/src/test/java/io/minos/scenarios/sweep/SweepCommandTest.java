@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.nemesis.internal.crash.DiskRecorder;
+import io.minos.nemesis.internal.canary.Canary;
 import io.minos.scenarios.cli.Cli;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,7 +42,8 @@ class SweepCommandTest {
     }
 
     private static void assumeRecorder() {
-        assumeTrue(DiskRecorder.missing().isEmpty(), () -> "recording " + DiskRecorder.missing().orElseThrow());
+        Canary.RECORDER.failure().filter(Canary.Failure::remediable)
+                .ifPresent(lack -> Assumptions.abort("recording " + lack.reason()));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Parameters;
 import java.io.IOException;
@@ -32,13 +33,13 @@ public final class FalseClock implements Fault {
     private static final Parameter<Duration> BY = Parameters.signedDuration("by", "5s");
     private static final Parameter<Long> GAINING = Parameters.percent("by", "10%", -90, 900);
     public static final FaultDefinition JUMP = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), BY.in(it.parameters()), 0), BY)
-            .needs(Capability.CLOCKS).needing(ProcessClocks::missing)
+            .needs(Capability.CLOCKS).by(Mechanism.VDSO)
             .traits(FaultTrait.SKEWS_CLOCK)
             .drawn(Role.CONDITION.of(0.7, LEADER, LEADER, RANDOM).with(dice ->
                     Map.of("by", dice.oneOf("", "-") + dice.scaled(3, 3_000, "s"))))
             .says("The targets' wall clocks jump, and are then corrected.");
     public static final FaultDefinition DRIFT = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), Duration.ZERO, GAINING.in(it.parameters())), GAINING)
-            .needs(Capability.CLOCKS).needing(ProcessClocks::missing)
+            .needs(Capability.CLOCKS).by(Mechanism.VDSO)
             .traits(FaultTrait.SKEWS_CLOCK)
             .drawn(Role.CONDITION.of(0.2, LEADER, RANDOM).with("by", "-50%", "100%"))
             .says("The targets' wall clocks run too fast or too slow, and are then corrected.");

@@ -1,6 +1,5 @@
 package io.minos.nemesis.internal.crash;
 
-import io.minos.nemesis.disk.Mounts;
 import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
@@ -10,12 +9,8 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -26,17 +21,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs {@code disk-recorder.pl} for one life of a node. Java cannot make the system calls that this takes. */
-public final class DiskRecorder {
+final class DiskRecorder {
     private static final long SECONDS_MAX = 30;
     private static final String ARCHITECTURE = System.getProperty("os.arch");
     private static final String RECORDER = ShellScripts.read(DiskRecorder.class, "disk-recorder.pl");
     private static final String STARTER = ShellScripts.read(DiskRecorder.class, "start-recorded.pl");
 
     private static @Nullable String calls;
-
-    private static final class Trial {
-        static final Optional<String> MISSING = tryRecording();
-    }
 
     private final Process recorder;
     private final FutureTask<Boolean> reading;
@@ -70,11 +61,6 @@ public final class DiskRecorder {
         Daemons.start("disk-recorder", reading);
     }
 
-    /** Returns what this machine lacks for recording; empty if it lacks nothing. */
-    public static Optional<String> missing() {
-        return Trial.MISSING;
-    }
-
     /** Returns a command that waits for its recorder and then becomes the given one. */
     static List<String> recorded(List<String> command) throws IOException {
         return Stream.concat(Stream.of("env", "PERL_BADLANG=0", "perl", "-e", STARTER, ARCHITECTURE, calls()),
@@ -91,6 +77,10 @@ public final class DiskRecorder {
             calls = Commands.run(List.of("env", "LC_ALL=C", "perl", "-e", RECORDER, ARCHITECTURE)).strip();
         }
         return calls;
+    }
+
+    boolean isAlive() {
+        return recorder.isAlive();
     }
 
     /** From now on no sync of the node ends. */
@@ -127,48 +117,5 @@ public final class DiskRecorder {
 
     void abandon() {
         recorder.destroyForcibly();
-    }
-
-    private static Optional<String> tryRecording() {
-        if (!List.of("amd64", "aarch64").contains(ARCHITECTURE)) {
-            return Optional.of("needs an x86-64 or AArch64 processor");
-        }
-        String needs = "needs perl, Linux 5.19, and user namespaces or permission to debug processes"
-                + " (sysctl kernel.yama.ptrace_scope=0; in a container, --cap-add SYS_PTRACE)";
-        try {
-            Path file = Files.createTempFile("minos-recorded", null).toRealPath();
-            try {
-                // Yama lets the owner of a user namespace debug the processes in it, and nodes get one if they can.
-                boolean works = seesWrite(List.of(), file)
-                        || (Mounts.arePossible() && seesWrite(List.of("unshare", "--user", "--map-root-user"), file));
-                return works ? Optional.empty() : Optional.of(needs);
-            } finally {
-                Files.delete(file);
-            }
-        } catch (IOException e) {
-            return Optional.of(needs);
-        }
-    }
-
-    private static boolean seesWrite(List<String> prefix, Path file) throws IOException {
-        List<String> command = new ArrayList<>(prefix);
-        command.addAll(recorded(List.of("sh", "-c", "echo >\"$0\"", file.toString())));
-        Process writer = new ProcessBuilder(command).start();
-        try {
-            var seen = new CompletableFuture<Boolean>();
-            var trial = new DiskRecorder(writer.pid(), file, List.of(file), UnaryOperator.identity(), event -> {
-                if (event.kind() == DiskEvent.Kind.WRITE) {
-                    seen.complete(true);
-                }
-            });
-            CompletableFuture.anyOf(writer.onExit(), trial.recorder.onExit())
-                    .completeOnTimeout(writer, SECONDS_MAX, TimeUnit.SECONDS).join();
-            trial.finish();
-            return seen.isDone();
-        } catch (IOException refused) {
-            return false;
-        } finally {
-            writer.destroyForcibly();
-        }
     }
 }

@@ -95,6 +95,11 @@ public final class RecordedDisk {
         }
     }
 
+    /** Returns whether the recorder of the node's current life still runs. The node cannot write without it. */
+    public synchronized boolean hasRecorder() {
+        return recorder != null && recorder.isAlive();
+    }
+
     /** A failure must not end the recorder, since the node cannot write without it. */
     private void accept(DiskEvent event) {
         synchronized (lock) {

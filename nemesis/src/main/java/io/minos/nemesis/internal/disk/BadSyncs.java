@@ -44,16 +44,14 @@ public final class BadSyncs implements Fault {
     private static final Parameter<Integer> FACTOR = Parameters.whole("factor", "20", 2, 10_000);
     private static final Parameter<Boolean> RESTART = Parameters.flag("restart", "false");
     public static final FaultDefinition SLOW = FaultDefinition.breaking(Part.DISK, it -> new BadSyncs(it, FACTOR.in(it.parameters())), FACTOR)
-            .needing(IoTracer::missing)
             .needs(Capability.DISKS)
-            .traits(FaultTrait.STALLS).by(Mechanism.TRACER)
+            .traits(FaultTrait.STALLS).by(Mechanism.TRACER).by(Mechanism.IO_POINTS)
             .drawn(Role.CONDITION.of(4, FOLLOWERS, FOLLOWERS, LEADER, FOLLOWER, ALL)
                     .scaled("factor", 10, 200, ""))
             .says("Syncs of the targets' disks take many times as long.");
     public static final FaultDefinition FAILING = FaultDefinition.breaking(Part.DISK, it -> new BadSyncs(it, 0), RESTART)
-            .needing(IoTracer::missing)
             .needs(Capability.DISKS)
-            .traits(FaultTrait.FAILS_DISK).by(Mechanism.TRACER)
+            .traits(FaultTrait.FAILS_DISK).by(Mechanism.TRACER).by(Mechanism.FAILED_SYNCS)
             .drawn(Role.OUTAGE.of(0.7, LEADER, FOLLOWER).with("restart", "true"))
             .says("Syncs of the targets' disks fail with an input/output error.");
 

@@ -18,6 +18,7 @@ import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.Parameters;
@@ -44,7 +45,7 @@ public final class DiskFull implements Fault {
     private static final Parameter<Long> LEAVE = Parameters.bytes("leave", "0");
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.DISK, DiskFull::fault, LEAVE, Parameters.QUOTA)
             .needs(Capability.DISKS)
-            .traits(FaultTrait.FILLS_DISK)
+            .traits(FaultTrait.FILLS_DISK).by(Mechanism.SMALL_DISKS)
             .drawn(Role.EXCLUSIVE.of(2.5, LEADER, FOLLOWER).with("quota", "true", "true", "false").withoutLargeValues())
             .says("The targets' file systems or the store's quota are full, which Minos probes by writing 16 KiB.");
 

@@ -3,7 +3,6 @@ package io.minos.nemesis.internal.disk;
 import io.minos.checker.internal.events.FaultFacts;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
-import io.minos.nemesis.disk.IoTracer;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.IoActivity;
 import io.minos.nemesis.internal.Attempts;
@@ -26,8 +25,8 @@ import java.util.function.Consumer;
 /** A crash, an error or a delay at one system call of each target, one target after the other. */
 public final class IoPointFault implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, IoPointFault::new, IoPointSpec.parameters())
-            .needing(IoTracer::missing).needs(Capability.PROCESSES, Capability.DISKS)
-            .traits(FaultTrait.CONDITIONAL).traitsBy(IoPointFault::facts).by(Mechanism.TRACER)
+            .needs(Capability.PROCESSES, Capability.DISKS)
+            .traits(FaultTrait.CONDITIONAL).traitsBy(IoPointFault::facts).by(Mechanism.TRACER).by(Mechanism.IO_POINTS)
             .says("At one system call a node is killed or loses power, or the call is torn, fails or is delayed.");
 
     private final List<IoTrap> traps;

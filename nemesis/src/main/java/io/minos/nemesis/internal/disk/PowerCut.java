@@ -21,11 +21,11 @@ import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.DrawRule.Role;
 import io.minos.nemesis.internal.Fault;
 import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.crash.CrashState;
 import io.minos.nemesis.internal.crash.CrashedDisk;
-import io.minos.nemesis.internal.crash.DiskRecorder;
 import io.minos.nemesis.internal.crash.RecordedDisk;
 import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.nemesis.internal.process.Kill;
@@ -52,7 +52,7 @@ public final class PowerCut implements Fault {
                     CrashParameters.STATE, CrashParameters.POSIX)
             .needs(Capability.PROCESSES, Capability.DISKS)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CRASHES, FaultTrait.LOSES_UNSYNCED_DATA)
-            .needing(here -> missing())
+            .by(Mechanism.RECORDER)
             .drawn(Role.OUTAGE.of(4, LEADER, FOLLOWER, ALL, ALL, ALL))
             .says("The targets lose power: they are killed, and some or all unsynced data is lost.");
 
@@ -82,11 +82,6 @@ public final class PowerCut implements Fault {
         targets = nodes.size() < 2 ? nodes : leaderLast(nodes, it.cluster().leader());
         kill = new Kill(it, targets);
         kill.startLast(targets.stream().reduce((earlier, later) -> later));
-    }
-
-    /** Root can do without the recorder, and then gets the one state that ext4 leaves. */
-    private static Optional<String> missing() {
-        return DiskRecorder.missing().filter(lack -> Devices.missing().isPresent());
     }
 
     /** Notes that the tracer has synced this file, which the recorder cannot see. */
@@ -186,8 +181,8 @@ public final class PowerCut implements Fault {
         dark.remove(node);
         Path disk = disks.diskFromHere(node);
         if (CrashParameters.needRecorder(injection.parameters())) {
-            return Evidence.malfunction("disk", node + " is on ext4, which chooses the crash state itself, because "
-                    + DiskRecorder.missing().map("the recorder "::concat).orElse("another fault needs ext4"));
+            return Evidence.malfunction("disk", node + " is on ext4, which chooses the crash state itself, because"
+                    + " another fault needs ext4, or the recorder does not work here; see 'minos doctor'");
         }
         boolean kept = Files.exists(disk.resolve(Devices.SYNCED));
         boolean lost = Files.notExists(disk.resolve(WRITTEN)) || Files.size(disk.resolve(WRITTEN)) == 0;

@@ -31,7 +31,7 @@ public final class BadPackets implements Fault {
         packets.lose(rate(it));
         return packets::hit;
     })
-            .needs(Capability.PACKETS)
+            .needs(Capability.PACKETS).by(Mechanism.RANDOM_PACKETS)
             .traits(FaultTrait.CUTS_LINKS)
             .drawn(Role.CONDITION.of(1, LEADER, RANDOM, ALL).with("rate", "0.02", "0.1"))
             .says("Some messages between the targets and the other nodes are dropped.");
@@ -39,7 +39,7 @@ public final class BadPackets implements Fault {
         packets.duplicate(rate(it));
         return packets::hit;
     })
-            .needs(Capability.PACKETS)
+            .needs(Capability.PACKETS).by(Mechanism.RANDOM_PACKETS).by(Mechanism.COPIED_PACKETS)
             .drawn(Role.CONDITION.of(0.3, RANDOM, ALL))
             .says("Some messages between the targets and the other nodes are duplicated.");
     public static final FaultDefinition REORDER = betweenNodes("packets-reordered", "packets arrived out of order", (packets, it) -> {
@@ -48,14 +48,14 @@ public final class BadPackets implements Fault {
         return () -> packets.hit() == 0 ? 0 : packets.outOfOrder() - before;
     })
             .needs(Capability.PACKETS)
-            .by(Mechanism.TRAFFIC_CONTROL)
+            .by(Mechanism.RANDOM_PACKETS).by(Mechanism.TRAFFIC_CONTROL)
             .drawn(Role.CONDITION.of(0.3, RANDOM, ALL))
             .says("Some packets between the targets and the other nodes are reordered.");
     public static final FaultDefinition DNS_FAILURE = FaultDefinition.breaking(Part.NAMES, making("lookups-refused", "DNS queries were refused", (packets, it) -> {
         packets.refuseLookups(it.targets());
         return packets::hit;
     })).on((given, nodes, targets) -> List.of())
-            .needs(Capability.PACKETS, Capability.NAMES)
+            .needs(Capability.PACKETS, Capability.NAMES).by(Mechanism.REJECTED_PACKETS)
             .traits(FaultTrait.CUTS_LINKS)
             .notDrawn("is not drawn, since it hits only a node that dials at that moment")
             .says("DNS lookups fail on the targets' hosts.");

@@ -16,9 +16,7 @@ import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.nemesis.process.Debugging;
 import io.minos.nemesis.process.Held;
-import io.minos.nemesis.process.HostNeed;
 import io.minos.nemesis.process.NodeThreads;
 import io.minos.nemesis.process.NodeThreads.Task;
 import java.io.IOException;
@@ -41,8 +39,8 @@ public final class ThreadStall implements Fault {
     private static final Parameter<String> THREAD =
             new Parameter<>("thread", "", "be the start of a thread's name", given -> given.getOrDefault("thread", ""));
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, ThreadStall::new, THREAD)
-            .needing(HostNeed.programs("strace").and(Debugging::missing)).needs(Capability.PROCESSES)
-            .traits(FaultTrait.STALLS).by(Mechanism.TRACER)
+            .needs(Capability.PROCESSES)
+            .traits(FaultTrait.STALLS).by(Mechanism.TRACER).by(Mechanism.STRACE)
             .drawn(Role.OUTAGE.of(2.5, LEADER, LEADER, FOLLOWER))
             .says("One busy thread of each target is stalled, while its other threads keep running.");
 
@@ -104,9 +102,7 @@ public final class ThreadStall implements Fault {
             return Evidence.against(WHAT, node + ": no thread that could be stalled ran within "
                     + SAMPLES_MAX * SAMPLE_MILLIS + " ms");
         }
-        Stall stall = new Stall(threads, chosen.get(),
-                Held.on(threads.host(), ATTACH, DETACH, Long.toString(chosen.get().id()),
-                        threads.pids().stream().map(String::valueOf).collect(Collectors.joining(" "))));
+        Stall stall = new Stall(threads, chosen.get(), hold(threads, chosen.get().id()));
         stalls.put(node, stall);
         if (!Deadline.await(STATE_WITHIN,
                 () -> stall.isStopped() && Deadline.pause(CONFIRM_MILLIS) && stall.isStopped())) {
@@ -115,6 +111,12 @@ public final class ThreadStall implements Fault {
         long free = threads.tasks().stream().filter(task -> Character.toLowerCase(task.state()) != 't').count();
         String detail = node + ": " + stall.describe() + " is in state t, and " + free + " others are not stopped";
         return free > 0 ? Evidence.proof(WHAT, detail) : Evidence.against(WHAT, detail);
+    }
+
+    /** Holds one of the threads from its next system call on. */
+    public static Held hold(NodeThreads threads, long id) throws IOException {
+        return Held.on(threads.host(), ATTACH, DETACH, Long.toString(id),
+                threads.pids().stream().map(String::valueOf).collect(Collectors.joining(" ")));
     }
 
     private List<Task> candidates(List<Task> tasks) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.minos.nemesis.disk.Devices;
 import io.minos.nemesis.disk.NodeDisks;
 import io.minos.nemesis.process.Commands;
+import io.minos.nemesis.testkit.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,8 @@ final class Ext4AgreementTest {
 
     @Test
     void the_model_can_lose_what_ext4_loses_and_keeps_what_posix_calls_durable() throws Exception {
-        assumeTrue(DiskRecorder.missing().or(Devices::missing).isEmpty(), "this needs the recorder and loop devices");
+        Prerequisites.assumeRecorder();
+        assumeTrue(Devices.missing().isEmpty(), "this needs loop devices");
         int programs = Integer.getInteger("minos.programs", Boolean.getBoolean("minos.deep") ? 1_000 : 20);
         int first = Integer.getInteger("minos.seed", 1);
         int[] seeds = Stream.of(IntStream.range(first, first + programs), IntStream.of(RARE), IntStream.of(RARE_LISTED))

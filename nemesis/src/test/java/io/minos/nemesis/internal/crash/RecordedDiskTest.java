@@ -3,9 +3,9 @@ package io.minos.nemesis.internal.crash;
 import static io.minos.nemesis.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.disk.NodeDisks;
+import io.minos.nemesis.testkit.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ final class RecordedDiskTest {
 
     @BeforeEach
     void open() throws IOException {
-        assumeTrue(DiskRecorder.missing().isEmpty(), () -> "recording " + DiskRecorder.missing().orElseThrow());
+        Prerequisites.assumeRecorder();
         disks = NodeDisks.open(directory.resolve("a disk"), List.of("n1"), 32 << 20);
         disk = new RecordedDisk(disks, NodePaths.onThisMachine(disks), "n1", 4 << 20, directory);
     }

@@ -4,7 +4,7 @@ import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.nemesis.internal.crash.DiskRecorder;
+import io.minos.nemesis.internal.canary.Canary;
 import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Hosts;
@@ -64,7 +64,7 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
         scenario.allFaults().forEach(fault -> kinds.addAll(fault.includedKinds()));
         // A failed sync loses unsynced data, which only a store that bears power cuts has to expect.
         if (scenario.allFaults().stream().anyMatch(ClusterSpec::failsSyncs)
-                && scenario.promises().covers(FaultKind.POWER_CUT.text()) && DiskRecorder.missing().isEmpty()) {
+                && scenario.promises().covers(FaultKind.POWER_CUT.text()) && Canary.RECORDER.passes()) {
             kinds.add(FaultKind.POWER_CUT);
         }
         return kinds;
@@ -86,7 +86,7 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
     /** Returns whether each node has ext4 on a device that can fail. Such a device also loses power by itself. */
     boolean hasDevices() {
         return faults.stream().anyMatch(FaultKind::needsDevices)
-                || (faults.contains(FaultKind.POWER_CUT) && DiskRecorder.missing().isPresent());
+                || (faults.contains(FaultKind.POWER_CUT) && !Canary.RECORDER.passes());
     }
 
     boolean hasRecordedDisks() {

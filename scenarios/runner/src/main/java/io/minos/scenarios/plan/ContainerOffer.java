@@ -4,7 +4,7 @@ import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
-import io.minos.nemesis.internal.crash.DiskRecorder;
+import io.minos.nemesis.internal.canary.Canary;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.scenario.Scenario;
@@ -35,7 +35,7 @@ record ContainerOffer(ComposeProgram program, boolean isRoot) implements Offer {
         return Offer.super.lacks(kind).or(() ->
                 !isRoot && kind.definition().uses(Mechanism.TRACER) ? Lack.withRemedy(AS_ROOT) : Optional.empty())
                 .or(() -> kind == FaultKind.POWER_CUT || kind == FaultKind.IO_POINT
-                        ? DiskRecorder.missing().flatMap(Lack::withRemedy) : Optional.empty());
+                        ? Canary.RECORDER.failure().map(Lack::of) : Optional.empty());
     }
 
     @Override

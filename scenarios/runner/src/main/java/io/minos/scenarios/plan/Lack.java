@@ -1,5 +1,6 @@
 package io.minos.scenarios.plan;
 
+import io.minos.nemesis.internal.canary.Canary;
 import java.util.Optional;
 
 /**
@@ -11,12 +12,16 @@ import java.util.Optional;
  */
 public record Lack(String reason, boolean remediable) {
 
+    static Lack of(Canary.Failure failure) {
+        return new Lack(failure.reason(), failure.remediable());
+    }
+
     /** Returns a lack that the user can remove; the reason says how. */
     public static Optional<Lack> withRemedy(String reason) {
         return Optional.of(new Lack(reason, true));
     }
 
-    /** Returns a lack that lies in the nature of the store or the cluster. */
+    /** Returns a lack that lies in the nature of the store, the cluster or the machine. */
     public static Optional<Lack> byNature(String reason) {
         return Optional.of(new Lack(reason, false));
     }

@@ -2,9 +2,8 @@ package io.minos.scenarios.plan;
 
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.nemesis.internal.FaultDefinition.Mechanism;
+import io.minos.nemesis.internal.canary.Canary;
 import io.minos.nemesis.network.NameServer;
-import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -13,7 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The programs and privileges of the machines on which a fault would act. This is the one offer that asks.
+ * What the machines on which a fault would act allow: this one by its canaries, and other hosts by their programs and
+ * privileges. This is the one offer that asks.
  *
  * @param hosts empty if all nodes share this machine's network
  * @param askHosts whether other hosts are asked; if not, they are taken to have everything
@@ -22,24 +22,21 @@ public record MachineOffer(Optional<Hosts> hosts, boolean askHosts) implements O
 
     @Override
     public Optional<Lack> lacks(FaultKind kind) {
-        try {
-            return missing(kind).flatMap(Lack::withRemedy);
-        } catch (IOException e) {
-            return Lack.withRemedy("needs commands that fail here: " + e.getMessage());
+        if (hosts.isPresent() && !hosts.get().areNamespaces()) {
+            return missingOnHosts(kind).flatMap(Lack::withRemedy);
         }
+        Optional<Canary.Failure> failure = Canary.failureOf(kind.definition());
+        if (failure.isPresent()) {
+            // Without a mount, a quota may still be filled, which the FullDiskOffer knows.
+            return kind == FaultKind.DISK_FULL && failure.get().remediable() ? Optional.empty() : failure.map(Lack::of);
+        }
+        boolean needsNameServer = hosts.isPresent() && kind.needs().contains(Capability.NAMES);
+        return kind.missing().or(() -> needsNameServer ? NameServer.missing() : Optional.empty())
+                .flatMap(Lack::withRemedy);
     }
 
-    private Optional<String> missing(FaultKind kind) throws IOException {
-        boolean actsHere = hosts.map(Hosts::areNamespaces).orElse(true);
-        Optional<String> here = actsHere ? kind.missing() : Optional.empty();
-        if (here.isPresent() || hosts.isEmpty()) {
-            return here;
-        }
-        if (hosts.get().areNamespaces()) {
-            return kind.definition().uses(Mechanism.TRAFFIC_CONTROL) ? NamespacePrivileges.missingTool("tc:iproute2")
-                    : kind.needs().contains(Capability.NAMES) ? NameServer.missing() : Optional.empty();
-        }
-        List<Hosts.Place> places = askHosts ? hosts.get().places() : List.of();
+    private Optional<String> missingOnHosts(FaultKind kind) {
+        List<Hosts.Place> places = askHosts ? hosts.orElseThrow().places() : List.of();
         for (int i = 0; i < places.size(); i++) {
             String host = "n" + (i + 1) + " (" + places.get(i).run() + ")";
             try {

@@ -7,10 +7,10 @@ import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
-import io.minos.nemesis.disk.Mounts;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.internal.canary.Canary;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.reports.Caveats;
@@ -199,7 +199,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             });
         }
         return offerOfStoreAndPlace(cluster, program).and(new MachineOffer(cluster.hosts(), askHosts))
-                .and(new FullDiskOffer(program.hasQuota(), Mounts::arePossible));
+                .and(new FullDiskOffer(program.hasQuota(), Canary.SMALL_DISKS::passes));
     }
 
     /** Returns what the store and the place would offer on a machine that lacks nothing. */

@@ -13,6 +13,7 @@ import io.minos.scenarios.scenario.Workload;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,7 +61,7 @@ final class SkippedParts {
         Map<String, String> skipped = new LinkedHashMap<>();
         List<FaultKind> kinds = asked.allFaults().stream().map(FaultSpec::kind).distinct().toList();
         for (FaultKind kind : kinds) {
-            offer.lacks(kind).ifPresent(lack -> {
+            offer.lacks(kind).or(() -> lackForErrors(kind, asked, offer)).ifPresent(lack -> {
                 if (lack.remediable()) {
                     throw new ScenarioException(asked.name(), asked.faults().stream().filter(one -> one.kind() == kind)
                             .findFirst().map(one -> asked.pathOf(one) + ".kind")
@@ -75,6 +76,13 @@ final class SkippedParts {
                     + "; 'minos targets --matrix' lists those that can");
         }
         return skipped;
+    }
+
+    /** An I/O point that fails a call with EIO is a {@code disk-error}, and needs all of its effect. */
+    private static Optional<Lack> lackForErrors(FaultKind kind, Scenario asked, Offer offer) {
+        boolean failsCalls = kind == FaultKind.IO_POINT && asked.allFaults().stream()
+                .anyMatch(fault -> fault.kind() == kind && fault.kindsToCover().contains(FaultKind.DISK_ERROR));
+        return failsCalls ? offer.lacks(FaultKind.DISK_ERROR) : Optional.empty();
     }
 
     static Map<String, String> unfoundedChecks(Scenario scenario, Offer offer) {

@@ -6,7 +6,7 @@ import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.liveness.VanishingWorkload;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.nemesis.internal.crash.DiskRecorder;
+import io.minos.nemesis.internal.canary.Canary;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import java.util.Collections;
@@ -47,6 +47,7 @@ final class SweepNeeds {
 
     /** Returns what the place or the machine lacks. */
     static Optional<String> missing(Offer offer) {
-        return offer.lacks(Capability.DISKS).or(offer::lacksSweeps).map(Lack::reason).or(DiskRecorder::missing);
+        return offer.lacks(Capability.DISKS).or(offer::lacksSweeps).map(Lack::reason)
+                .or(() -> Canary.RECORDER.failure().map(Canary.Failure::reason));
     }
 }

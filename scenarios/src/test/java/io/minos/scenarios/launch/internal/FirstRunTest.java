@@ -1,10 +1,9 @@
 package io.minos.scenarios.launch.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.checker.history.HistoryReader;
-import io.minos.nemesis.internal.crash.DiskRecorder;
+import io.minos.nemesis.internal.canary.Canary;
 import io.minos.reports.Reports;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.cli.Cli;
@@ -19,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -72,7 +72,8 @@ class FirstRunTest {
             """)
     void a_store_is_measured_and_may_share_the_machine_only_if_it_keeps_to_its_ports_and_files(String further,
             String objection, @TempDir Path directory) throws IOException {
-        assumeTrue(DiskRecorder.missing().isEmpty(), () -> "recording " + DiskRecorder.missing().orElseThrow());
+        Canary.RECORDER.failure().filter(Canary.Failure::remediable)
+                .ifPresent(lack -> Assumptions.abort("recording " + lack.reason()));
         Files.writeString(directory.resolve("start.sh"),
                 further + "\nexec python3 '" + EXAMPLE + "/store.py' \"$@\" atomic-write true\n");
         Path file = Files.writeString(directory.resolve("store.yaml"), """

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "It tries each step once: startup, each request, finding the leader, a kill, a partition and the operator "
                     + "actions. For each step it prints whether it works and what to fix. If no cluster forms through "
                     + "the proxies, it tries network namespaces.",
-            "Without a store, it tries the kernel's features that faults use, and names those that are missing."
+            "Without a store, it tries the kernel's features and each fault's canary, and names those that fail."
         },
         footer = {
             "  minos doctor",

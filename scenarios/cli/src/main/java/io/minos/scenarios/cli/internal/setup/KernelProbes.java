@@ -1,11 +1,8 @@
 package io.minos.scenarios.cli.internal.setup;
 
-import io.minos.nemesis.clock.ProcessClocks;
-import io.minos.nemesis.disk.Devices;
-import io.minos.nemesis.disk.Mounts;
-import io.minos.nemesis.internal.crash.DiskRecorder;
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.canary.Canary;
 import io.minos.nemesis.network.NamespacePrivileges;
-import io.minos.nemesis.process.Debugging;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.doctor.Diagnosis;
 import java.io.IOException;
@@ -15,8 +12,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Tries the features of the kernel that faults use. Virtual machines often have kernels with few options, and neither
- * their versions nor their lists of modules say which.
+ * Runs the canaries of all faults, and tries what nodes in namespaces need of the kernel. Virtual machines often have
+ * kernels with few options, and neither their versions nor their lists of modules say which.
  */
 final class KernelProbes {
     private static final String SWITCH = "--hosts namespaces and Compose files";
@@ -41,24 +38,31 @@ final class KernelProbes {
             rule("nft nat", SWITCH, "CONFIG_NFT_NAT and CONFIG_NFT_CT", "nat hook postrouting",
                     "ct status dnat snat to ct original ip daddr"),
             rule("nft socket", SWITCH, "CONFIG_NFT_SOCKET", "filter hook prerouting", "socket transparent 0"),
-            rule("nft dup", SWITCH, "CONFIG_NFT_DUP_IPV4", "filter hook prerouting", "dup to 127.0.0.1"),
-            rule("nft reject", "dns-failure and Compose files", "CONFIG_NFT_REJECT", "filter hook output", "reject"),
-            rule("nft numgen", "loss, duplicate and reorder", "CONFIG_NFT_NUMGEN", "filter hook output",
-                    "numgen random mod 2 0 drop"),
-            new Probe("htb", "reorder", () -> NamespacePrivileges.missingTool("tc:iproute2")
-                    .or(() -> inNamespace("CONFIG_NET_SCH_HTB", "tc qdisc add dev lo root htb"))));
-    private static final List<Probe> OTHERS = List.of(
-            new Probe("tmpfs", "disk-full and the other disk faults", () -> Mounts.arePossible() ? Optional.empty()
-                    : Optional.of("needs root or a user namespace, to mount a file system")),
-            new Probe("loop devices", "read-only-disk", Devices::missing),
-            new Probe("seccomp", "power-cut, io-point and sweeps", DiskRecorder::missing),
-            new Probe("ptrace", "slow-disk, disk-error and stall-thread", Debugging::missing),
-            new Probe("vdso", "clock-jump and clock-drift", ProcessClocks::missing));
+            new Probe("nft dup", SWITCH + ", and for duplicate", () -> reason(Canary.COPIED_PACKETS)),
+            new Probe("nft reject", "dns-failure and Compose files", () -> reason(Canary.REJECTED_PACKETS)),
+            canary(Canary.RANDOM_PACKETS), canary(Canary.SLOW_LANE));
 
     private KernelProbes() {}
 
     static Stream<Diagnosis> all() {
-        return Stream.concat(ofNetworks(), OTHERS.stream().map(Probe::perform));
+        Stream<Probe> others = Stream.of(Canary.values()).map(KernelProbes::canary)
+                .filter(probe -> OF_NETWORKS.stream().noneMatch(listed -> listed.feature().equals(probe.feature())));
+        return Stream.concat(ofNetworks(), others.map(Probe::perform));
+    }
+
+    private static Probe canary(Canary canary) {
+        List<String> faults = Stream.of(FaultKind.values())
+                .filter(kind -> Canary.of(kind.definition()).contains(canary)).map(FaultKind::text).toList();
+        String users = switch (canary) {
+            case RECORDER -> "power-cut and sweeps";
+            case SHUTDOWN -> "power-cut with state: ext4";
+            default -> String.join(", ", faults).replaceFirst(", (?!.*,)", " and ");
+        };
+        return new Probe(canary.subject(), users, () -> reason(canary));
+    }
+
+    private static Optional<String> reason(Canary canary) {
+        return canary.failure().map(Canary.Failure::reason);
     }
 
     /** Returns the diagnoses of the features that nodes in namespaces or containers use. */
