@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -52,6 +53,9 @@ public record CandidateSummary(Candidate candidate, String files, Optional<Perio
             notes.add("The build may have changed since these runs. To check that, give --candidate its program, or "
                     + "the scenario file that starts it.");
         }
+        runs.counted().stream().map(run -> undeclaredDirectories(run.provenance())).filter(text -> !text.isEmpty())
+                .findFirst().ifPresent(directories -> notes.add("The build includes the files in " + directories
+                        + ". If the nodes read a file elsewhere, list it under cluster.build."));
         runs.own().stream().filter(run -> !run.provenance().setOptions().isEmpty())
                 .map(run -> names.label(run.run()) + " ran with " + run.provenance().setOptions() + ".").distinct()
                 .forEach(notes::add);
@@ -100,6 +104,20 @@ public record CandidateSummary(Candidate candidate, String files, Optional<Perio
                         && run.fact(Provenance.BUILD).isEmpty(),
                 "The nodes of %s ran with --hosts. The SHA-256 is that of the program on the machine of Minos.");
         return notes;
+    }
+
+    /** Returns the directories that stand for a build which has no declaration, without those of packages. */
+    private static String undeclaredDirectories(Provenance run) {
+        List<String> paths = new ArrayList<>();
+        if (run.facts().get(Provenance.BUILD) instanceof Map<?, ?> build && Boolean.FALSE.equals(build.get("vouchedFor"))
+                && build.get("directories") instanceof List<?> directories) {
+            for (Object each : directories) {
+                if (each instanceof Map<?, ?> directory && String.valueOf(directory.get("scope")).matches("whole|around")) {
+                    paths.add(String.valueOf(directory.get("path")));
+                }
+            }
+        }
+        return String.join(", ", paths);
     }
 
     private static void note(List<String> notes, CandidateRuns runs, Predicate<Provenance> applies, String sentence) {

@@ -140,6 +140,25 @@ class TestedBuildTest {
     }
 
     @Test
+    void a_module_that_is_loaded_by_a_computed_name_is_of_the_build_and_the_jobs_products_are_not() throws IOException {
+        describe("perl kv {port}");
+        write("kv", PERL_NODE.replace("system \"echo MODE >mode\"", "require './' . `cat engine.name`"));
+        write("engine.name", "memory.pl");
+        write("memory.pl", "system 'echo keeps >mode'; 1");
+        assertThat(minos("run /kv.yaml --out /runs/good")).as(printed).isZero();
+        assertThat(minos("gate /policy.yaml /runs --candidate /kv.yaml --out /gate")).as(printed).isZero();
+        write("job.log", printed);
+        write("policy.yaml", "{faults: 0, maxAge: 1d}");
+        assertThat(gate()).as(printed).isZero();
+        assertThat(printed).contains("The build includes the files in " + directory);
+
+        write("memory.pl", "system 'echo loses >mode'; 1");
+
+        assertThat(gate()).as(printed).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("memory.pl has changed");
+    }
+
+    @Test
     void a_campaign_or_hunt_resumes_only_on_the_build_of_its_runs() throws IOException {
         describe("sh -c 'exec ./kv {port}'");
         write("suite.yaml", "{scenarios: [kv.yaml], seeds: 1}");

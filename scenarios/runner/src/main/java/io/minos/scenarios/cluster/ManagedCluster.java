@@ -267,7 +267,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         journal = journal(recorder, ids);
         Map<String, String> announced = store.facts();
         if (spec.program() instanceof BuildSource.Described) {
-            source(spec.program(), roster.founders().get(0)); // A file that a node creates is not declared.
+            build.prepare(); // A file that a node creates is not of the build.
         }
         processes.startAll(recorder);
         build.look();

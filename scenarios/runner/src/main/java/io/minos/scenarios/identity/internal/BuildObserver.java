@@ -44,10 +44,16 @@ public final class BuildObserver {
     private final Map<BuildSource, ObservedBuild> builds = new LinkedHashMap<>();
     private CompletableFuture<Void> work = CompletableFuture.completedFuture(null);
 
-    /** @param initial returns the same source each time, and is not asked before a node has started */
+    /** @param initial returns the same source each time, and only {@link #prepare} asks before a node has started */
     public BuildObserver(Supplier<BuildSource> initial, Supplier<List<Node>> running) {
         this.initial = initial;
         this.running = running;
+    }
+
+    /** Hashes the directory of a scenario's program. Call it before a node starts, since a node may write there. */
+    public void prepare() {
+        later(() -> build(initial.get()));
+        work().exceptionally(failure -> null).join(); // The record reports a failure.
     }
 
     /** Looks at all nodes before it returns. */

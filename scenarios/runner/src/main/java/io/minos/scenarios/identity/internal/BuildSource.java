@@ -76,6 +76,16 @@ public record BuildSource(String store, Path home, List<Path> declared, List<Pat
         }
     }
 
+    /** Returns the directory of its scenario with the checkout around that. A store in Java has no such directory. */
+    List<ProgramDirectory> directories() {
+        return hasCommands() && home.equals(directory) ? ProgramDirectory.withCheckout(directory) : List.of();
+    }
+
+    /** A built-in store has none, and its declared files are its build. */
+    boolean hasCommands() {
+        return !commands.isEmpty();
+    }
+
     boolean isVouchedFor() {
         return !listed.isEmpty();
     }

@@ -6,6 +6,7 @@ import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.internal.SystemPrograms;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.files.Sha256;
+import io.minos.scenarios.identity.internal.ProgramDirectory.Entry;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.image.ImageBuild;
@@ -14,7 +15,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,7 +27,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,13 +58,14 @@ public final class CandidateBuild {
     /** The digests under which a run without a record of its files has tested it. The present one comes first. */
     private final List<String> declaredDigests;
     private final Map<BuildFile, Optional<String>> digests = new HashMap<>();
+    private final Map<ProgramDirectory, Map<String, Entry>> listings = new HashMap<>();
     private final Map<BuildFile, String> own = new LinkedHashMap<>();
 
     private CandidateBuild(BuildSource source, List<String> declaredDigests) {
         this.source = source;
         this.declaredDigests = declaredDigests;
         named = new NamedCode(source);
-        Stream.concat(source.ownDeclared().stream(), named.withImports().stream())
+        Stream.concat(source.ownDeclared().stream(), named.files().stream())
                 .forEach(file -> file.sha256().ifPresent(sha256 -> own.put(file, sha256)));
     }
 
@@ -135,13 +141,16 @@ public final class CandidateBuild {
 
     private Match compare(Provenance run, String sha256, @Nullable Object record) {
         if (record == null) {
-            return compareDigest(run, sha256);
+            Match match = compareDigest(run, sha256);
+            return match.equals(Match.SAME) ? compareTimes(run, source.ownDeclared()) : match;
         }
         JsonNode json = JSON.valueToTree(record);
         try {
             RecordedBuild tested = RecordedBuild.of(json);
             boolean hasChanged = run.isMixed() && !tested.doubt().isEmpty();
-            return hasChanged || !json.has("files") ? Match.unknown(tested.doubt()) : compareFiles(tested);
+            Match match = hasChanged || !json.has("files") ? Match.unknown(tested.doubt()) : compareFiles(tested);
+            return match.equals(Match.SAME) && !json.has(RecordedBuild.DIRECTORIES)
+                    ? compareTimes(run, tested.files().keySet()) : match;
         } catch (IllegalArgumentException damaged) {
             return Match.unknown("Its record of the build's files is damaged. Repeat the run.");
         }
@@ -163,6 +172,26 @@ public final class CandidateBuild {
                         + "Repeat the run.") : Match.SAME;
     }
 
+    /** An older Minos hashed no directory, so only their times show that the other files there are unchanged. */
+    private Match compareTimes(Provenance run, Collection<BuildFile> hashed) {
+        Instant started = run.started().orElse(Instant.MAX);
+        Set<Path> known = hashed.stream().flatMap(file -> file.members().stream()).collect(Collectors.toSet());
+        for (ProgramDirectory directory : source.isVouchedFor() ? List.<ProgramDirectory>of() : source.directories()) {
+            try {
+                for (String name : directory.names()) {
+                    Path file = directory.path().resolve(name);
+                    if (!known.contains(file) && Files.getLastModifiedTime(file).toInstant().isAfter(started)) {
+                        return Match.unknown("An older Minos made it, and did not hash " + file + ", which has been "
+                                + "written since. Repeat the run.");
+                    }
+                }
+            } catch (IOException e) {
+                return Match.unknown(directory.path() + " " + e.getMessage() + ". " + source.remedy());
+            }
+        }
+        return Match.SAME;
+    }
+
     private Match compareFiles(RecordedBuild tested) {
         Path home = tested.home();
         if (store().isEmpty()) {
@@ -177,6 +206,9 @@ public final class CandidateBuild {
         Map<Path, Path> moves = moves(tested);
         for (Map.Entry<BuildFile, String> file : tested.files().entrySet()) {
             difference(file.getKey(), file.getValue(), home, moves).ifPresent(differences::add);
+        }
+        for (TestedDirectory directory : tested.directories()) {
+            differences.addAll(differences(directory, place(directory, home, moves), tested.isVouchedFor()));
         }
         differences.addAll(additions(tested));
         return differences.stream().filter(match -> match.relation() == Relation.OTHER).findFirst()
@@ -229,6 +261,29 @@ public final class CandidateBuild {
                 ? "It did not run " + present + "." : present + " has changed since."));
     }
 
+    /** Looks for a directory of the run as for a file. It has moved if one of its files is at the new place. */
+    private Path place(TestedDirectory tested, Path home, Map<Path, Path> moves) {
+        Path old = tested.directory().path();
+        Path moved = source.home().resolve(home.relativize(old)).normalize();
+        if (old.equals(home) && !store().isEmpty()) {
+            return moved;
+        }
+        return Optional.ofNullable(moves.get(old)).orElse(tested.files().keySet().stream()
+                .anyMatch(name -> Files.exists(moved.resolve(name))) ? moved : old);
+    }
+
+    private List<Match> differences(TestedDirectory tested, Path place, boolean isDeclared) {
+        var directory = new ProgramDirectory(place, tested.directory().scope());
+        try {
+            if (!listings.containsKey(directory)) {
+                listings.put(directory, directory.list());
+            }
+            return tested.differences(place, listings.getOrDefault(directory, Map.of()), isDeclared);
+        } catch (IOException e) {
+            return List.of(Match.unknown(place + " " + e.getMessage() + " now. " + source.remedy()));
+        }
+    }
+
     /** Returns what the candidate has and the run had not. */
     private List<Match> additions(RecordedBuild tested) {
         List<Match> additions = new ArrayList<>();
@@ -239,9 +294,11 @@ public final class CandidateBuild {
             additions.add(tested.isVouchedFor() == source.isVouchedFor() ? Match.other("")
                     : Match.unknown("It declared other files as its build. Repeat the run."));
         }
-        for (BuildFile file : named.withImports()) {
+        for (BuildFile file : named.files()) {
             if (!tested.files().containsValue(own.get(file)) && !tested.unhashed().contains(file.name())) {
-                additions.add(Match.other("It did not run " + file + "."));
+                additions.add(SystemPrograms.isConfiguration(file.name())
+                        ? Match.unknown("It did not read " + file + ". Repeat the run.")
+                        : Match.other("It did not run " + file + "."));
             }
         }
         for (BuildFile file : named.testClassPath()) {

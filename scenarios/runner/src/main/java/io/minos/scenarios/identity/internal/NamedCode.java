@@ -31,7 +31,6 @@ final class NamedCode {
     private final BuildSource source;
     private final List<Path> searchPath;
     private final Set<BuildFile> files = new LinkedHashSet<>();
-    private final Set<BuildFile> imports = new LinkedHashSet<>();
     private final Set<BuildFile> testClassPath = new LinkedHashSet<>();
     private final Set<String> directories = new TreeSet<>();
     private final Set<String> links = new TreeSet<>();
@@ -48,21 +47,12 @@ final class NamedCode {
             }
         }
         source.ownDeclared().forEach(file -> scanScript(file.path()));
-        files.forEach(file -> addImports(file.path()));
     }
 
-    /** A script that has not changed may import other files now, from a new directory or a new package. */
-    private void addImports(Path script) {
-        Optional.of(interpreter(BuildFile.text(script))).filter(SystemPrograms::isInterpreter)
-                .or(() -> ScriptImports.interpreterOf(BuildFile.real(script))).ifPresent(interpreter -> imports.addAll(
-                        ScriptImports.ownModules(interpreter, List.of(script.toString()), List.of(source.directory()))));
-    }
-
-    /** Returns {@link #files}, and the modules that they import. */
-    Set<BuildFile> withImports() {
-        Set<BuildFile> all = new LinkedHashSet<>(files);
-        all.addAll(imports);
-        return all;
+    /** Returns the directories of the shell scripts, which may read any file beside them. */
+    List<ProgramDirectory> scriptDirectories() {
+        return scripts.stream().map(script -> script.resolveSibling(".")).filter(each -> !ProgramDirectory.isShared(each))
+                .map(each -> new ProgramDirectory(each, ProgramDirectory.Scope.AROUND)).toList();
     }
 
     /** Returns, by the name of each of the {@link #files}, the directory in which it lies without symbolic links. */
@@ -73,7 +63,7 @@ final class NamedCode {
         return places;
     }
 
-    /** Returns the programs, scripts and jars. Some of them may be declared too. */
+    /** Returns the programs, scripts, jars and configuration files. Some of them may be declared too. */
     Set<BuildFile> files() {
         return files;
     }
@@ -134,10 +124,6 @@ final class NamedCode {
             if (files.size() < FILES_MAX && !word.isEmpty()) {
                 Optional<Path> found = locate(word, bases, before.equals("-m"));
                 found.ifPresent(this::add);
-                if (before.equals("-m") && found.isPresent()) {
-                    imports.addAll(ScriptImports.ownModules("python", List.of("-m", word),
-                            bases.stream().filter(found.get()::startsWith).findFirst().map(List::of).orElse(bases)));
-                }
                 if (before.equals("cd")) {
                     found.ifPresent(directory -> bases.add(0, directory));
                 }
@@ -196,7 +182,7 @@ final class NamedCode {
 
     /** Some file systems mark every file as executable, including logs and configuration. */
     private static boolean isCode(Path file) {
-        return CODE.matcher(file.toString()).matches()
+        return CODE.matcher(file.toString()).matches() || FileKind.of(file) == FileKind.CONFIGURATION
                 || (Files.isExecutable(file) && !SystemPrograms.isConfiguration(BuildFile.nameOf(file)));
     }
 }

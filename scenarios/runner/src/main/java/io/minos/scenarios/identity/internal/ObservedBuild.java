@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The files of one build, as the nodes of a run have shown them so far. It is not thread-safe. */
 final class ObservedBuild {
@@ -32,6 +33,10 @@ final class ObservedBuild {
      * workload and the faults, and would give the runs of one build different digests.
      */
     private final Map<String, String> namesByDigest = new LinkedHashMap<>();
+    private final ObservedDirectories directories;
+    /** The digests of the code in the directories of the first look. */
+    private final Set<String> directoryDigests = new TreeSet<>();
+    private final Set<Host> comparedHosts = new HashSet<>();
     private final Set<String> unhashed = new TreeSet<>();
     private final Map<String, Path> places = new TreeMap<>();
     private final Set<ProcessImage> examined = new HashSet<>();
@@ -40,6 +45,8 @@ final class ObservedBuild {
     private String commandSha256 = "";
     private String changed = "";
     private boolean isSealed;
+    /** Whether an interpreter has its program in its command line, and code in a directory. */
+    private boolean runsInlineCode;
 
     /** @param began a file that was written after this time is a product of the run */
     ObservedBuild(BuildSource source, Instant began) {
@@ -50,6 +57,15 @@ final class ObservedBuild {
             file.sha256().ifPresentOrElse(sha256 -> files.put(file, sha256), () -> doubts.add("The declared file "
                     + file + " is missing, unreadable or too large a directory. Correct the declaration."));
         }
+        directories = new ObservedDirectories(source.isVouchedFor(), this::isWritten, this::undeclared);
+        source.directories().forEach(this::add);
+    }
+
+    private void add(ProgramDirectory directory) {
+        List<String> code = source.hasCommands() ? directories.add(directory) : List.of();
+        if (!isSealed && !code.isEmpty()) {
+            directoryDigests.add(Sha256.ofText(code.toString()));
+        }
     }
 
     /** Adds what the commands name, once they have run. */
@@ -59,7 +75,8 @@ final class ObservedBuild {
             commandSha256 = named.commandSha256();
             unhashed.addAll(named.directories());
             places.putAll(named.places());
-            for (BuildFile file : named.withImports()) {
+            named.scriptDirectories().forEach(this::add);
+            for (BuildFile file : named.files()) {
                 if (isGenerated(file)) {
                     unhashed.add(file.name());
                     places.remove(file.name());
@@ -85,6 +102,8 @@ final class ObservedBuild {
             if (!code.isComplete()) {
                 undeclared("Minos cannot tell which code " + process.name() + " runs on " + node + ".");
             }
+            code.directories().forEach(this::add);
+            runsInlineCode |= SystemPrograms.isInterpreter(process.name()) && directories.hasCode();
             if (host.equals(Host.HERE)) {
                 all.forEach(this::addRunning);
             } else {
@@ -115,6 +134,10 @@ final class ObservedBuild {
                     doubts.add(node + " runs another " + path + " than this machine has. Copy the build to its host.");
                 }
             }
+            if (comparedHosts.add(host)) {
+                directories.otherOn(host).ifPresent(path -> doubts.add(node + " has another " + path
+                        + " than this machine. Copy the build to its host."));
+            }
         } catch (IOException e) {
             undeclared("Minos cannot hash the files on the host of " + node + ": " + e.getMessage() + ".");
         }
@@ -136,17 +159,16 @@ final class ObservedBuild {
     }
 
     private boolean isGenerated(BuildFile file) {
-        for (Path member : file.members()) {
-            try {
-                Instant written = Files.getLastModifiedTime(member).toInstant();
-                if (written.isAfter(began) && !written.isAfter(Instant.now())) {
-                    return true;
-                }
-            } catch (IOException deleted) {
-                return true;
-            }
+        return file.members().stream().anyMatch(this::isWritten);
+    }
+
+    private boolean isWritten(Path file) {
+        try {
+            Instant written = Files.getLastModifiedTime(file).toInstant();
+            return written.isAfter(began) && !written.isAfter(Instant.now());
+        } catch (IOException deleted) {
+            return true;
         }
-        return false;
     }
 
     private void undeclared(String problem) {
@@ -167,6 +189,10 @@ final class ObservedBuild {
                 changed = file + " changed during the run. Repeat the run, and leave the build alone meanwhile.";
             }
         });
+        if (changed.isEmpty()) {
+            directories.changed().ifPresent(file -> changed = file + " changed during the run, and the nodes may read "
+                    + "it. Repeat the run. If the run itself writes that file: " + source.remedy());
+        }
     }
 
     boolean hasChanged() {
@@ -175,7 +201,8 @@ final class ObservedBuild {
 
     /** Returns the digest of the declared files if the nodes run nothing else; an empty text if it has no files. */
     String sha256() {
-        return combined(declaredSha256, namesByDigest.keySet());
+        return combined(declaredSha256,
+                Stream.concat(namesByDigest.keySet().stream(), directoryDigests.stream()).toList());
     }
 
     static String combined(String declaredSha256, Collection<String> others) {
@@ -195,7 +222,7 @@ final class ObservedBuild {
     RecordedBuild recorded() {
         addNamed();
         return new RecordedBuild(source.home(), declaredSha256, hasProgram(source.ownDeclared()),
-                source.isVouchedFor(), commandSha256, files, places, unhashed, doubt());
+                source.isVouchedFor(), commandSha256, files, directories.tested(), places, unhashed, doubt());
     }
 
     private String doubt() {
@@ -206,7 +233,8 @@ final class ObservedBuild {
         } else if (examined.isEmpty()) {
             return "Minos could not inspect the process of any node. " + source.remedy();
         }
-        return hasProgram(files.keySet()) ? "" : "Minos saw no program of the store in its nodes. " + source.remedy();
+        return hasProgram(files.keySet()) || runsInlineCode ? ""
+                : "Minos saw no program of the store in its nodes. " + source.remedy();
     }
 
     private static boolean hasProgram(Collection<BuildFile> files) {

@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -13,27 +15,56 @@ import java.util.stream.Stream;
  *
  * @param programs its executable, or the scripts or the class path that its interpreter runs
  * @param libraries what it has loaded besides
- * @param isComplete false if it is an interpreter that runs code which was not found
+ * @param directories those from which it may load any file
+ * @param isComplete false if it is an interpreter whose program was not found, or has no directory of its own
  */
-record ProcessCode(Set<BuildFile> programs, Set<BuildFile> libraries, boolean isComplete) {
+record ProcessCode(Set<BuildFile> programs, Set<BuildFile> libraries, Set<ProgramDirectory> directories,
+        boolean isComplete) {
+    private static final Pattern SEARCH_PATH = Pattern.compile("PYTHONPATH|NODE_PATH|PERL5?LIB|RUBYLIB|GEM_HOME");
+    /** Shells, version managers and package managers set these. */
+    private static final Pattern NO_SEARCH_PATH = Pattern.compile("PATH|HOME|(OLD)?PWD|TMPDIR|JAVA_HOME|VIRTUAL_ENV"
+            + "|_?(PYENV|RBENV|NODENV|ASDF|MISE|NVM|CONDA|UV|MINOS|npm)_.*");
+
     static ProcessCode of(ProcessImage process, BuildSource source) {
         List<Path> bases = process.bases(source.directory());
         Set<BuildFile> libraries = libraries(process, source, bases);
+        Set<ProgramDirectory> directories = new LinkedHashSet<>(named(process, source, bases));
         if (!source.isSystemProgram(process.executable())) {
-            return new ProcessCode(Set.of(executable(process, bases)), libraries, true);
+            return new ProcessCode(Set.of(executable(process, bases)), libraries, directories, true);
         } else if (process.name().equals("java")) {
             Set<BuildFile> code = JavaCommand.codeOf(process, bases);
             Set<Path> onPath = new LinkedHashSet<>();
             code.forEach(file -> file.members().forEach(member -> onPath.add(BuildFile.real(member))));
             libraries.removeIf(library -> library.listsTestClassPath()
                     || onPath.contains(BuildFile.real(library.path())));
-            return new ProcessCode(code, libraries, !onPath.isEmpty());
+            return new ProcessCode(code, libraries, directories, !onPath.isEmpty());
         } else if (SystemPrograms.isInterpreter(process.name())) {
-            var imports = new ScriptImports(process, bases);
-            return new ProcessCode(imports.files(), libraries, imports.isComplete());
+            var command = new ScriptCommand(process, bases);
+            directories.addAll(command.directories());
+            return new ProcessCode(command.files(), libraries, directories, command.isCovered());
         }
-        return new ProcessCode(SystemPrograms.isShell(process.name()) ? script(process, bases) : Set.of(), Set.of(),
-                true);
+        return SystemPrograms.isShell(process.name())
+                ? new ProcessCode(script(process, bases), Set.of(), directories, true)
+                : new ProcessCode(Set.of(), Set.of(), Set.of(), true);
+    }
+
+    /** Returns the directory that it has changed to, and those that its arguments and its own variables name. */
+    private static List<ProgramDirectory> named(ProcessImage process, BuildSource source, List<Path> bases) {
+        Stream<String> values = process.variables().entrySet().stream().filter(variable ->
+                        SEARCH_PATH.matcher(variable.getKey()).matches()
+                                || !(variable.getValue().equals(System.getenv(variable.getKey()))
+                                        || NO_SEARCH_PATH.matcher(variable.getKey()).matches()))
+                .map(Map.Entry::getValue);
+        // A JVM's class path is hashed as a whole already.
+        Stream<String> words = process.arguments().stream().skip(1)
+                .filter(word -> !process.name().equals("java") || word.matches("(-D|--)[^=]+=.*"))
+                .map(word -> word.replaceFirst("^-I|^-[^=]*=", ""));
+        Stream<Path> changedTo = Stream.of(bases.get(0))
+                .filter(directory -> !BuildFile.real(directory).equals(BuildFile.real(source.directory())));
+        return Stream.concat(changedTo, Stream.concat(values.sorted(), words)
+                        .flatMap(list -> BuildFile.findAll(list, bases).stream()))
+                .filter(Files::isDirectory)
+                .flatMap(directory -> ProgramDirectory.withCheckout(directory).stream().limit(1)).toList();
     }
 
     /** Returns it by the name that started it, if that name leads to it. */

@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.reports.runs.Provenance;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -17,13 +19,15 @@ import java.util.Set;
  * @param declaredSha256 the digest of the declared files alone, which the history's first line has
  * @param declaresProgram whether a declared file is more than a shell, an interpreter or configuration
  * @param files the digest of each file
+ * @param directories those from which the nodes may have loaded any file
  * @param places by the name of each file that the commands name, its directory without symbolic links
  * @param unhashed the directories and generated programs that the commands name
  * @param doubt why the files may not be the whole build, and what to declare; empty if they are
  */
 record RecordedBuild(Path home, String declaredSha256, boolean declaresProgram, boolean isVouchedFor,
-        String commandSha256, Map<BuildFile, String> files, Map<String, Path> places, Set<String> unhashed,
-        String doubt) {
+        String commandSha256, Map<BuildFile, String> files, List<TestedDirectory> directories,
+        Map<String, Path> places, Set<String> unhashed, String doubt) {
+    static final String DIRECTORIES = "directories";
     static final String DECLARES_PROGRAM = "declaresProgram";
 
     /** Returns whether the commands named this directory, which is relative to the home, or the nodes ran it. */
@@ -44,6 +48,8 @@ record RecordedBuild(Path home, String declaredSha256, boolean declaresProgram, 
                 entry.put("pattern", file.pattern());
             }
         });
+        ArrayNode hashed = json.putArray(DIRECTORIES);
+        directories.forEach(directory -> directory.writeTo(hashed.addObject()));
         ObjectNode named = json.putObject("places");
         places.forEach((name, directory) -> named.put(name, directory.toString()));
         unhashed.forEach(json.putArray("unhashed")::add);
@@ -61,11 +67,13 @@ record RecordedBuild(Path home, String declaredSha256, boolean declaresProgram, 
         // An older Minos took this jar for a part of the build.
         files.keySet().stream().filter(BuildFile::listsTestClassPath).map(BuildFile::name).forEach(places::remove);
         files.keySet().removeIf(BuildFile::listsTestClassPath);
+        List<TestedDirectory> directories = new ArrayList<>();
+        json.path(DIRECTORIES).forEach(directory -> directories.add(TestedDirectory.of(directory)));
         Set<String> unhashed = new LinkedHashSet<>();
         json.path("unhashed").forEach(name -> unhashed.add(name.asText()));
         return new RecordedBuild(Path.of(json.path("home").asText()).toAbsolutePath(),
                 json.path(Provenance.DECLARED_SHA256).asText(), json.path(DECLARES_PROGRAM).asBoolean(),
-                json.path("vouchedFor").asBoolean(), json.path("commandSha256").asText(), files, places, unhashed,
-                json.path(Provenance.DOUBT).asText());
+                json.path("vouchedFor").asBoolean(), json.path("commandSha256").asText(), files, directories, places,
+                unhashed, json.path(Provenance.DOUBT).asText());
     }
 }

@@ -135,6 +135,7 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
     @Override
     public void start(Recorder recorder, ProcessIds ids) throws IOException {
         this.recorder = recorder;
+        build.prepare();
         launch(nodes());
         build.look();
     }

@@ -17,8 +17,10 @@ import io.minos.nemesis.process.Host;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.identity.internal.CandidateBuild.Match;
+import io.minos.scenarios.identity.internal.CandidateBuild.Relation;
 import io.minos.scenarios.store.Executables;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,6 +92,22 @@ class BuildObserverTest {
         write("wal/__main__.py", "print(flush=True)\ninput()\n");
         write("options", "# the store\n-cp \"classes\"\n");
         write("adapter.py", "");
+        write("settings.json", "{\"engine\": \"./memory.mjs\"}");
+        write("memory.mjs", "");
+        write("kv.mjs", """
+                import { readFileSync } from "node:fs";
+                await import(process.argv[2] ?? JSON.parse(readFileSync("settings.json")).engine);
+                console.log(); process.stdin.resume();
+                """);
+        write("load.py", "import sys, runpy\nrunpy.run_path(sys.argv[1][::-1])\nprint(flush=True)\ninput()\n");
+        write("engine.name", "memory\n");
+        write("kv.sh", ". \"./engines/$(cat engine.name).inc\"\necho; read x\n");
+        write("engines/memory.inc", "");
+        write("node_modules/engine/index.js", "");
+        write("../shared/Outside.pm", "1;\n");
+        write("../shared/outside.mjs", "");
+        write("../shared/kv.conf", "");
+        write("../shared/kv.pl", "require './' . 'kv.pl';\n");
     }
 
     private void write(String name, String text) throws IOException {
@@ -103,6 +121,7 @@ class BuildObserverTest {
         Path file = home.resolve(name);
         byte[] old = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
         boolean isExecutable = Files.isExecutable(file);
+        Files.createDirectories(file.resolveSibling("."));
         Files.deleteIfExists(file);
         Files.writeString(file, new String(old, StandardCharsets.ISO_8859_1) + "\n", StandardCharsets.ISO_8859_1);
         assertThat(file.toFile().setExecutable(isExecutable)).isTrue();
@@ -125,12 +144,13 @@ class BuildObserverTest {
     }
 
     private BuildObserver start(BuildSource source) throws IOException {
-        try (Stream<Path> files = Files.walk(home)) {
+        try (Stream<Path> files = Files.walk(temporary)) {
             for (Path file : files.toList()) {
                 Files.setLastModifiedTime(file, FileTime.from(Instant.now().minusSeconds(60)));
             }
         }
         var observer = new BuildObserver(() -> source, () -> running);
+        observer.prepare();
         launch(source);
         observer.look();
         return observer;
@@ -163,14 +183,19 @@ class BuildObserverTest {
     }
 
     private void assertCovers(String script, String file) throws IOException {
+        assertCovers(script, file, OTHER);
+    }
+
+    /** The twin in which the job has only written its log is the same build. */
+    private void assertCovers(String script, String file, Relation changed) throws IOException {
         Provenance run = run(source(script));
-        append("adapter.py");
         append("kv.log");
 
         assertThat(run.buildDoubt()).isEmpty();
         assertThat(compare(source(script), run)).isEqualTo(Match.SAME);
         append(file);
-        assertThat(compare(source(script), run).relation()).isEqualTo(OTHER);
+        Match match = compare(source(script), run);
+        assertThat(match.relation()).as(match.reason()).isEqualTo(changed);
     }
 
     @ParameterizedTest
@@ -195,12 +220,138 @@ class BuildObserverTest {
     @Tag("programs")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            exec python3 kv.py  | wal/segment.py
-            exec python3 -m wal | wal/segment.py
+            exec python3 kv.py                            | wal/segment.py               | OTHER
+            exec python3 -m wal                           | wal/segment.py               | OTHER
+            exec python3 load.py yp.tnemges/law           | wal/segment.py               | OTHER
+            exec python3 -c 'import kv'                   | engine.py                    | OTHER
+            exec python3 kv.py                            | engine/__init__.py           | UNKNOWN
+            exec python3 -m kv                            | json.py                      | UNKNOWN
+            exec node kv.mjs                              | memory.mjs                   | OTHER
+            exec node kv.mjs                              | settings.json                | UNKNOWN
+            exec node kv.mjs engine                       | node_modules/engine/index.js | OTHER
             """)
-    void the_modules_that_python_imports_are_of_the_build(String script, String file) throws IOException {
-        assumeTrue(!Executables.isUnknownName("python3"), "there is no python3 here");
-        assertCovers(script, file);
+    void a_module_is_of_the_build_however_the_program_names_it(String script, String file, Relation changed)
+            throws IOException {
+        String interpreter = script.split(" ", -1)[1];
+        assumeTrue(!Executables.isUnknownName(interpreter), "there is no " + interpreter + " here");
+        assertCovers(script, file, changed);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            exec sh kv.sh                                  | engines/memory.inc   | UNKNOWN
+            exec sh kv.sh                                  | engine.name          | UNKNOWN
+            exec v1/kv -c "$WAIT"                          | settings.json        | UNKNOWN
+            exec v1/kv -c "$WAIT"                          | conf.d/added.conf    | UNKNOWN
+            exec java -jar lib/kv.jar                      | lib/plugin.jar       | UNKNOWN
+            exec perl kv.pl                                | adapter.py           | UNKNOWN
+            exec perl kv.pl --config=../shared/kv.conf     | ../shared/kv.conf    | OTHER
+            exec perl kv.pl --modules=../shared            | ../shared/Outside.pm | OTHER
+            PERL5LIB=../shared exec perl -MOutside kv.pl   | ../shared/Outside.pm | OTHER
+            KV_HOME=../sha''red exec v1/kv -c "$WAIT"      | ../shared/kv.conf    | UNKNOWN
+            exec perl ../shared/kv.pl                      | ../shared/Outside.pm | OTHER
+            cd ../shared; exec ../home/v1/kv -c "$WAIT"    | ../shared/kv.conf    | UNKNOWN
+            """)
+    void any_file_that_a_node_may_read_counts(String script, String file, Relation changed) throws IOException {
+        assertCovers(script, file, changed);
+    }
+
+    @Test
+    void the_code_behind_a_link_and_in_the_checkout_around_the_program_counts() throws IOException {
+        Files.createSymbolicLink(home.resolve("loop"), Path.of("."));
+        Files.createSymbolicLink(home.resolve("vendor"), Path.of("../shared"));
+        assertCovers("exec perl kv.pl", "../shared/Outside.pm");
+
+        Files.delete(home.resolve("vendor"));
+        Files.createDirectory(temporary.resolve(".git"));
+        assertCovers("exec perl kv.pl", "../shared/Outside.pm", UNKNOWN);
+    }
+
+    @Test
+    void a_link_that_only_the_program_follows_must_lead_where_it_did() throws IOException {
+        Provenance run = run(source("exec perl kv.pl"));
+
+        relink("v2");
+
+        assertThat(compare(source("exec perl kv.pl"), run).reason()).contains("current has changed");
+    }
+
+    @Test
+    void what_the_job_writes_into_the_checkout_changes_no_build() throws IOException {
+        List<String> products = List.of("job.log", "reports/unit.xml", "target/surefire-reports/TEST-Kv.xml",
+                "results.json", "target/kv.jar", "dist/kv.tar.gz", "build/kv.o", "__pycache__/kv.pyc", "README.md",
+                ".pytest_cache/v/lastfailed", ".git/index", "gate/gate.json", "gate/junit.xml", "runs/1/nodes/n1/a.conf");
+        write("runs/1/history.jsonl", "");
+        write("out.txt", "");
+        for (String product : products) {
+            write(product, "1");
+        }
+        String script = "echo $$ >state; echo $$ >state.json; exec perl kv.pl";
+        Provenance run = run(source(script));
+
+        for (String product : products) {
+            write(product, "2");
+        }
+        for (String added : List.of("out.txt", "state", "notes.txt", "build/lib/kv.py", "kv.tar.gz", "kv.jar")) {
+            write(added, "2");
+        }
+        write("policy.yaml", "maxAge: 2d\nfaults: 0\n");
+        write("other.yaml", "workloads: [{kind: register}]\n");
+
+        assertThat(run.buildDoubt()).isEmpty();
+        assertThat(compare(source(script), run)).isEqualTo(Match.SAME);
+        write("store.yaml", "faults: 0\nfsync: false\n");
+        assertThat(compare(source(script), run).reason()).contains("store.yaml is new");
+    }
+
+    @Test
+    void a_directory_that_cannot_be_hashed_as_a_whole_needs_a_declaration() throws IOException {
+        try (var large = new RandomAccessFile(home.resolve("large").toFile(), "rw")) {
+            large.setLength(ProgramDirectory.BYTES_MAX + 1);
+        }
+
+        assertThat(run(source("exec perl kv.pl")).buildDoubt().orElseThrow()).contains("1 GiB. Declare it.");
+        Provenance run = run(source("exec perl kv.pl", "perl"));
+        assertThat(run.buildDoubt()).isEmpty();
+        assertThat(compare(source("exec perl kv.pl", "perl"), run)).isEqualTo(Match.SAME);
+    }
+
+    @Test
+    void a_script_in_a_directory_that_everybody_shares_needs_a_declaration() throws IOException {
+        Path script = Files.copy(home.resolve("kv.pl"), Path.of(temporary + "-kv.pl"));
+        try {
+            Files.setLastModifiedTime(script, FileTime.from(Instant.now().minusSeconds(60)));
+
+            assertThat(run(source("exec perl " + script)).buildDoubt().orElseThrow()).contains("which code perl");
+            assertThat(run(source("exec perl " + script, "perl")).buildDoubt()).isEmpty();
+        } finally {
+            Files.delete(script);
+        }
+    }
+
+    @Test
+    void a_declaration_settles_which_files_besides_code_are_of_the_build() throws IOException {
+        BuildSource source = source("exec perl kv.pl", "engines");
+        Provenance run = run(source);
+
+        append("settings.json");
+        append("added.py");
+        assertThat(compare(source, run)).isEqualTo(Match.SAME);
+        append("perl/Kv/Log.pm");
+        assertThat(compare(source, run).relation()).isEqualTo(OTHER);
+    }
+
+    @Test
+    void a_run_of_an_older_minos_counts_until_a_file_that_it_did_not_hash_is_written() throws IOException {
+        BuildSource source = source("exec perl kv.pl");
+        start(source);
+        var run = new Provenance(Map.of(Provenance.SHA256, source.declaredSha256(),
+                "started", Instant.now().minusSeconds(30).toString()));
+        assertThat(compare(source, run)).isEqualTo(Match.SAME);
+
+        append("perl/Kv/Log.pm");
+
+        assertThat(compare(source, run).reason()).contains("An older Minos", "Log.pm");
     }
 
     private void relink(String version) throws IOException {
@@ -231,28 +382,18 @@ class BuildObserverTest {
         assertThat(compare(source(script), run)).isEqualTo(Match.SAME);
     }
 
-    @Tag("programs")
-    @ParameterizedTest
-    @CsvSource({"exec python3 kv.py, engine/__init__.py", "exec python3 kv.py, json.py", "exec python3 -m kv, json.py"})
-    void a_new_file_that_python_prefers_makes_another_build(String script, String file) throws IOException {
-        assumeTrue(!Executables.isUnknownName("python3"), "there is no python3 here");
-        Provenance run = run(source(script));
-        write("unused.py", "");
-        assertThat(compare(source(script), run)).isEqualTo(Match.SAME);
-
-        write(file, "bug = True\n");
-
-        assertThat(compare(source(script), run).relation()).isEqualTo(OTHER);
-    }
-
     @Test
     @Tag("programs")
-    void an_import_of_a_computed_name_needs_a_declaration() throws IOException {
+    void the_packages_of_a_virtual_environment_are_of_the_build() throws IOException, InterruptedException {
         assumeTrue(!Executables.isUnknownName("python3"), "there is no python3 here");
-        write("engine.py", "__import__('wal' + '.segment')\n");
+        assertThat(new ProcessBuilder("python3", "-m", "venv", "--without-pip", temporary + "/venv").start().waitFor())
+                .isZero();
+        String site = BuildFile.entries(temporary.resolve("venv/lib")).get(0) + "/site-packages/";
+        write(site + "disk/__init__.py", "");
+        write(site + "shared.pth", temporary.resolve("shared") + "\n");
 
-        assertThat(run(source("exec python3 kv.py")).buildDoubt().orElseThrow()).contains("which code python");
-        assertThat(run(source("exec python3 kv.py", "wal")).buildDoubt()).isEmpty();
+        assertCovers("exec ../venv/bin/python kv.py", site + "disk/__init__.py");
+        assertCovers("exec ../venv/bin/python kv.py", "../shared/outside.mjs");
     }
 
     @Test
@@ -377,8 +518,8 @@ class BuildObserverTest {
     }
 
     private BuildSource underJunit(String classPath) throws IOException {
-        write("manifest", "Class-Path: " + classPath + "\n");
-        tool("jar", "-cfm", home + "/classpath-0123abcd.jar", home + "/manifest");
+        write("../manifest", "Class-Path: " + classPath + "\n");
+        tool("jar", "-cfm", home + "/classpath-0123abcd.jar", home + "/../manifest");
         return source("exec java -cp classpath-0123abcd.jar Kv");
     }
 
