@@ -35,6 +35,7 @@ public final class Caveats {
     public static final String SKIPPED_SHAPES = "skippedShapes";
     private static final int LOST_WRITES_NAMED_MAX = 3;
     static final String STACK_TRACES = "stack traces";
+    static final String LOGS = "logs";
     static final String PROMISES = "promises";
     static final String SETTINGS = "settings";
 
@@ -45,6 +46,11 @@ public final class Caveats {
 
     public static List<Caveat> of(Judgement judgement) {
         List<Caveat> caveats = new ArrayList<>();
+        for (CheckResult check : judgement.checks()) {
+            if (check.facts().get(NodeLogs.LASTING_ERRORS) instanceof Collection<?> errors) {
+                errors.forEach(sentence -> caveats.add(new Caveat(LOGS, String.valueOf(sentence))));
+            }
+        }
         Optional.ofNullable(judgement.run().get(Judge.FAIL_FAST))
                 .ifPresent(sentence -> caveats.add(new Caveat("fail-fast", String.valueOf(sentence))));
         Optional.ofNullable(judgement.run().get(PlayedRound.FACT))

@@ -2,6 +2,7 @@ package io.minos.reports;
 
 import io.minos.checker.certificate.internal.Certification;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Hypothesis;
@@ -142,11 +143,16 @@ record VerdictHeader(Markup page, RunReport report) {
             page.leaf("p", judgement.reason(), "class", "seen");
         }
         page.leaf("p", switch (judgement.verdict()) {
-            case VALID -> (judgement.checksWithLostWrites().isEmpty() && judgement.availability().degradation().isEmpty()
-                    ? "This run gives no reason to doubt the store. " : "")
+            case VALID -> (isBeyondDoubt(judgement) ? "This run gives no reason to doubt the store. " : "")
                     + proofs(judgement) + "A passed test is not a proof that the store is correct.";
             case INVALID -> "The store violated its guarantees.";
             case UNKNOWN -> judgement.failed() ? "This is neither a pass nor a violation of the store." : "This is not a pass: the run showed too little, or a check could not finish.";
         }, "class", "meaning");
+    }
+
+    private static boolean isBeyondDoubt(Judgement judgement) {
+        return judgement.checksWithLostWrites().isEmpty() && judgement.availability().degradation().isEmpty()
+                && Caveats.of(judgement).stream().noneMatch(caveat -> caveat.topic().equals(Caveats.LOGS))
+                && PlanAccount.in(judgement.run()).map(account -> account.unshownNodes().isEmpty()).orElse(true);
     }
 }

@@ -51,7 +51,7 @@ public record PlanText(PlanAccount account) {
         if (account.stretched() > 0) sentences.add("Faults lasted longer than planned: " + stretches() + ".");
         if (!account.unshownNodes().isEmpty()) {
             sentences.add("After the faults, " + CatchUpEvidence.words(account.unshownNodes())
-                    + ". If a majority of this store must serve, heal: majority-first tests its followers too.");
+                    + ". The check recovery says why no bare majority has shown it.");
         }
         return sentences;
     }

@@ -109,10 +109,12 @@ public final class Convergence implements Check {
                     + "; requests are routed, so the members' own copies were not compared");
         }
         nodes.removeAll(answering);
+        String copies = history.run().path(RunHeader.HIDDEN_COPIES).asBoolean()
+                ? ", which a member may have read from another" : "";
         String earlier = calms == 0 ? "" : ", and agreed in " + Quantity.of(calms, "calm") + " before";
         String unseen = nodes.isEmpty() ? earlier : "; not compared, since other nodes answered for them: " + String.join(", ", nodes);
         return ruling.result(answering.size() == 1 ? "there is one member's state, and nothing to compare it with"
-                : answering.size() + " members agree on " + Quantity.of(compared.size(), "key") + unseen);
+                : answering.size() + " members agree on " + Quantity.of(compared.size(), "key") + copies + unseen);
     }
 
     /** A difference in a calm ends the faults, so that the final reads prove it. If they do not, it is no pass. */

@@ -20,6 +20,8 @@ public record RunHeader(List<String> nodes, List<String> backends, boolean remot
     public static final String BACKENDS = "backends";
     /** The field that is {@code true} if any node may have sent a response, whichever was asked. */
     public static final String CLIENT_ROUTING = "clientRouting";
+    /** The field that is {@code true} if a node may answer every read with the data of another node. */
+    public static final String HIDDEN_COPIES = "hiddenCopies";
     /** The field that is {@code true} or {@code false} in a run that has {@code hosts}. */
     public static final String REMOTE = "remoteHosts";
     /** The field that is {@code true} if a sweep has cut the load off at a crash. */

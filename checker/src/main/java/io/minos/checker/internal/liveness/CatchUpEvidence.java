@@ -9,6 +9,7 @@ import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.events.RunHeader;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -33,10 +34,11 @@ public final class CatchUpEvidence {
     public static List<String> unshownNodes(History history) {
         EventIndex events = EventIndex.of(history);
         boolean isRouted = RunHeader.hasClientRouting(history);
-        if (events.header().nodes().size() < 2
-                || !(isRouted || history.operations().stream().anyMatch(Operation::redirected))) {
-            return List.of();
-        }
+        boolean isRedirected = history.operations().stream().anyMatch(Operation::redirected);
+        // A store that sends its clients to another node does not answer in that node's place.
+        boolean mayForward = isRouted || (!isRedirected && history.run().path(RunHeader.HIDDEN_COPIES).asBoolean());
+        if (events.header().nodes().size() < 2 || !(mayForward || isRedirected)) return List.of();
+        var trials = new MemberTrialCheck(history);
         // The fault that leaves a bare majority is part of the proof.
         long proofNanos = history.notes(F.PHASE).stream()
                 .filter(note -> LivenessNotes.value(note).path("name").asText().equals(LivenessNotes.MAJORITY))
@@ -48,7 +50,7 @@ public final class CatchUpEvidence {
         return events.header().nodes().stream().filter(node -> {
             long since = faults.stream().mapToLong(fault ->
                     fault.targets().contains(node) ? fault.healedNanos() : fault.injectedNanos()).max().orElseThrow();
-            return (isRouted || !respondedItself(history, node, since))
+            return (mayForward || !respondedItself(history, node, since)) && !trials.shows(node)
                     && !MajorityProgress.neededForWrite(history, node, since);
         }).toList();
     }
@@ -57,6 +59,16 @@ public final class CatchUpEvidence {
     public static String words(List<String> unshown) {
         return "it was not shown that " + String.join(", ", unshown) + " caught up, since other nodes may have responded"
                 + " in " + (unshown.size() == 1 ? "its" : "their") + " place";
+    }
+
+    /** Returns what the reason of a VALID adds about the {@link #unshownNodes}, and why no trial has shown them. */
+    static String qualification(History history) {
+        List<String> unshown = unshownNodes(history);
+        if (unshown.isEmpty()) return "";
+        Optional<String> obstacle = history.run().has("attached")
+                ? Optional.of("Minos pauses no member of an existing cluster for that")
+                : new MemberTrialCheck(history).obstacle();
+        return "; " + words(unshown) + obstacle.map(reason -> ", and " + reason).orElse("");
     }
 
     /** A follower's own copy counts in a final read, since the check of convergence compares that with the others. */

@@ -52,7 +52,7 @@ public final class RecoveryCheck implements Check {
     /** A full store is right to refuse writes, and {@link Quota} judges when it must stop. */
     private static final String NO_SPACE = "no-space";
 
-    private static final AnomalyKind NEVER_CATCHES_UP = new AnomalyKind("stuck-member", "Stuck member",
+    static final AnomalyKind NEVER_CATCHES_UP = new AnomalyKind("stuck-member", "Stuck member",
             "a member never catches up", "A member that runs and reaches the others catches up with them.");
 
     private static final AnomalyKind STUCK_KEY = new AnomalyKind("stuck-key", "Stuck key", "a key never answers again",
@@ -171,7 +171,7 @@ public final class RecoveryCheck implements Check {
         // Only a stuck member is probed in the end, and another node has accepted writes.
         if (!down.isEmpty()) subjects.remove("");
         Function<String, CrashLog> crashLogs = CrashLog.byNode(history, logs);
-        String majorities = MajorityProgress.check(history, ruling);
+        String majorities = MajorityProgress.check(history, ruling) + new MemberTrialCheck(history).check(ruling);
         subjects.forEach((node, requests) -> outage(requests).ifPresent(outage -> {
             if (node.isEmpty() && !isOfEveryNode(outage, requests, events.header().nodes(), majorityLoops)) {
                 // Minos probes only the nodes that are still down, and each of them is judged by itself.
@@ -206,6 +206,9 @@ public final class RecoveryCheck implements Check {
                 if (node.isEmpty() || down.contains(node)) return;
                 if (!down.contains("")) checkPartialOutage(Service.WRITES, node, requests, finalIndex, when, ruling);
                 checkPartialOutage(Service.READS, node, requests, finalIndex, when, ruling);
+                if (!ruling.hasAnomalies() && requests.stream().anyMatch(Operation::ok)) {
+                    UnreadableData.check(node, history.operations(), when, ruling);
+                }
             });
         }
         checkPassingOutages(history, ruling);
@@ -214,10 +217,8 @@ public final class RecoveryCheck implements Check {
             unhealed.ifPresent(ruling::doubt);
         }
         if (since.isEmpty()) ruling.doubt(unhealed.orElse("no request was sent " + when));
-        List<String> unshown = CatchUpEvidence.unshownNodes(history);
         CheckResult result = ruling.result((healed == 0 ? passWithoutFaults(events)
-                : "the cluster served again " + when)
-                + majorities + (unshown.isEmpty() ? "" : "; " + CatchUpEvidence.words(unshown)));
+                : "the cluster served again " + when) + majorities + CatchUpEvidence.qualification(history));
         return new RepeatedLines(history, logs).addedTo(result);
     }
 

@@ -47,6 +47,8 @@ public final class NodeLogs implements Check {
     public static final String STACK_TRACE = "stack-trace";
     /** The fact that says how many stack traces belong to no crash, and quotes the first. */
     public static final String HANDLED_TRACES = "handledStackTraces";
+    /** The fact that has a sentence for each node that keeps logging an error after the last heal. */
+    public static final String LASTING_ERRORS = "lastingErrors";
     /** The field of the run event that is false if the store declares that every stack trace in its log is a bug. */
     public static final String ROUTINE_TRACES = "routineStackTraces";
     /** The start of the line that Python prints before every exception. */
@@ -132,6 +134,8 @@ public final class NodeLogs implements Check {
             ruling.fact(HANDLED_TRACES, "The logs have " + Quantity.of(handled, "stack trace") + " without a crash, which is no violation. "
                     + firstHandled);
         }
+        List<String> lasting = budget.spend(0) ? new RepeatedLines(history, logs).afterLastHeal() : List.of();
+        if (!lasting.isEmpty()) ruling.fact(LASTING_ERRORS, lasting);
         ruling.fact("lines", lines);
         if (!excused.isEmpty()) ruling.fact(EXCUSED, excused);
         Excuse.record(granted, ruling);

@@ -9,6 +9,7 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -40,6 +41,27 @@ class RepeatedLinesTest {
                 + eachSecond(12, 52, "WARN gap before entry")))
                 .endsWith("n2 kept logging this line, 52 times from 12.0 s on:"
                         + " 2026-01-01T10:00:12Z WARN gap before entry 12.");
+    }
+
+    /** A fault lasts from 10 s to 11 s, all nodes serve at 13 s, and the history ends at 20 s. */
+    private static Object lastingErrors(String log) {
+        History history = Notation.history("facts target=a nodes=n1,n2 started=" + START + " | +10000"
+                + " | fault f1 pause n1 | +1000 | healed f1 true | +2000 | phase resumed | +7000 | phase done");
+        return new NodeLogs(Map.of("n2", () -> log.lines().sorted())).check(history, Budget.unlimited()).facts()
+                .getOrDefault(NodeLogs.LASTING_ERRORS, List.of());
+    }
+
+    @Test
+    void an_error_that_outlasts_the_recovery_is_noted_in_a_run_that_passes() {
+        assertThat(lastingErrors(eachSecond(11, 9, "ERROR conflict at entry") + eachSecond(0, 20, "INFO tick")))
+                .hasToString("[After the last heal, n2 kept logging this line, 8 times from 12.0 s on:"
+                        + " 2026-01-01T10:00:12Z ERROR conflict at entry 12.]");
+    }
+
+    @Test
+    void routine_errors_mere_warnings_and_errors_of_the_fault_or_the_shutdown_are_not_noted() {
+        assertThat(lastingErrors(eachSecond(0, 20, "ERROR no metrics sink") + eachSecond(12, 8, "WARN slow disk")
+                + eachSecond(10, 3, "ERROR no peer") + eachSecond(21, 9, "ERROR shutting down"))).isEqualTo(List.of());
     }
 
     @Test

@@ -63,6 +63,11 @@ public final class Pause implements Fault {
         this.targets = List.copyOf(targets);
     }
 
+    /** Returns a pause that no nemesis records. Its caller heals it. */
+    public static Pause of(Capabilities cluster, List<String> targets) {
+        return new Pause(cluster, targets, false, false);
+    }
+
     @Override
     public void inject(Consumer<Evidence> seen) throws IOException {
         Attempts.each(targets, node -> stop(node, seen));

@@ -9,6 +9,7 @@ import io.minos.reports.Caveats;
 import io.minos.scenarios.store.ClusterShape;
 import io.minos.scenarios.store.ReplicatedProgram;
 import io.minos.scenarios.store.StoreNodes;
+import io.minos.scenarios.store.StoreProgram;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -41,6 +42,9 @@ final class ClusterFacts {
         if (ClusterShape.of(spec.program()).clientRouting()) {
             facts.put(RunHeader.CLIENT_ROUTING, "true");
         }
+        if (spec.cluster().nodes() > 1 && hidesCopies(spec.program())) {
+            facts.put(RunHeader.HIDDEN_COPIES, "true");
+        }
         facts.putAll(store.facts());
         if (spec.cluster().connections().tls()) {
             facts.put("tls", "for clients and peers, each with a certificate");
@@ -55,5 +59,10 @@ final class ClusterFacts {
                     .map(setting -> setting.getKey() + "=" + setting.getValue()).collect(Collectors.joining(", ")));
         }
         return facts;
+    }
+
+    private static boolean hidesCopies(StoreProgram program) {
+        ClusterShape shape = ClusterShape.of(program);
+        return !shape.isStateless() && (shape.clientRouting() || !shape.readsOwnCopies());
     }
 }

@@ -61,11 +61,15 @@ public final class DrivenRun implements Closeable {
         } finally {
             heal.run();
         }
+        boolean recovered = false;
         if (run.canRecover()) {
             var reads = new FinalState(system, new NodeRecovery(timeout, system, run.recorder, run.ids), prefixes);
-            ReadBackPhase.perform(run.phases, reads, RecoveryPhase.perform(run.phases, reads));
+            recovered = RecoveryPhase.perform(run.phases, reads);
+            ReadBackPhase.perform(run.phases, reads, recovered);
         }
-        TeardownPhase.perform(run);
+        TeardownPhase.endRequests(run);
+        if (recovered) MembersPhase.perform(run, timeout, false);
+        TeardownPhase.stop(run);
         return ReportPhase.perform(run, JudgePhase.perform(run, timePerCheck, List.of()), false);
     }
 

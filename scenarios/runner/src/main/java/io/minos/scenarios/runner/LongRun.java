@@ -254,6 +254,7 @@ public final class LongRun {
         }
         new SegmentEnd(kept, seen, usage, liveHeapBytes(), problem.orElse("")).recordIn(run.recorder);
         if (number == segments || problem.isPresent()) {
+            if (whole) MembersPhase.perform(run, plan.scenario().timeout(), plan.scenario().majorityFirst());
             TeardownPhase.stopAndReadLogs(run);
             return false;
         }

@@ -95,6 +95,7 @@ public final class Run {
 
     private Judgement runPhases(RunContext run) throws IOException, InterruptedException {
         SetupPhase.perform(run, loads);
+        boolean isWhole = false;
         try (TimedLoad load = loads.open(run.recorder, run.ids, random.split(), progress)) {
             var loadPhase = new LoadPhase(scenario, options.failFast(), clock, () -> false);
             var healPhase = new HealPhase(run, scenario, faults.apply(run.recorder, random.split()));
@@ -108,11 +109,14 @@ public final class Run {
             if (run.canRecover() && !(options.failFast() && FailFast.endsAtCrash(run, loaded))
                     && !(scenario.hasStorm() && FailFast.endsWithoutService(run, loaded, load.state()))) {
                 boolean recovered = RecoveryPhase.perform(run.phases, load);
-                if (recovered && loaded.whole()) evidence.complete();
+                isWhole = recovered && loaded.whole();
+                if (isWhole) evidence.complete();
                 ReadBackPhase.perform(run.phases, load, recovered);
             }
         }
-        TeardownPhase.perform(run);
+        TeardownPhase.endRequests(run);
+        if (isWhole) MembersPhase.perform(run, scenario.timeout(), scenario.majorityFirst());
+        TeardownPhase.stop(run);
         JudgePhase.Result judged = JudgePhase.perform(run, options.timePerCheck(), scenario.definitions());
         return ReportPhase.perform(run, judged, options.keepData());
     }

@@ -17,18 +17,18 @@ import org.slf4j.LoggerFactory;
 final class TeardownPhase {
     private TeardownPhase() {}
 
-    static void perform(RunContext run) throws IOException {
-        endRequests(run);
-        stopAndReadLogs(run);
-        run.progress.nodesStopped();
-    }
-
     /** Notes that no client records anything any more. */
     static void endRequests(RunContext run) {
         run.stopProbe();
         run.cluster.capability(BuildObserver.class).ifPresent(BuildObserver::look);
         run.cluster.requestCounter().ifPresent(requests -> requests.recordIn(run.recorder));
         run.phases.enter(Phase.DONE);
+    }
+
+    /** Does the rest, after {@link #endRequests}. */
+    static void stop(RunContext run) throws IOException {
+        stopAndReadLogs(run);
+        run.progress.nodesStopped();
     }
 
     static void stopAndReadLogs(RunContext run) throws IOException {

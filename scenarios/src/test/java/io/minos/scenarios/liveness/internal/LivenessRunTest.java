@@ -11,11 +11,16 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.ScenarioRun;
 import io.minos.scenarios.process.Question;
+import io.minos.scenarios.runner.internal.recovery.Concurrently;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,15 +42,63 @@ class LivenessRunTest {
         assertThat(MajorityHeal.kept(all, "n1", 2)).containsExactly(pause, kill);
     }
 
+    private static void copyStoreTo(Path directory) throws IOException {
+        for (String name : List.of("store.py", "store-profile.yaml")) {
+            try (InputStream resource = Objects.requireNonNull(LivenessRunTest.class.getResourceAsStream(name))) {
+                Files.copy(resource, directory.resolve(name));
+            }
+        }
+    }
+
+    /** Restarts n3 once, and returns the check of the recovery. */
+    private static CheckResult recovery(String bug, Path directory) throws IOException, InterruptedException {
+        copyStoreTo(directory);
+        Files.writeString(directory.resolve("majority.yaml"), "guarantees: {availableWith: majority}");
+        Path file = Files.writeString(directory.resolve("restart.yaml"), """
+                name: restart
+                cluster:
+                  start: python3 store.py {host} {port} {name} {data} shared %s
+                  adapter: python3 store.py {host} {port}
+                  profile: %s
+                workloads: [{kind: register}, {kind: set}]
+                concurrency: 3
+                duration: 1500ms
+                faults: [{kind: kill, target: n3, at: 500ms, for: 200ms}]
+                """.formatted(bug, bug.equals("majority") ? "store-profile.yaml" : "majority.yaml"));
+        return ScenarioRun.of(file.toString()).seed(1).run(directory.resolve("run")).checks().stream()
+                .filter(check -> check.check().equals("recovery")).findFirst().orElseThrow();
+    }
+
+    /** Each violation takes a minute of waiting, so the runs go side by side. */
+    @Test
+    @Tag("programs")
+    void each_member_must_show_that_it_has_recovered(@TempDir Path directory) throws Exception {
+        assumeTrue(Question.ask(List.of("python3", "--version"), 60).succeeded(), "there is no python3 here");
+        List<String> bugs = List.of("none", "majority", "follower", "unreadable");
+        Map<String, String> results = new ConcurrentHashMap<>();
+
+        Concurrently.run("runs", bugs.size(), number -> {
+            String bug = bugs.get(number);
+            try {
+                CheckResult result = recovery(bug, Files.createDirectory(directory.resolve(bug)));
+                results.put(bug, result.verdict() + ": " + result.reason());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+
+        assertThat(results.get("none")).startsWith("VALID").endsWith("part of a bare majority that committed a write");
+        assertThat(results.get("majority")).startsWith("VALID").contains("not shown that n1, n2, n3 caught up");
+        assertThat(results.get("follower")).startsWith("INVALID").contains("n3 has not recovered");
+        assertThat(results.get("unreadable")).startsWith("INVALID").contains("n3 served other requests",
+                "but refused to read the keys", "the table is damaged");
+    }
+
     @Test
     @Tag("programs")
     void a_leak_is_reported_with_the_stacks(@TempDir Path directory) throws Exception {
         assumeTrue(Question.ask(List.of("python3", "--version"), 60).succeeded(), "there is no python3 here");
-        for (String name : List.of("store.py", "store-profile.yaml")) {
-            try (InputStream resource = Objects.requireNonNull(getClass().getResourceAsStream(name))) {
-                Files.copy(resource, directory.resolve(name));
-            }
-        }
+        copyStoreTo(directory);
         Path file = Files.writeString(directory.resolve("leak.yaml"), """
                 name: leak
                 cluster:
@@ -66,7 +119,7 @@ class LivenessRunTest {
         assertThat(judgement.checks()).flatExtracting(CheckResult::anomalies).extracting(Anomaly::kind)
                 .contains("leak-descriptors", "leak-files", "leak-sessions");
         assertThat(judgement.checks()).extracting(CheckResult::reason)
-                .anyMatch(reason -> reason.endsWith("n2, n3 served without the others"));
+                .anyMatch(reason -> reason.contains("n2, n3 served without the others"));
         assertThat(run.resolve("report.html")).content().contains("href=\"stacks/n2-1.txt\"");
         assertThat(run.resolve("stacks/n2-1.txt")).content().contains("in wait_forever", "/dev/null");
     }

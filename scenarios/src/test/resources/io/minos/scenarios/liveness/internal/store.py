@@ -24,8 +24,11 @@ class Node:
         (self.shared / f"{name}.pid").write_text(str(os.getpid()))
         faulthandler.register(signal.SIGUSR1)
         signal.signal(signal.SIGCONT, lambda *_: setattr(self, "resumed", time.time()))
-        if bug == "stuck" and (self.data / "started").exists():
+        self.started = time.time() if (self.data / "started").exists() else 0.0
+        if bug == "stuck" and self.started:
             wait_forever()
+        if bug == "follower" and self.started:
+            (self.shared / f"{name}.pid").unlink()  # It still forwards requests, and no longer counts for a quorum.
         (self.data / "started").touch()
 
     def running_nodes(self) -> int:
@@ -47,6 +50,8 @@ class Node:
             fcntl.flock(lock, fcntl.LOCK_EX)
             if kind != "write" and not file.exists():
                 return self.refuse(20)
+            if self.bug == "unreadable" and kind == "read" and file.stat().st_mtime < self.started:
+                return {"type": "error", "code": 13, "text": "the table is damaged"}
             if kind == "read":
                 return {"type": "read_ok", "value": json.loads(file.read_text())}
             if kind == "cas" and json.loads(file.read_text()) != body["from"]:

@@ -17,12 +17,25 @@ public interface ClusterShape {
         return isSharded();
     }
 
+    /**
+     * Returns whether a node answers a serializable read from its own copy of the data, and never by asking another.
+     * Otherwise Minos has each node show its recovery as part of a bare majority.
+     */
+    default boolean readsOwnCopies() {
+        return false;
+    }
+
     /** Returns a program's shape. A program that states none is stateless if it has backends. */
     static ClusterShape of(StoreProgram program) {
         return program instanceof ClusterShape own ? own : new ClusterShape() {
             @Override
             public boolean isStateless() {
                 return program.backends(1) > 0;
+            }
+
+            @Override
+            public boolean readsOwnCopies() {
+                return !(program instanceof SimpleStore);
             }
         };
     }

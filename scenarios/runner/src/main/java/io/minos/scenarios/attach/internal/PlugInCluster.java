@@ -143,6 +143,9 @@ public final class PlugInCluster extends GuestCluster {
         if (ClusterShape.of(program).clientRouting()) {
             facts.put(RunHeader.CLIENT_ROUTING, "true");
         }
+        if (!ClusterShape.of(program).isStateless() && !ClusterShape.of(program).readsOwnCopies()) {
+            facts.put(RunHeader.HIDDEN_COPIES, "true");
+        }
         proxies.describe().ifPresent(words -> facts.put("network", words));
         facts.putAll(store.facts());
         if (!imposed.isEmpty()) {

@@ -370,6 +370,11 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
     }
 
     @Override
+    public boolean readsOwnCopies() {
+        return ClusterShape.of(clients).readsOwnCopies();
+    }
+
+    @Override
     public Optional<String> missingExecutable() {
         return clients.missingExecutable();
     }

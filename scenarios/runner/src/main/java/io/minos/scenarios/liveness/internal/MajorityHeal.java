@@ -68,7 +68,7 @@ public final class MajorityHeal {
                 .forEach(fault -> fault.heal().run());
         List<String> healed = nodes.stream()
                 .filter(node -> kept.stream().noneMatch(fault -> fault.targets().contains(node))).toList();
-        Optional<String> obstacle = obstacle().or(() -> startDead(healed));
+        Optional<String> obstacle = obstacle(monitor.faults(), guarantees).or(() -> startDead(healed));
         if (obstacle.isPresent()) {
             skip(obstacle.get());
         } else if (kept.isEmpty() && !clients.awaitService(healed, ALL_SERVE_WITHIN)) {
@@ -117,8 +117,9 @@ public final class MajorityHeal {
         return fault.mayHave(FaultTrait.CHANGES_MEMBERS, FaultTrait.DAMAGES_FILES);
     }
 
-    private Optional<String> obstacle() {
-        for (RecordedFault fault : monitor.faults()) {
+    /** Returns why a majority may be right not to serve after these faults. */
+    static Optional<String> obstacle(List<RecordedFault> faults, Guarantees guarantees) {
+        for (RecordedFault fault : faults) {
             if (!fault.kinds().stream().allMatch(guarantees::covers)) {
                 return Optional.of("the guarantees do not cover fault " + fault.id());
             }

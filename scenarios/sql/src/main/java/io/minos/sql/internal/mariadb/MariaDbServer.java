@@ -1,6 +1,7 @@
 package io.minos.sql.internal.mariadb;
 
 import io.minos.checker.check.Guarantees;
+import io.minos.scenarios.store.ClusterShape;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
@@ -26,7 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A single MariaDB server. Every flag that is not for clients is one of its system variables. */
-class MariaDbServer extends SqlStore {
+class MariaDbServer extends SqlStore implements ClusterShape {
 
     /** Only its hash leaves this process. All versions in an upgrade share it. */
     private static final String PASSWORD = UUID.randomUUID().toString();
@@ -55,6 +56,11 @@ class MariaDbServer extends SqlStore {
         Path base = server.resolveSibling("..").normalize();
         return Stream.of(files).map(base::resolve).filter(Files::exists).findFirst().orElseThrow(() -> new IOException(
                 base.resolve(files[0]) + " is missing; install it (apt install " + debianPackage + ")"));
+    }
+
+    @Override
+    public boolean readsOwnCopies() {
+        return true;
     }
 
     @Override

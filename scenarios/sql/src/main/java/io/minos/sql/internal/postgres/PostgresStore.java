@@ -3,6 +3,7 @@ package io.minos.sql.internal.postgres;
 import io.minos.checker.check.Guarantees;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.OperatorAction;
+import io.minos.scenarios.store.ClusterShape;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.sql.internal.jdbc.AsynchronousCommits;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A PostgreSQL primary, at first {@code n1}, whose standbys follow it by streaming replication. */
-final class PostgresStore extends SqlStore {
+final class PostgresStore extends SqlStore implements ClusterShape {
     /** A flag of Minos's own, because each node needs another {@code synchronous_standby_names}. */
     private static final String REPLICATION = "replication";
     private static final String SYNCHRONOUS = "synchronous";
@@ -40,6 +41,11 @@ final class PostgresStore extends SqlStore {
         super(Dialect.builtIn("postgresql"), "jdbc:postgresql:postgres");
         this.server = server;
         this.version = version;
+    }
+
+    @Override
+    public boolean readsOwnCopies() {
+        return true;
     }
 
     @Override

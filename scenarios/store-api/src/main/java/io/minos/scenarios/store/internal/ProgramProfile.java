@@ -48,6 +48,11 @@ public record ProgramProfile(StoreProfile whole, StoreSettings settings, Guarant
                 .orElse(EMPTY);
     }
 
+    /** Reads the copy of a profile that a history has. */
+    public static ProgramProfile of(StoreProfile whole) {
+        return read(whole);
+    }
+
     private static ProgramProfile read(StoreProfile whole) {
         ProfileNode stated = whole.at("guarantees").withOnly("reads", "isolation", "durable", "lostUnder", "faults",
                 "except", "settle", "strongestWith", "detects", "sparseRevisions", "notJudged", "byDefault",

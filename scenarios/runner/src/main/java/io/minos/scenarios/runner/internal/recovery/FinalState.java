@@ -4,6 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Kv;
 import io.minos.checker.internal.durability.Convergence;
+import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.checker.internal.shape.draw.ScriptDraw;
 import io.minos.client.operation.Answer;
@@ -129,8 +130,9 @@ public final class FinalState implements LoadDriver {
                 task -> Daemons.start("final-reads", task))).toList();
         for (FinalReads.FinalRead read : due) {
             if (!recovery.down().contains(read.node())) {
-                readUntil(read.node(), deadline, () -> readOnce(read.node(), read.operation()))
-                        .ifPresent(answer -> keep.accept(read, answer));
+                Duration patience = System.nanoTime() - deadline < 0 ? RecoveryCheck.BOUND : Duration.ZERO;
+                readUntil(read.node(), patience, () -> readOnce(read.node(), read.operation()))
+                        .ifPresentOrElse(answer -> keep.accept(read, answer), () -> showService(read.node()));
             }
         }
         ofDownNodes.forEach(CompletableFuture::join);
@@ -158,14 +160,23 @@ public final class FinalState implements LoadDriver {
                 if (own ? !compared : compared && ballast.indexOf(prefix) % nodes.size() != node) continue;
                 Optional<Answer> answer = readHolding(turns.readLock(), Duration.ZERO, read);
                 // The other readers may have overloaded the store, so they wait while this one tries again.
-                if (answer.isEmpty()) answer = readHolding(turns.writeLock(), ProbeClient.READ_WITHIN, read);
-                if (answer.isEmpty()) return;
+                if (answer.isEmpty()) answer = readHolding(turns.writeLock(), RecoveryCheck.BOUND, read);
+                if (answer.isEmpty()) {
+                    showService(read.node());
+                    return;
+                }
                 if (own) {
                     states.computeIfAbsent(prefix, any -> new ConcurrentSkipListMap<>()).put(read.node(), answer.get());
                 }
             }
         });
         return states;
+    }
+
+    /** Tells a node that cannot read its old keys from one that answers nothing. */
+    private void showService(String node) {
+        if (system.isCrashed(node)) return;
+        client.attempt(node, Operation.request(new Action.Read(SystemUnderTest.OWN_PREFIX + node)));
     }
 
     private List<String> recoveredNodes() {
@@ -176,7 +187,7 @@ public final class FinalState implements LoadDriver {
             throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            return readUntil(read.node(), System.nanoTime() + patience.toNanos(), () -> client
+            return readUntil(read.node(), patience, () -> client
                     .send(read.node(), system::connectDirectly, ProbeClient.READ_TIMEOUT, read.operation())
                     .join().success());
         } finally {
@@ -219,12 +230,17 @@ public final class FinalState implements LoadDriver {
         return byNode.values().stream().map(answer -> List.of(new HashSet<>(kvs(answer.told())), shared ? 0L : answer.facts().revision())).distinct().count() <= 1;
     }
 
-    /** Nothing starts a node that crashes now, so it is not asked again. */
-    private Optional<Answer> readUntil(String node, long deadline, Supplier<Optional<Answer>> read)
+    /**
+     * The patience counts from the first attempt, and the last one begins after it. Nothing starts a node that crashes
+     * now, so it is not asked again.
+     */
+    private Optional<Answer> readUntil(String node, Duration patience, Supplier<Optional<Answer>> read)
             throws InterruptedException {
         Optional<Answer> answer = read.get();
-        while (answer.isEmpty() && !system.isCrashed(node) && System.nanoTime() < deadline) {
+        long deadline = System.nanoTime() + patience.toNanos();
+        for (boolean last = patience.isZero(); answer.isEmpty() && !last && !system.isCrashed(node); ) {
             Thread.sleep(ProbeClient.REST_MILLIS);
+            last = System.nanoTime() - deadline > 0;
             answer = read.get();
         }
         return answer;

@@ -1,0 +1,79 @@
+package io.minos.scenarios.liveness.internal;
+
+import io.minos.checker.internal.liveness.RecoveryCheck;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Chooses the bare majorities that must commit a write, until each member has been part of one. Two trials cover a
+ * sound cluster of any size. The leader is never paused, because an election may cure a member.
+ */
+final class MemberTrials {
+    /** The time for a first trial, unless the store guarantees that any majority serves. It may need all its nodes. */
+    static final Duration BRIEFLY = Duration.ofSeconds(2);
+
+    /** The cluster on which the trials run. */
+    interface Cluster {
+        Optional<String> leader();
+
+        /** Returns how the other nodes fare while these are paused. */
+        Outcome writeWithout(List<String> paused, Duration within) throws InterruptedException;
+    }
+
+    enum Outcome { COMMITTED, FAILED, ABANDONED }
+
+    private final Cluster cluster;
+    private final List<String> suspects;
+    private final boolean isGuaranteed;
+    private final Set<String> unshown;
+    /** The nodes without which a trial has failed. */
+    private final Set<String> missed = new HashSet<>();
+
+    /**
+     * @param suspects all members, those with the latest faults first
+     * @param isGuaranteed whether the store declares that any majority serves
+     */
+    MemberTrials(Cluster cluster, List<String> suspects, boolean isGuaranteed) {
+        this.cluster = cluster;
+        this.suspects = List.copyOf(suspects);
+        this.isGuaranteed = isGuaranteed;
+        unshown = new HashSet<>(suspects);
+    }
+
+    /** Each round shows a further member or misses a further node, so the rounds end. */
+    void perform() throws InterruptedException {
+        List<List<String>> failed = new ArrayList<>();
+        for (List<String> paused = nextMinority(); !paused.isEmpty(); paused = nextMinority()) {
+            Outcome outcome = cluster.writeWithout(paused, isGuaranteed ? RecoveryCheck.BOUND : BRIEFLY);
+            if (outcome == Outcome.COMMITTED) {
+                unshown.retainAll(paused);
+            } else if (outcome == Outcome.ABANDONED || isGuaranteed) {
+                return;
+            } else {
+                missed.addAll(paused);
+                failed.add(paused);
+            }
+        }
+        // One bare majority has served, so the store does not need all its nodes. The other may only be slow.
+        if (!failed.isEmpty() && !unshown.isEmpty() && unshown.size() < suspects.size()) {
+            cluster.writeWithout(failed.get(0), RecoveryCheck.BOUND);
+        }
+    }
+
+    /** Returns the nodes to pause next, or none if no further trial can show a member. */
+    private List<String> nextMinority() {
+        if (unshown.isEmpty()) return List.of();
+        int size = (suspects.size() - 1) / 2;
+        String leader = cluster.leader().orElse("");
+        List<String> minority = suspects.stream().filter(node -> !node.equals(leader))
+                .sorted(Comparator.<String, Boolean>comparing(missed::contains).thenComparing(unshown::contains)
+                        .thenComparingInt(node -> -suspects.indexOf(node)))
+                .limit(size).sorted().toList();
+        return missed.containsAll(minority) || minority.containsAll(unshown) ? List.of() : minority;
+    }
+}

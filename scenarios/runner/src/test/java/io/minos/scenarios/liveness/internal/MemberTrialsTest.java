@@ -1,0 +1,95 @@
+package io.minos.scenarios.liveness.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MemberTrialsTest {
+    private record Trial(List<String> paused, long seconds, boolean hasCommitted) {
+        @Override
+        public String toString() {
+            return String.join("+", paused) + " " + seconds + (hasCommitted ? " ok" : " failed");
+        }
+    }
+
+    private static List<String> nodes(int count) {
+        return IntStream.rangeClosed(1, count).mapToObj(number -> "n" + number).toList();
+    }
+
+    /** The nodes with lower numbers had the later faults. */
+    private static List<Trial> trials(int size, String leader, boolean isGuaranteed,
+            Predicate<List<String>> commitsWithout) throws InterruptedException {
+        List<Trial> trials = new ArrayList<>();
+        new MemberTrials(new MemberTrials.Cluster() {
+            @Override
+            public Optional<String> leader() {
+                return Optional.of(leader).filter(name -> !name.isEmpty());
+            }
+
+            @Override
+            public MemberTrials.Outcome writeWithout(List<String> paused, Duration within) {
+                trials.add(new Trial(paused, within.toSeconds(), commitsWithout.test(paused)));
+                return commitsWithout.test(paused) ? MemberTrials.Outcome.COMMITTED : MemberTrials.Outcome.FAILED;
+            }
+        }, nodes(size), isGuaranteed).perform();
+        return trials;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4, 5, 6, 7, 9})
+    void two_bare_majorities_cover_a_sound_cluster_and_spare_its_leader(int size) throws InterruptedException {
+        for (String leader : nodes(size)) {
+            List<Trial> trials = trials(size, leader, false, paused -> true);
+
+            assertThat(trials).hasSize(2).allSatisfy(trial -> assertThat(trial.paused()).doesNotContain(leader)
+                    .hasSize(size - (size / 2 + 1)));
+            assertThat(trials.get(0).paused()).doesNotContainAnyElementsOf(trials.get(1).paused());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4, 5, 6, 7, 9})
+    void one_broken_follower_always_fails_a_trial_for_the_whole_bound(int size) throws InterruptedException {
+        for (String broken : nodes(size)) {
+            for (String leader : List.of("", "n1", "n2", "n" + size)) {
+                if (leader.equals(broken)) continue;
+                for (boolean isGuaranteed : List.of(false, true)) {
+                    List<Trial> trials = trials(size, leader, isGuaranteed, paused -> paused.contains(broken));
+
+                    assertThat(trials).as("%s is broken, and %s leads", broken, leader).last()
+                            .matches(trial -> !trial.hasCommitted() && trial.seconds() == 60);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4, 5, 6, 7, 9})
+    void a_fixed_primary_that_is_not_named_is_found_and_spared(int size) throws InterruptedException {
+        for (String primary : nodes(size)) {
+            List<Trial> trials = trials(size, "", false, paused -> !paused.contains(primary));
+
+            assertThat(trials).allMatch(trial -> trial.seconds() == 2);
+            assertThat(nodes(size)).allMatch(node -> trials.stream()
+                    .anyMatch(trial -> trial.hasCommitted() && !trial.paused().contains(node)));
+        }
+    }
+
+    @Test
+    void a_store_that_needs_all_nodes_gets_only_brief_trials() throws InterruptedException {
+        assertThat(trials(3, "n1", false, paused -> false)).hasToString("[n3 2 failed, n2 2 failed]");
+    }
+
+    @Test
+    void the_node_with_the_latest_fault_is_needed_first() throws InterruptedException {
+        assertThat(trials(3, "n3", true, paused -> true)).hasToString("[n2 60 ok, n1 60 ok]");
+    }
+}
