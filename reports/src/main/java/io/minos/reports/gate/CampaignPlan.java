@@ -40,6 +40,12 @@ public record CampaignPlan(Path directory, String suiteSha256, List<Slot> runs, 
      *
      * @param target as the suite names it
      * @param violationLost whether the campaign recorded it as invalid, and the gate was not given that run
+     * @param disappeared whether the campaign started it, recorded neither a pass nor a violation, and has it no more
      */
-    public record Slot(String name, String target, Optional<RecordedRun> run, boolean violationLost) {}
+    public record Slot(String name, String target, Optional<RecordedRun> run, boolean violationLost,
+            boolean disappeared) {
+        public Slot(String name, String target, Optional<RecordedRun> run, boolean violationLost) {
+            this(name, target, run, violationLost, false);
+        }
+    }
 }

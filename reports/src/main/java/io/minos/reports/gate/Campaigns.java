@@ -55,10 +55,14 @@ final class Campaigns {
                 .collect(groupingBy(Slot::name, LinkedHashMap::new, toList()));
         Set<String> lost = shards.stream().flatMap(plan -> plan.runs().stream()).filter(Slot::violationLost)
                 .map(Slot::name).collect(toSet());
+        Set<String> disappeared = shards.stream().flatMap(plan -> plan.runs().stream()).filter(Slot::disappeared)
+                .map(Slot::name).collect(toSet());
         List<Place> missing = new ArrayList<>();
         byName.forEach((name, slots) -> {
             if (lost.contains(name)) {
                 missing.add(new Place(name, "the campaign recorded it as invalid, and that run is not here"));
+            } else if (disappeared.contains(name)) {
+                missing.add(new Place(name, "it was started and has disappeared"));
             } else if (slots.stream().allMatch(slot -> slot.run().isEmpty())) {
                 missing.add(new Place(name, ""));
             } else if (ownTargets.contains(slots.get(0).target()) && slots.stream().noneMatch(this::isOwn)) {
@@ -75,11 +79,13 @@ final class Campaigns {
                     + ". Give the gate all of its directories.", missingShards.stream().map(shard -> new Place("shard " + shard, "")).toList()));
         }
         String runs = Units.count(byName.size(), "run");
+        String remedy = !lost.isEmpty() ? "Restore the run that was invalid; a rerun does not replace it."
+                : !disappeared.isEmpty() ? "Restore the run that has disappeared; a rerun does not replace it."
+                : "Finish it, or give the gate all of its directories.";
         return Optional.of(missing.isEmpty()
                 ? new Finding(RULE, "", Verdict.VALID, campaign + " is complete, with " + runs + ".")
                 : new Finding(RULE, "", Verdict.UNKNOWN, campaign + " lacks " + Units.count(missing.size()) + " of its "
-                        + runs + (lost.isEmpty() ? ". Finish it, or give the gate all of its directories."
-                                : ". Restore the run that was invalid; a rerun does not replace it."), missing));
+                        + runs + ". " + remedy, missing));
     }
 
     private static boolean hasRun(CampaignPlan plan) {

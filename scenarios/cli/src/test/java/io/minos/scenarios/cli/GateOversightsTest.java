@@ -70,6 +70,65 @@ class GateOversightsTest extends GateFixture {
         assertThat(printed).contains("Restore the run that was invalid");
     }
 
+    /** Begins the campaign's first run as a Minos does that is then killed, and returns the run's directory. */
+    private Path interrupted(String place) {
+        Suite suite = SuiteFile.read(
+                write(directory.resolve("suite.yaml"), "{scenarios: [smoke, kills], targets: [etcd], seeds: 1..2}"));
+        try (var campaign = CampaignDirectory.open(directory.resolve(place), suite.campaign(Shard.WHOLE))) {
+            return campaign.begin(suite.runs().get(0).name());
+        }
+    }
+
+    @Test
+    void a_run_that_was_started_and_has_disappeared_is_not_replaced() throws IOException {
+        interrupted("kept");
+        campaign("kept", Shard.WHOLE, identity());
+        assertThat(gate("{}", "kept")).isEqualTo(SHIP);
+
+        FileTrees.delete(interrupted("gone"));
+        assertThat(gate("{}", "gone", "kept")).isEqualTo(NOT_ENOUGH);
+        minos("merge", "gone", "kept", "--out=" + directory.resolve("whole"));
+        assertThat(gate("{}", "whole")).isEqualTo(NOT_ENOUGH);
+        campaign("gone", Shard.WHOLE, identity());
+        assertThat(gate("unknown: 9", "gone")).isEqualTo(NOT_ENOUGH);
+        assertThat(printed).contains("lacks 1 of its 4 runs", "it was started and has disappeared");
+    }
+
+    @Test
+    void a_deleted_pass_is_repeated_and_a_deleted_undecided_run_is_not() throws IOException {
+        campaign("passed", Shard.WHOLE, identity());
+        campaign("undecided", Shard.WHOLE, run -> run.verdict(Verdict.UNKNOWN));
+        for (String place : List.of("passed", "undecided")) {
+            FileTrees.delete(runsOf(place).get(0));
+            campaign(place, Shard.WHOLE, identity());
+        }
+
+        assertThat(gate("{}", "passed")).isEqualTo(SHIP);
+        assertThat(gate("unknown: 9", "undecided")).isEqualTo(NOT_ENOUGH);
+        assertThat(runsOf("undecided")).hasSize(3);
+    }
+
+    @Test
+    void an_interrupted_run_is_repeated_unless_its_history_has_a_violation() {
+        String history = """
+                {"index":0,"time":0,"process":"runner","type":"info","f":"run","value":{"historyVersion":1}}
+                {"index":1,"time":1,"process":"0","type":"invoke","f":"write","value":{"key":"r/0","value":"a"}}
+                {"index":2,"time":2,"process":"0","type":"ok","f":"write","value":{"key":"r/0","value":"a"}}
+                {"index":3,"time":3,"process":"0","type":"invoke","f":"read","value":{"key":"r/0"}}
+                {"index":4,"time":4,"process":"0","type":"ok","f":"read","value":{"key":"r/0","kv":%s}}
+                """;
+        for (String read : List.of("a", "b")) {
+            String kv = "{'key':'r/0','value':'" + read + "','create':2,'mod':2,'version':1}";
+            write(interrupted(read).resolve("history.jsonl"), history.formatted(kv.replace('\'', '"')));
+            campaign(read, Shard.WHOLE, identity());
+            campaign(read, Shard.WHOLE, identity());
+        }
+
+        assertThat(gate("{}", "a")).isEqualTo(SHIP);
+        assertThat(gate("unknown: 9", "b")).isEqualTo(NOT_ENOUGH);
+        assertThat(directory.resolve("b/summary.md")).content().contains("its history violates");
+    }
+
     @Test
     void copies_of_a_campaigns_runs_without_its_record_must_be_complete_too() throws IOException {
         campaign("night", Shard.WHOLE, identity());

@@ -222,6 +222,7 @@ final class HuntDirectory implements AutoCloseable {
      * reached after its nodes were stopped would be false.
      */
     void discard(long seed) throws IOException {
+        campaign.withdraw(CampaignRun.drawnName(seed));
         Files.deleteIfExists(place(seed).resolve(Reports.RESULT));
         FileTrees.delete(place(seed));
     }

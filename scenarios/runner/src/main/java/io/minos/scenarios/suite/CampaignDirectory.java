@@ -22,11 +22,14 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -172,10 +175,15 @@ public final class CampaignDirectory implements AutoCloseable {
                 campaign = campaign.withRuns(union(Stream.of(earlier, campaign), campaign.shard()))
                         .withShards(earlier.mergedShards().stream());
             }
-            // A violation stays on record if its run is deleted: a rerun that passes must not take its place.
-            Map<String, CampaignRun> invalid = earlier.runs().stream().filter(run -> run.ending() == Ending.INVALID)
-                    .collect(Collectors.toMap(CampaignRun::name, run -> run, (first, second) -> first));
-            campaign = campaign.with(run -> invalid.getOrDefault(run.name(), run));
+            // A run that may have shown a bug stays on record if it is deleted: a rerun must not take its place.
+            Map<String, CampaignRun> kept = new HashMap<>();
+            for (CampaignRun run : earlier.runs()) {
+                boolean isOpen = run.ending() == Ending.MISSING && !run.started().isEmpty();
+                LostRuns.record(run, place(run.name()))
+                        .or(() -> run.ending() == Ending.INVALID || isOpen ? Optional.of(run) : Optional.empty())
+                        .ifPresent(record -> kept.put(run.name(), record));
+            }
+            campaign = campaign.with(run -> kept.getOrDefault(run.name(), run));
         } else if (!FileTrees.entries(directory).stream().allMatch(entry -> entry.endsWith(LOCK))) {
             throw new ScenarioException(directory + " is not empty; give a directory that is new or empty, or one of this campaign");
         }
@@ -205,6 +213,8 @@ public final class CampaignDirectory implements AutoCloseable {
             return findings.judged(run, judgement);
         } else if (run.ending() == Ending.INVALID) {
             return findings.deleted(run);
+        } else if (run.ending() == Ending.UNKNOWN) {
+            return run;
         }
         return Files.exists(place.resolve(FAILURE)) ? run.ended(Ending.FAILED, "Minos failed: see " + FAILURE + " in its directory.") : run;
     }
@@ -250,8 +260,24 @@ public final class CampaignDirectory implements AutoCloseable {
         return campaign.runs().stream().filter(run -> run.ending() == Ending.MISSING || run.ending() == Ending.FAILED).map(CampaignRun::name).collect(Collectors.toSet());
     }
 
-    /** A new directory for a run, in place of what was left when it was broken off. */
+    /** Records that a run begins, and returns its new directory, in place of what was left when it was broken off. */
     public Path begin(String run) {
+        Path place = emptied(run);
+        setBegun(run, Instant.now().toString());
+        return place;
+    }
+
+    /** Records that Minos itself is about to delete a run that has not ended, which may then be done again. */
+    public void withdraw(String run) {
+        setBegun(run, "");
+    }
+
+    private void setBegun(String run, String time) {
+        campaign = campaign.with(each -> each.name().equals(run) ? each.begunAt(time) : each);
+        write();
+    }
+
+    Path emptied(String run) {
         try {
             FileTrees.delete(place(run));
             Files.createDirectories(place(run));
@@ -265,7 +291,6 @@ public final class CampaignDirectory implements AutoCloseable {
     public Path beginDrawn(String target, long seed) {
         CampaignRun drawn = CampaignRun.drawn(target, seed, campaign.shard().index());
         campaign = campaign.withRuns(Stream.concat(without(drawn.name()), Stream.of(drawn)).toList());
-        write();
         return begin(drawn.name());
     }
 
@@ -306,7 +331,7 @@ public final class CampaignDirectory implements AutoCloseable {
     /**
      * Records the ending of every run, and the inputs that do not count.
      *
-     * @param lost by name, the runs that are on record as INVALID, but whose directories are gone
+     * @param lost by name, the runs that are on record without a result, and that no rerun replaces
      */
     CampaignState conclude(List<String> unusable, Map<String, CampaignRun> lost) {
         List<CampaignRun> runs = campaign.runs().stream().map(run -> asRecorded(lost.getOrDefault(run.name(), run))).toList();

@@ -139,7 +139,8 @@ public final class CampaignPlans {
             Optional<RecordedRun> run = Files.exists(place) ? Optional.ofNullable(runsByPlace.get(place.toRealPath()))
                     : Optional.empty();
             slots.add(new Slot(planned.name(), planned.target(), run,
-                    planned.ending() == Ending.INVALID && !starts.contains(planned.started())));
+                    planned.ending() == Ending.INVALID && !starts.contains(planned.started()),
+                    LostRuns.hasDisappeared(planned, place) && !starts.contains(planned.started())));
         }
         Path hunt = directory.resolve("hunt.json");
         try {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param target as the suite has it
  * @param shard whose it is
  * @param sentence why it ended so
- * @param started the moment, as the run's history has it
+ * @param started the moment, as the run's history has it; for a run that has not ended, when it was begun
  * @param loadMillis how long clients were at work
  * @param fingerprints of its violations
  * @param skippedFaults the kinds of its scenario's faults that the target cannot have, separated by commas
@@ -102,6 +102,17 @@ public record CampaignRun(String name, String scenario, String target, long seed
     /** Without a judgement. */
     CampaignRun ended(Ending how, String why) {
         return new CampaignRun(name, scenario, target, seed, shard, how, why, "", 0, List.of());
+    }
+
+    /** Returns the record of a run that has begun, or with an empty time of one that has left nothing behind. */
+    CampaignRun begunAt(String time) {
+        return new CampaignRun(name, scenario, target, seed, shard, Ending.MISSING, NOT_YET, time, 0, List.of());
+    }
+
+    /** Returns the record of a run that has no result and is not done again. */
+    CampaignRun undecided(String time, String why) {
+        return new CampaignRun(name, scenario, target, seed, shard, Ending.UNKNOWN, why, time, 0, List.of(), "", null, "",
+                toConfirm);
     }
 
     /** Returns the same record, as the only shard of a merged campaign has it. */

@@ -69,7 +69,7 @@ public final class Merge {
                 .collect(Collectors.toSet());
         sources.stream().collect(Collectors.toMap(source -> source.directory.toAbsolutePath().normalize(), Function.identity(), (one, same) -> one, LinkedHashMap::new))
                 .values().forEach(source -> collect(source, names));
-        Map<String, CampaignRun> lost = lostViolations();
+        Map<String, CampaignRun> lost = lostRuns();
         try (var joined = CampaignDirectory.open(out, planned)) {
             joined.campaign().missingShards().forEach(shard -> unusable.add("Shard " + shard + " is missing."));
             for (CampaignRun run : planned.runs()) {
@@ -77,21 +77,30 @@ public final class Merge {
                 if (lost.containsKey(run.name())) {
                     FileTrees.delete(joined.place(run.name())); // A rerun that passed must not take its place.
                 } else if (best.isPresent() && !best.get().toAbsolutePath().normalize().startsWith(out.toAbsolutePath().normalize().resolve(CampaignDirectory.RUNS))) {
-                    FileTrees.copy(best.get(), joined.begin(run.name()));
+                    FileTrees.copy(best.get(), joined.emptied(run.name()));
                 }
             }
             return joined.conclude(unusable, lost);
         }
     }
 
-    /** A violation stays on record if its run is deleted, as it does when a campaign is resumed. */
-    private Map<String, CampaignRun> lostViolations() {
+    /** A run that may have shown a bug stays on record if it is deleted, as it does when a campaign is resumed. */
+    private Map<String, CampaignRun> lostRuns() {
         Map<String, CampaignRun> lost = new LinkedHashMap<>();
         for (Source source : sources) {
             source.campaign.runs().stream().filter(run -> run.ending() == Ending.INVALID
                     && !Files.exists(source.directory.resolve(CampaignDirectory.RUNS).resolve(run.name()).resolve(Reports.RESULT))
                     && judged.getOrDefault(run.name(), List.of()).stream().noneMatch(copy -> copy.judgement().verdict() == Verdict.INVALID))
                     .forEach(run -> lost.putIfAbsent(run.name(), run.merged()));
+        }
+        for (Source source : sources) {
+            for (CampaignRun run : source.campaign.runs()) {
+                if (judged.getOrDefault(run.name(), List.of()).stream().noneMatch(copy ->
+                        copy.judgement().verdict() == Verdict.INVALID || copy.fact("started").equals(run.started()))) {
+                    LostRuns.record(run, source.directory.resolve(CampaignDirectory.RUNS).resolve(run.name()))
+                            .ifPresent(record -> lost.putIfAbsent(run.name(), record.merged()));
+                }
+            }
         }
         return lost;
     }
