@@ -31,6 +31,9 @@ class TestCommandsTest {
     private static final Path EXAMPLES = Path.of("..", "examples").toAbsolutePath().normalize();
     private static final String HOLDS = "assert always true fine k";
 
+    private static final String ASKS = "python3 -c 'import http.client, os; c = http.client.HTTPConnection("
+            + "os.environ[\"MINOS_ENDPOINTS\"]); c.request(\"GET\", \"/\"); c.getresponse()'";
+
     @TempDir
     Path directory;
 
@@ -80,7 +83,8 @@ class TestCommandsTest {
     @Test
     void the_commands_run_in_order_under_a_fault_and_minos_writes_nothing_meanwhile() throws IOException {
         script("first_a", "echo \"$URL $MINOS_ENDPOINTS\"; touch prepared");
-        script("singleton_driver_a", "until grep -q fault-healed ../../history.jsonl; do sleep 0.1; done");
+        script("singleton_driver_a", "until grep -q fault-healed ../../history.jsonl; do sleep 0.1; done\n"
+                + "until " + ASKS + "; do sleep 0.1; done");
         script("eventually_a", "sleep 1; test -e prepared");
         script("finally_a", HOLDS);
 
@@ -99,6 +103,17 @@ class TestCommandsTest {
         Path policy = Files.writeString(directory.resolve("policy.yaml"), "limits: {withoutSuccess: 5s}");
         assertThat(minos("gate", policy.toString(), out().toString(), "--out", directory + "/gate")).isEqualTo(2);
         assertThat(printed).contains("No counted run measured it");
+    }
+
+    @Test
+    void a_driver_that_never_reaches_the_store_is_no_evidence_although_other_commands_do() throws IOException {
+        script("first_a", ASKS);
+        script("singleton_driver_a", HOLDS + "; assert sometimes true succeeds k; until test -e asked; do sleep 0.1; done");
+        script("anytime_a", ASKS + " && touch asked");
+        script("finally_a", ASKS);
+
+        assertThat(run("", "")).as(printed).isEqualTo(2);
+        assertThat(printed).contains("no driver got a response from the store");
     }
 
     @Test

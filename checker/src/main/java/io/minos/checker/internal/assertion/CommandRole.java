@@ -17,7 +17,10 @@ public enum CommandRole {
 
     /** Returns whether the command belongs to the load, so that faults can hit it. */
     public static boolean isOfLoad(String command) {
-        return Stream.of(PARALLEL_DRIVER, SERIAL_DRIVER, SINGLETON_DRIVER, ANYTIME)
-                .anyMatch(role -> role.includes(command));
+        return isDriver(command) || ANYTIME.includes(command);
+    }
+
+    public static boolean isDriver(String command) {
+        return Stream.of(PARALLEL_DRIVER, SERIAL_DRIVER, SINGLETON_DRIVER).anyMatch(role -> role.includes(command));
     }
 }

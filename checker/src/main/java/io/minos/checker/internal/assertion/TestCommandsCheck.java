@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.CustomAction;
+import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
@@ -26,6 +27,12 @@ import java.util.stream.Collectors;
 public final class TestCommandsCheck implements Check {
     /** The field of the run event with the names of all commands in the directory. */
     public static final String COMMANDS = "testCommands";
+    /** The note on the commands' connections, with the two fields below. Older runs have none. */
+    public static final String TRAFFIC = "command-traffic";
+    /** Whether the connections pass through Minos. */
+    public static final String RELAYED = "relayed";
+    /** Whether a node has responded to a driver. */
+    public static final String RESPONDED = "responded";
     /** The error of a command that has ended by itself with a status other than 0. */
     public static final String NONZERO_EXIT = "nonzero-exit";
 
@@ -61,8 +68,23 @@ public final class TestCommandsCheck implements Check {
                 .noneMatch(note -> note.isMet() && note.source().startsWith(name() + "/"))) {
             ruling.doubt("no command met an assertion (if exit statuses decide, set nonzeroExit: invalid)");
         }
+        checkReach(history, ruling);
         return ruling.result(all.stream().filter(Operation::ok).count() + " of " + Quantity.of(all.size(), "command")
                 + " succeeded" + underFaults + (unused.isEmpty() ? "" : "; not run: " + String.join(", ", unused)));
+    }
+
+    /** A driver tolerates failed requests, so its assertions also hold if it has never reached the store. */
+    private void checkReach(History history, Ruling ruling) {
+        List<JsonNode> traffic = history.notes(TRAFFIC).stream().map(Event::value).filter(Objects::nonNull).toList();
+        if (traffic.isEmpty() || traffic.stream().anyMatch(note -> note.path(RESPONDED).asBoolean())) return;
+        if (traffic.get(0).path(RELAYED).asBoolean()) {
+            ruling.doubt("no driver got a response from the store (connect to {endpoints}, or $MINOS_ENDPOINTS)");
+        } else if (history.notes(F.ASSERTION).stream()
+                .map(AssertionNote::of).noneMatch(note -> note.isMet() && note.type().matches("sometimes|reachable")
+                        && note.source().startsWith(name() + "/"))) {
+            ruling.doubt("Minos cannot see whether a command reached the cluster (assert with sometimes that a request "
+                    + "succeeds)");
+        }
     }
 
     private static String command(Operation operation) {

@@ -34,6 +34,11 @@ public abstract class GuestCluster implements SystemUnderTest, CommandAccess {
     }
 
     @Override
+    public boolean isExisting() {
+        return true;
+    }
+
+    @Override
     public void restartDeadNodes() {}
 
     /** Removes the run's data, once, and returns what is left and what to do about it. */

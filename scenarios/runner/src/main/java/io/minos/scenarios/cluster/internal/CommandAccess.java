@@ -12,6 +12,11 @@ public interface CommandAccess {
 
     InetSocketAddress entrance(String node);
 
+    /** Returns whether somebody else runs the nodes. Their clients may then check a node's name or certificate. */
+    default boolean isExisting() {
+        return false;
+    }
+
     void restartDeadNodes() throws IOException;
 
     Capabilities capabilities();

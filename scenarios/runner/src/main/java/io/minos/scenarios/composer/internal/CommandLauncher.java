@@ -5,6 +5,7 @@ import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.assertion.CommandRole;
 import io.minos.checker.internal.assertion.TestCommandsCheck;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.nemesis.cluster.DataFiles;
@@ -33,6 +34,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -48,7 +51,12 @@ public final class CommandLauncher implements AutoCloseable {
     private final Recorder recorder;
     private final ProcessIds ids;
     private final Consumer<Event.Type> progress;
-    private final Map<String, String> environment = new HashMap<>();
+    private final List<CommandRelay> relays = new ArrayList<>();
+    private final Map<String, String> environment;
+    /** An {@code anytime_} command runs beside the drivers, and its requests must not be taken for theirs. */
+    private final Map<String, String> directEnvironment;
+    private final AtomicInteger runningDrivers = new AtomicInteger();
+    private final AtomicBoolean hasReached = new AtomicBoolean();
     private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("test-command"));
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private int started;
@@ -63,6 +71,31 @@ public final class CommandLauncher implements AutoCloseable {
         this.ids = ids;
         this.progress = progress;
         List<InetSocketAddress> addresses = cluster.nodes().stream().map(cluster::entrance).toList();
+        directEnvironment = environment(cluster, addresses);
+        if (!cluster.isExisting() || addresses.stream().allMatch(CommandRelay::isLoopback)) {
+            for (InetSocketAddress address : addresses) {
+                relays.add(new CommandRelay(address, this::responded));
+            }
+        }
+        environment = relays.isEmpty() ? directEnvironment
+                : environment(cluster, relays.stream().map(CommandRelay::address).toList());
+        noteTraffic(false);
+    }
+
+    private void responded() {
+        if (runningDrivers.get() > 0 && !hasReached.getAndSet(true)) {
+            noteTraffic(true);
+        }
+    }
+
+    private void noteTraffic(boolean hasResponse) {
+        recorder.record(Event.RUNNER, null, Event.Type.INFO, TestCommandsCheck.TRAFFIC,
+                JsonNodeFactory.instance.objectNode().put(TestCommandsCheck.RELAYED, !relays.isEmpty())
+                        .put(TestCommandsCheck.RESPONDED, hasResponse), null, null);
+    }
+
+    private Map<String, String> environment(CommandAccess cluster, List<InetSocketAddress> addresses)
+            throws IOException {
         List<String> data = new ArrayList<>();
         Optional<DataFiles> files = cluster.capabilities().find(DataFiles.class);
         for (String node : cluster.nodes()) {
@@ -76,9 +109,11 @@ public final class CommandLauncher implements AutoCloseable {
                 "prefix", cluster.commandPrefix(),
                 "data", String.join(",", data),
                 "work", Files.createDirectories(this.run.resolve(WORK)).toString());
-        environment.put("MINOS_ENDPOINTS", values.get("endpoints"));
-        environment.put("MINOS_PREFIX", cluster.commandPrefix());
-        workload.environment().forEach((name, value) -> environment.put(name, Placeholders.filled(value, values)));
+        Map<String, String> variables = new HashMap<>();
+        variables.put("MINOS_ENDPOINTS", values.get("endpoints"));
+        variables.put("MINOS_PREFIX", cluster.commandPrefix());
+        workload.environment().forEach((name, value) -> variables.put(name, Placeholders.filled(value, values)));
+        return variables;
     }
 
     private static String host(InetSocketAddress address) {
@@ -103,7 +138,10 @@ public final class CommandLauncher implements AutoCloseable {
         String process = ids.next();
         Path log = run.resolve(action.key());
         progress.accept(recorder.record(process, null, Event.Type.INVOKE, action.f(), action, null, null).type());
+        int drivers = CommandRole.isDriver(action.name()) ? 1 : 0;
+        runningDrivers.addAndGet(drivers);
         Optional<Integer> status = execute(action.name(), log);
+        runningDrivers.addAndGet(-drivers);
         Event end;
         if (status.isEmpty()) {
             killed = true;
@@ -126,7 +164,7 @@ public final class CommandLauncher implements AutoCloseable {
         words.add(workload.directory().resolve(command).toString());
         ProcessBuilder builder = new ProcessBuilder(words).directory(run.resolve(WORK).toFile())
                 .redirectErrorStream(true).redirectOutput(log.toFile());
-        builder.environment().putAll(environment);
+        builder.environment().putAll(CommandRole.ANYTIME.includes(command) ? directEnvironment : environment);
         try {
             Files.createDirectories(run.resolve(WORK)); // An earlier command may have removed it.
             TiedProcess process = AssertionCollector.start(builder, log, TiedProcess::start);
@@ -146,5 +184,6 @@ public final class CommandLauncher implements AutoCloseable {
         closed.complete(null);
         threads.shutdown();
         Waits.unlessInterrupted(() -> threads.awaitTermination(1, TimeUnit.MINUTES));
+        relays.forEach(CommandRelay::close);
     }
 }
