@@ -23,6 +23,9 @@ install_test_peers() {
   { command -v tc || [ -x /usr/sbin/tc ]; } >/dev/null || missing+=(iproute2)
   { command -v dnsmasq || [ -x /usr/sbin/dnsmasq ]; } >/dev/null || missing+=(dnsmasq-base)
   { command -v sshd || [ -x /usr/sbin/sshd ]; } >/dev/null || missing+=(openssh-server)
+  # for the machine code of clock faults
+  command -v x86_64-linux-gnu-as >/dev/null || missing+=(binutils-x86-64-linux-gnu)
+  command -v aarch64-linux-gnu-as >/dev/null || missing+=(binutils-aarch64-linux-gnu)
   # for clusters in containers
   command -v podman >/dev/null || missing+=(podman netavark aardvark-dns iptables)
   { command -v dockerd || [ -x /usr/sbin/dockerd ]; } >/dev/null || missing+=(docker.io)
@@ -44,6 +47,12 @@ install_test_peers() {
   # by itself: not every distribution has a package of this name
   command -v chromium >/dev/null || command -v chromium-browser >/dev/null || command -v google-chrome >/dev/null ||
     install chromium || say "the tests of the pages in a browser are skipped"
+}
+
+# install_emulator: what the deep tests need for their ARM64 machine
+install_emulator() {
+  PATH=$PATH:/usr/sbin type -P qemu-system-aarch64 depmod cpio xz mke2fs >/dev/null ||
+    install qemu-system-arm kmod cpio xz-utils e2fsprogs
 }
 
 # install_npm MODULE WHAT: the packages of a module's src/test/javascript, into its target/npm and nowhere else

@@ -5,8 +5,6 @@ import io.minos.nemesis.process.Debugging;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.HostNeed;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,10 +26,6 @@ public final class ProcessClocks {
     private static final String READ = ShellScripts.read(ProcessClocks.class, "read-vdso.sh");
     private static final String WRITE = ShellScripts.read(ProcessClocks.class, "write-vdso.sh");
     private static final String LISTENER = ShellScripts.read(ProcessClocks.class, "listener.sh");
-    /** Those of {@link LyingCode}, whose names in the vDSO begin with {@code __vdso_}. */
-    private static final List<String> FUNCTIONS = List.of("clock_gettime", "gettimeofday", "time");
-    private static final byte JUMP = (byte) 0xe9;
-    private static final int JUMP_BYTES = 5;
 
     private final Host machine;
     private final long pid;
@@ -49,9 +43,9 @@ public final class ProcessClocks {
     /** The same for the host of the process. */
     public static Optional<String> missing(Host host) throws IOException {
         String system = host.run("uname -sm");
-        return system.equals("Linux x86_64")
+        return system.matches("Linux (x86_64|aarch64)")
                 ? HostNeed.programs("dd", "od", "grep").and(Debugging::missing).missing(host)
-                : Optional.of("needs Linux on x86-64 and not " + system);
+                : Optional.of("needs Linux on x86-64 or ARM64, and not " + system);
     }
 
     /** @throws IOException its clock cannot be changed; the message is for people */
@@ -65,8 +59,8 @@ public final class ProcessClocks {
             throw new IOException(processes.isEmpty() ? "there is no process " + pid + " with a vDSO" : "the memory of process " + pid + " cannot be read");
         }
         vdso = new Vdso(HexFormat.of().parseHex(image));
-        for (String function : FUNCTIONS) {
-            functions.put(function, vdso.function("__vdso_" + function));
+        for (String function : vdso.code().functions()) {
+            functions.put(function, vdso.function(function));
         }
     }
 
@@ -89,19 +83,16 @@ public final class ProcessClocks {
 
     private Map<Integer, byte[]> changes(Lie lie) throws IOException {
         int room = vdso.room();
-        Map<Integer, byte[]> changes = new LinkedHashMap<>(Map.of(room, LyingCode.telling(lie)));
-        functions.forEach((function, start) -> changes.put(start, jump(start, room + LyingCode.offset(function))));
+        LyingCode code = vdso.code();
+        Map<Integer, byte[]> changes = new LinkedHashMap<>(Map.of(room, code.telling(lie)));
+        functions.forEach((function, start) -> changes.put(start, code.jump(start, room + code.offset(function))));
         return changes;
-    }
-
-    private static byte[] jump(int from, int to) {
-        return ByteBuffer.allocate(JUMP_BYTES).order(ByteOrder.LITTLE_ENDIAN).put(JUMP).putInt(to - from - JUMP_BYTES).array();
     }
 
     /** They see what they saw when this was made. What {@link #tell} added stays, as a thread may still be there. */
     public void restore() throws IOException {
         Map<Integer, byte[]> changes = new LinkedHashMap<>();
-        functions.values().forEach(start -> changes.put(start, vdso.bytes(start, JUMP_BYTES)));
+        functions.values().forEach(start -> changes.put(start, vdso.bytes(start, vdso.code().jumpBytes())));
         write(changes);
     }
 

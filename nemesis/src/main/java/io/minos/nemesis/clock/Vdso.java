@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -12,9 +13,10 @@ import java.util.stream.IntStream;
  * languages ask there, also those that are linked statically.
  */
 final class Vdso {
-    private static final byte[] X86_64_LITTLE = {0x7f, 'E', 'L', 'F', 2, 1};
+    private static final byte[] ELF_64_LITTLE = {0x7f, 'E', 'L', 'F', 2, 1};
     private static final int MACHINE = 18;
     private static final short X86_64 = 62;
+    private static final short AARCH64 = 183;
     private static final int SECTIONS = 40;
     private static final int SECTION_BYTES = 58;
     private static final int SECTION_COUNT = 60;
@@ -26,9 +28,15 @@ final class Vdso {
     /** @throws IOException it is of another kind of machine; the message is for people */
     Vdso(byte[] image) throws IOException {
         this.image = ByteBuffer.wrap(image.clone()).order(ByteOrder.LITTLE_ENDIAN);
-        if (image.length <= SECTION_COUNT || this.image.slice(0, X86_64_LITTLE.length).compareTo(ByteBuffer.wrap(X86_64_LITTLE)) != 0 || this.image.getShort(MACHINE) != X86_64) {
-            throw new IOException("its clock can be skewed only on x86-64");
+        if (image.length <= SECTION_COUNT || this.image.slice(0, ELF_64_LITTLE.length).compareTo(ByteBuffer.wrap(ELF_64_LITTLE)) != 0
+                || !List.of(X86_64, AARCH64).contains(this.image.getShort(MACHINE))) {
+            throw new IOException("its clock can be skewed only on x86-64 and ARM64");
         }
+    }
+
+    /** Returns the code for its processor. */
+    LyingCode code() {
+        return image.getShort(MACHINE) == X86_64 ? LyingCode.X86_64 : LyingCode.AARCH64;
     }
 
     /** Where it begins. */
@@ -67,8 +75,8 @@ final class Vdso {
 
     /** Where {@link LyingCode} can stand, or stands already: at the end of the last page, behind all that the kernel has put there. */
     int room() throws IOException {
-        byte[] code = LyingCode.instructions();
-        int start = image.capacity() - LyingCode.BYTES & -Long.BYTES;
+        byte[] code = code().instructions();
+        int start = image.capacity() - code().bytes() & -Long.BYTES;
         byte[] there = bytes(start, code.length);
         if (!Arrays.equals(there, code) && !Arrays.equals(there, new byte[code.length])) {
             throw new IOException("this kernel's vDSO has no room for other functions");

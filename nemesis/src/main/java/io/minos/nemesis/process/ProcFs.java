@@ -69,6 +69,15 @@ public final class ProcFs {
         }
     }
 
+    /** Returns the size of this machine's pages, which on ARM64 is 4, 16 or 64 KiB. */
+    public static int pageBytes() throws IOException {
+        try (Stream<String> lines = Files.lines(Path.of("/proc/self/smaps"), StandardCharsets.ISO_8859_1)) {
+            String line = lines.filter(any -> any.startsWith("KernelPageSize:")).findFirst()
+                    .orElseThrow(() -> new IOException("/proc/self/smaps does not have the size of a page"));
+            return 1024 * Integer.parseInt(line.replaceAll("\\D", ""));
+        }
+    }
+
     /** Whether the process runs, stopped or not. */
     public static boolean alive(long pid) {
         return stat(pid).filter(ProcFs::runs).isPresent();

@@ -42,7 +42,11 @@ my ($SYSCALL, $GETREGSET, $SETREGSET, $SEIZE, $INTERRUPT, $LISTEN, $GET_SYSCALL_
     = (24, 0x4204, 0x4205, 0x4206, 0x4207, 0x4208, 0x420e);
 my $OPTIONS = 0x1f;    # TRACESYSGOOD, TRACEFORK, TRACEVFORK, TRACECLONE, TRACEEXEC
 my ($NT_PRSTATUS, $NT_ARM_SYSTEM_CALL, $EVENT_STOP, $SIGTRAP, $WALL, $EINTR) = (1, 0x404, 128, 5, 0x40000000, 4);
-my ($AT_FDCWD, $O_CREAT, $O_APPEND, $MS_SYNC, $SECTOR, $PAGE, $PATH_MAX) = (-100, 0x40, 0x400, 4, 512, 4096, 4096);
+my ($AT_FDCWD, $O_CREAT, $O_APPEND, $MS_SYNC, $SECTOR, $PATH_MAX) = (-100, 0x40, 0x400, 4, 512, 4096);
+my $PAGE = do {    # On ARM64 it is 4, 16 or 64 KiB.
+    open my $mappings, '<', '/proc/self/smaps' or die "smaps: $!\n";
+    1024 * (map { /^KernelPageSize: *(\d+)/ } <$mappings>)[0];
+};
 my %ERRNO = (EIO => 5, ENOSPC => 28);
 my ($SIGSTOP, $ERESTARTSYS) = (19, 512);
 my $TICK = 0.02;

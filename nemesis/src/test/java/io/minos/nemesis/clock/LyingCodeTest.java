@@ -1,9 +1,9 @@
 package io.minos.nemesis.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.process.Commands;
+import io.minos.nemesis.testkit.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class LyingCodeTest {
     private static final int INSTRUCTION = 26;
@@ -20,16 +22,22 @@ final class LyingCodeTest {
     @TempDir
     Path directory;
 
-    @Test
+    @ParameterizedTest
     @Tag("programs")
-    void the_bytes_are_what_the_assembler_makes_of_the_instructions() throws IOException {
-        assumeTrue(System.getProperty("os.arch").equals("amd64") && Files.isExecutable(Path.of("/usr/bin/objcopy")), "needs binutils: apt install binutils");
-        String source = LyingCode.LISTING.lines().map(line -> line.endsWith(":") ? line : line.substring(INSTRUCTION)).collect(Collectors.joining("\n"));
-        Path file = Files.writeString(directory.resolve("code.s"), ".intel_syntax noprefix\n" + source + "\nsince: .quad 0\ngained: .quad 0\nby: .quad 0\n");
-        Commands.run(List.of("as", file.toString(), "-o", file + ".o"));
-        Commands.run(List.of("objcopy", "-O", "binary", "-j", ".text", file + ".o", file + ".bin"));
+    @ValueSource(strings = {"x86_64", "aarch64"})
+    void the_bytes_are_what_the_assembler_makes_of_the_instructions(String processor) throws IOException {
+        String tools = processor + "-linux-gnu-";
+        Prerequisites.assumePrograms(tools + "as", tools + "objcopy");
+        boolean isIntel = processor.equals("x86_64");
+        LyingCode code = isIntel ? LyingCode.X86_64 : LyingCode.AARCH64;
+        String source = code.listing().lines().map(line -> line.endsWith(":") ? line : line.substring(INSTRUCTION))
+                .collect(Collectors.joining("\n", isIntel ? ".intel_syntax noprefix\n" : "", "\n"));
+        Path file = Files.writeString(directory.resolve("code.s"),
+                source + "since: .quad 0\ngained: .quad 0\nby: .quad 0\n");
+        Commands.run(List.of(tools + "as", file.toString(), "-o", file + ".o"));
+        Commands.run(List.of(tools + "objcopy", "-O", "binary", "-j", ".text", file + ".o", file + ".bin"));
 
-        assertThat(Files.readAllBytes(Path.of(file + ".bin"))).isEqualTo(LyingCode.telling(new Lie(Duration.ZERO, 0, 0)));
+        assertThat(Files.readAllBytes(Path.of(file + ".bin"))).isEqualTo(code.telling(new Lie(Duration.ZERO, 0, 0)));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.minos.nemesis.internal.crash.NodePaths;
 import io.minos.nemesis.internal.crash.RecordedDisk;
 import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.process.ProcFs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -155,13 +156,17 @@ final class DiskCanaries {
     }
 
     private void cutPower(RecordedDisk disk, CanaryProcess process) throws IOException {
-        succeed(process, "rename log renamed");
+        succeed(process, "write mapped o " + PART_BYTES, "fsync mapped", "fsync .", "msync mapped log " + PART_BYTES,
+                "rename log renamed");
         process.kill();
         disk.cutPower(CrashState.NOTHING, true, List.of(), new SplittableRandom(0));
         require(disk.unseen().isEmpty(), "the recorder does not see how a file changes");
         require(content("renamed").isEmpty(), "an unsynced rename survives a power cut");
         require(content("log").startsWith(SYNCED_PART), "a power cut loses synced bytes");
         require(content("log").equals(SYNCED_PART), "unsynced bytes survive a power cut");
+        int pageBytes = ProcFs.pageBytes();
+        require(content("mapped").equals("s".repeat(pageBytes) + "o".repeat(PART_BYTES - pageBytes)),
+                "an msync does not save exactly its page");
     }
 
     private void failSync(RecordedDisk disk, CanaryProcess process) throws IOException {

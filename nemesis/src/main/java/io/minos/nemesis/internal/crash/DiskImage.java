@@ -81,15 +81,19 @@ record DiskImage(NavigableMap<String, Entry> files) {
         return new DiskImage(changed);
     }
 
-    /** Returns the most space that {@link #writeOver} can need beyond what the old image takes. */
-    long bytesBeyond(DiskImage old) {
+    /**
+     * Returns the most space that {@link #writeOver} can need beyond what the old image takes.
+     *
+     * @param blockBytes how much the file system allocates at once, which for a tmpfs is a page
+     */
+    long bytesBeyond(DiskImage old, long blockBytes) {
         Map<Long, Sectors> existing = new HashMap<>();
         old.files.values().forEach(file -> existing.put(file.inode(), file.content()));
         return files.values().stream().mapToLong(file -> {
             Sectors before = existing.getOrDefault(file.inode(), new Sectors());
             return file.content().differenceFrom(before).tailMap((before.size() + Sectors.BYTES - 1) / Sectors.BYTES)
-                    .keySet().stream().map(sector -> sector / Sectors.PER_PAGE).distinct().count();
-        }).sum() * Sectors.PER_PAGE * Sectors.BYTES;
+                    .keySet().stream().map(sector -> sector * Sectors.BYTES / blockBytes).distinct().count();
+        }).sum() * blockBytes;
     }
 
     /** Replaces whatever the directory holds. The directory itself stays, since a container engine may mount it. */

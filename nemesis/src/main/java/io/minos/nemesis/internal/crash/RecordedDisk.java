@@ -1,6 +1,7 @@
 package io.minos.nemesis.internal.crash;
 
 import io.minos.nemesis.disk.NodeDisks;
+import io.minos.nemesis.process.ProcFs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -185,7 +186,7 @@ public final class RecordedDisk {
             DiskImage real = reconcile();
             synced.forEach(file -> cache.apply(DiskEvent.of(DiskEvent.Kind.FDATASYNC, System.nanoTime(), file)));
             CrashedDisk crashed = draw(state, posix, random);
-            if (crashed.image().bytesBeyond(real) > directory().toFile().getUsableSpace()) {
+            if (crashed.image().bytesBeyond(real, ProcFs.pageBytes()) > directory().toFile().getUsableSpace()) {
                 // The space of removed files is in use again, which a file system allows only after their removal.
                 crashed = draw(CrashState.NAMES, posix, random);
             }

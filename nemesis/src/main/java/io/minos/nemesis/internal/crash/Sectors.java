@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 final class Sectors {
     /** A disk writes this many bytes wholly or not at all. */
     static final int BYTES = 512;
-    /** The kernel writes back whole pages of 4 KiB. */
+    /** The file system writes back blocks of 4 KiB, also on a machine whose pages have room for several. */
     static final int PER_PAGE = 8;
     private static final byte[] ZEROS = new byte[BYTES];
     private static final byte[] EMPTY_CHUNK = new byte[128 * BYTES];

@@ -27,7 +27,11 @@ my ($FSTAT, $READLINKAT, $SETNS) = $intel ? (5, 267, 308) : (80, 78, 268);
 # The machine's /proc is the working directory, because a container's own /proc has other pids.
 my $PROC = '.';
 my @WRITES = $intel ? (1, 20) : (64, 66);    # write and writev
-my ($PAGE, $CHUNK, $IOV_MAX, $WRITE_MAX, $WHOLE) = (4096, 65536, 1024, 1 << 30, 1 << 62);
+my ($PATH_MAX, $CHUNK, $IOV_MAX, $WRITE_MAX, $WHOLE) = (4096, 65536, 1024, 1 << 30, 1 << 62);
+my $PAGE = do {    # On ARM64 it is 4, 16 or 64 KiB.
+    open my $mappings, '<', '/proc/self/smaps' or die "smaps: $!\n";
+    1024 * (map { /^KernelPageSize: *(\d+)/ } <$mappings>)[0];
+};
 my $EVENT = 'N/a q>5 (N/a)3';
 my $EMPTY_CHUNK = "\0" x $CHUNK;
 # A sync that io-tracer.pl makes fail has this as its sixth argument, and its first argument as its fifth.
@@ -132,7 +136,7 @@ sub memory {
 
 sub absolute {
     my ($at, $address) = @_;
-    my $path = unpack 'Z*', memory($address, $PAGE);
+    my $path = unpack 'Z*', memory($address, $PATH_MAX);
     return if $path eq '';
     $path = "$PROC/$thread/" . (int32($at) == $CWD ? 'cwd' : 'fd/' . int32($at)) . "/$path" if $path !~ m{^/};
     $path =~ s{^/proc/(?:thread-)?self/}{$PROC/$thread/};

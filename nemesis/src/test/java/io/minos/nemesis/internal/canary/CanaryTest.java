@@ -63,6 +63,7 @@ final class CanaryTest {
         IO_POINTS # disk/io-tracer.pl # if ($rule{effect} eq 'freeze') # if (0) # does not stop at its crash point
         RECORDER # internal/crash/disk-recorder.pl # $path, length => $WHOLE] # $path, length => 0] # loses synced bytes
         RECORDER # internal/crash/disk-recorder.pl # [1, 64, sub # [1001, 1064, sub # does not see how a file changes
+        RECORDER # internal/crash/disk-recorder.pl # 1024 * (map # 2048 * (map # exactly its page
         READ_ONLY # disk/fail-device.sh # device=$( # exit; device=$( # a read-only disk takes a write
         CLOCK # clock/write-vdso.sh # of="/proc/$pid/mem" # of=/dev/null # does not show the intended time
         THROTTLE # internal/process/throttle.sh # shift 4 # shift 4; quota=900000 run=9 stop=0 # not slowed down

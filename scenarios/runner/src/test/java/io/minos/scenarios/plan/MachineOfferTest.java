@@ -38,7 +38,7 @@ class MachineOfferTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "CLOCK_JUMP | aarch64 | 0 | needs Linux on x86-64 and not Linux aarch64",
+        "CLOCK_JUMP | riscv64 | 0 | needs Linux on x86-64 or ARM64, and not Linux riscv64",
         "CLOCK_JUMP | x86_64  | 1 | needs the right to debug processes",
         "ROLL_BACK  | x86_64  | 0 | needs the programs find, tar, gzip, cksum",
         "BIT_FLIP   | x86_64  | 0 | needs the programs find, awk",
@@ -51,5 +51,6 @@ class MachineOfferTest {
     @Test
     void a_host_that_has_what_a_fault_needs_lacks_nothing() throws IOException {
         assertThat(lack(FaultKind.CLOCK_JUMP, "x86_64", 0)).isEmpty();
+        assertThat(lack(FaultKind.CLOCK_JUMP, "aarch64", 0)).isEmpty();
     }
 }
