@@ -66,7 +66,16 @@ run_deep_tests() {
   if [ "$ended" != 0 ] || grep -q '^\[[^]]*\] \[ERROR\]' "$test_log"; then fail_tests "$again repeats it"; fi
   case $(print_totals) in 'Tests run: 0,'*) fail "no test with the tag oracle was selected" 254 ;; esac
   end_tests --strict
-  [ ${#others[@]} != 0 ] || test_image
+  [ ${#others[@]} = 0 ] || return 0
+  test_arm64
+  test_image
+}
+
+test_arm64() {
+  install_emulator || fail "the canaries on ARM64 need QEMU"
+  say "running the canaries on ARM64"
+  attend "$home/.ci/containers/test-arm64"
+  [ "$ended" = 0 ] || fail "the test on ARM64 failed; .ci/containers/test-arm64 repeats it"
 }
 
 test_image() {
