@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Identifies a build of a program, or a scenario, by its content. All digests are in hex. */
 public final class Sha256 {
@@ -126,7 +127,8 @@ public final class Sha256 {
     /** As {@link #facts}, for a store whose build consists of files or of container images. */
     public static Map<String, String> factsOfBuild(StoreProgram program) {
         return program instanceof ImageBuild build ? new TreeMap<>(Map.of(
-                Provenance.SHA256, combined(List.copyOf(build.images().values())),
+                Provenance.SHA256, combined(Stream.concat(build.images().values().stream(),
+                        build.mountedConfiguration().stream()).toList()),
                 Provenance.FILES, String.join(", ", build.images().keySet()))) : facts(program.files());
     }
 

@@ -10,6 +10,7 @@ import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.process.InetSocket;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.identity.internal.BuildSource;
+import io.minos.scenarios.identity.internal.MountedFiles;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.store.AttachableStore;
 import io.minos.scenarios.store.ClusterShape;
@@ -192,6 +193,13 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
                     () -> section().refusal("cluster.build names " + listed + ", which is missing or unreadable")));
         }
         return digests;
+    }
+
+    @Override
+    public List<String> mountedConfiguration() {
+        return stack.model.services().values().stream().flatMap(ComposeService::bindMounts)
+                .flatMap(mount -> MountedFiles.sha256(Path.of(ComposeService.text(mount.path("source")))).stream())
+                .toList();
     }
 
     @Override

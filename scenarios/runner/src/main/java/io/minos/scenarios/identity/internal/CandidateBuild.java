@@ -83,6 +83,7 @@ public final class CandidateBuild {
             Path here = Path.of("");
             return new CandidateBuild(new BuildSource(program.name(), here, List.of(), List.of(), List.of(), here, ""),
                     List.of(Sha256.factsOfBuild(program).getOrDefault(Provenance.SHA256, ""),
+                            Sha256.combined(List.copyOf(images.images().values())),
                             Sha256.combined(List.copyOf(images.imageIds().values()))));
         }
         return of(BuildSource.of(program, () -> command(program)));

@@ -397,6 +397,17 @@ class BuildObserverTest {
     }
 
     @Test
+    void the_configuration_in_a_containers_mount_counts_and_its_data_does_not() throws IOException {
+        String before = MountedFiles.sha256(home).orElseThrow();
+
+        append("data/wal");
+        append("kv.log");
+        assertThat(MountedFiles.sha256(home)).contains(before);
+        append("settings.json");
+        assertThat(MountedFiles.sha256(home).orElseThrow()).isNotEqualTo(before);
+    }
+
+    @Test
     void a_library_outside_the_system_is_of_the_build() throws IOException {
         String libm = Files.readAllLines(Path.of("/proc/self/maps")).stream().filter(map -> map.contains("/libm.so"))
                 .map(map -> map.substring(map.indexOf('/'))).findFirst().orElseThrow();
