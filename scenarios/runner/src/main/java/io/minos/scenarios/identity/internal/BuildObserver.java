@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -53,7 +54,11 @@ public final class BuildObserver {
     /** Hashes the directory of a scenario's program. Call it before a node starts, since a node may write there. */
     public void prepare() {
         later(() -> build(initial.get()));
-        work().exceptionally(failure -> null).join(); // The record reports a failure.
+        try {
+            work().join();
+        } catch (CompletionException e) {
+            log.debug("the build cannot be hashed, which its record will say: {}", e.toString());
+        }
     }
 
     /** Looks at all nodes before it returns. */

@@ -177,7 +177,10 @@ public final class CandidateBuild {
     private Match compareTimes(Provenance run, Collection<BuildFile> hashed) {
         Instant started = run.started().orElse(Instant.MAX);
         Set<Path> known = hashed.stream().flatMap(file -> file.members().stream()).collect(Collectors.toSet());
-        for (ProgramDirectory directory : source.isVouchedFor() ? List.<ProgramDirectory>of() : source.directories()) {
+        for (ProgramDirectory directory : source.directories()) {
+            if (source.isVouchedFor() || directory.scope() == ProgramDirectory.Scope.PARENT) {
+                continue;
+            }
             try {
                 for (String name : directory.names()) {
                     Path file = directory.path().resolve(name);
@@ -276,7 +279,9 @@ public final class CandidateBuild {
     private List<Match> differences(TestedDirectory tested, Path place, boolean isDeclared) {
         var directory = new ProgramDirectory(place, tested.directory().scope());
         try {
-            if (!listings.containsKey(directory)) {
+            if (directory.scope() == ProgramDirectory.Scope.PARENT) {
+                return tested.differences(place, tested.relisted(place), isDeclared);
+            } else if (!listings.containsKey(directory)) {
                 listings.put(directory, directory.list());
             }
             return tested.differences(place, listings.getOrDefault(directory, Map.of()), isDeclared);

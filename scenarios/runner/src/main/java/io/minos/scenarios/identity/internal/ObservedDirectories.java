@@ -4,6 +4,7 @@ import io.minos.nemesis.process.Host;
 import io.minos.scenarios.identity.internal.ProgramDirectory.Entry;
 import io.minos.scenarios.identity.internal.ProgramDirectory.Scope;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,14 +45,19 @@ final class ObservedDirectories {
 
     /** Hashes a directory unless it is known, and returns the digests of its code. */
     List<String> add(ProgramDirectory directory) {
-        if (!offered.add(directory) || found.keySet().stream().anyMatch(known -> known.includes(directory))) {
+        boolean isParent = directory.scope() == Scope.PARENT;
+        if ((isParent && isDeclared) || !offered.add(directory)
+                || found.keySet().stream().anyMatch(known -> known.includes(directory))) {
             return List.of();
         }
         Map<String, Entry> entries;
         try {
             entries = directory.list();
         } catch (IOException e) {
-            undeclared.accept("The nodes may load any file in " + directory.path() + ", which " + e.getMessage() + ".");
+            if (!isParent) {
+                undeclared.accept("The nodes may load any file in " + directory.path() + ", which " + e.getMessage()
+                        + ".");
+            }
             return List.of();
         }
         entries.values().removeIf(entry -> isDeclared && entry.kind() != FileKind.CODE);
@@ -61,10 +67,10 @@ final class ObservedDirectories {
             Path file = directory.path().resolve(name);
             if (entry.files().stream().anyMatch(isWritten) || (entry.kind() == FileKind.DATA && isJobOutput(file))) {
                 written.add(file);
-                if (entry.kind() == FileKind.CODE && !isProduct(file)) {
+                if (entry.kind() == FileKind.CODE && !isParent && !isProduct(file)) {
                     undeclared.accept("The nodes may load " + file + ", which was written during the run.");
                 }
-            } else if (entry.kind() == FileKind.CODE) {
+            } else if (entry.kind() == FileKind.CODE && !isParent) {
                 code.add(name + " " + entry.sha256());
             }
         });
@@ -97,7 +103,8 @@ final class ObservedDirectories {
         List<Path> changed = new ArrayList<>();
         found.forEach((directory, entries) -> entries.forEach((name, entry) -> {
             Path file = directory.path().resolve(name);
-            if (entry.files().equals(List.of(file)) && !written.contains(file)
+            boolean isGoneNeighbour = directory.scope() == Scope.PARENT && Files.notExists(file);
+            if (entry.files().equals(List.of(file)) && !isGoneNeighbour && !written.contains(file)
                     && !ProgramDirectory.sha256(file).equals(entry.sha256())) {
                 if (entry.kind() == FileKind.DATA || (isDeclared && ProgramDirectory.isOutput(name))) {
                     written.add(file);
@@ -127,7 +134,7 @@ final class ObservedDirectories {
         List<TestedDirectory> tested = new ArrayList<>();
         found.forEach((directory, entries) -> {
             Map<String, String> files = new TreeMap<>();
-            if (!isDeclared) {
+            if (!isDeclared && directory.scope() != Scope.PARENT) {
                 created(directory).forEach(name -> files.put(name, TestedDirectory.WRITTEN));
             }
             entries.forEach((name, entry) -> {

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 record ProgramDirectory(Path path, Scope scope) {
     static final int FILES_MAX = 20_000;
     static final int ENTRIES_MAX = 200_000;
+    static final int PARENT_FILES_MAX = 500;
     static final long BYTES_MAX = 1L << 30;
     private static final int PROGRAM_BYTES_MAX = 1 << 20;
     private static final int DIGITS = 32;
@@ -39,6 +40,8 @@ record ProgramDirectory(Path path, Scope scope) {
         WHOLE,
         /** It surrounds the program, as a checkout does, and its scripts, libraries and configuration count. */
         AROUND,
+        /** It may surround a program that has no checkout, or hold other projects. It counts only if it is small. */
+        PARENT,
         /** It holds a program's packages, each of which has one digest. */
         PACKAGES,
         /** It holds the machine's Python packages, for each of which the installer's list of digests stands. */
@@ -57,17 +60,23 @@ record ProgramDirectory(Path path, Scope scope) {
         List<ProgramDirectory> all = new ArrayList<>();
         if (!isShared(directory) && ancestors(BuildFile.real(directory)).noneMatch(ProgramDirectory::isRun)) {
             all.add(new ProgramDirectory(directory, Scope.WHOLE));
-            checkout(BuildFile.real(directory)).filter(top -> !top.equals(BuildFile.real(directory)))
-                    .ifPresent(top -> all.add(new ProgramDirectory(top, Scope.AROUND)));
+            around(BuildFile.real(directory)).ifPresent(all::add);
         }
         return all;
     }
 
     /** A checkout without Git's files is known only as the place where the job runs Minos. */
-    private static Optional<Path> checkout(Path directory) {
+    private static Optional<ProgramDirectory> around(Path directory) {
+        Optional<Path> checkout = ancestors(directory).filter(top -> Files.exists(top.resolve(".git"))).findFirst();
+        if (checkout.equals(Optional.of(directory))) {
+            return Optional.empty();
+        }
         Path job = BuildFile.real(Path.of("").toAbsolutePath());
-        return ancestors(directory).filter(top -> Files.exists(top.resolve(".git"))).findFirst()
-                .or(() -> Optional.of(job).filter(directory::startsWith)).filter(top -> !isShared(top));
+        return Stream.concat(checkout.stream(), Stream.of(job))
+                .filter(top -> directory.startsWith(top) && !directory.equals(top) && !isShared(top)).findFirst()
+                .map(top -> new ProgramDirectory(top, Scope.AROUND))
+                .or(() -> Optional.ofNullable(directory.getParent()).filter(parent -> !isShared(parent))
+                        .map(parent -> new ProgramDirectory(parent, Scope.PARENT)));
     }
 
     static Stream<Path> ancestors(Path path) {
@@ -116,7 +125,7 @@ record ProgramDirectory(Path path, Scope scope) {
     private boolean isSkipped(Path directory) {
         String name = BuildFile.nameOf(directory);
         // A Python process shows which virtual environment it uses.
-        return CACHE.matcher(name).matches() || (scope == Scope.AROUND && name.matches("target|node_modules"))
+        return CACHE.matcher(name).matches() || ((scope == Scope.AROUND || scope == Scope.PARENT) && name.matches("target|node_modules"))
                 || Files.exists(directory.resolve("CACHEDIR.TAG")) || Files.exists(directory.resolve("pyvenv.cfg"))
                 || isRun(directory);
     }
@@ -188,7 +197,8 @@ record ProgramDirectory(Path path, Scope scope) {
                         enter(entry);
                     }
                 }
-                if (++visited > ENTRIES_MAX || files.size() > FILES_MAX || bytes > BYTES_MAX) {
+                if (++visited > ENTRIES_MAX || files.size() > FILES_MAX || bytes > BYTES_MAX
+                        || (scope == Scope.PARENT && (files.size() > PARENT_FILES_MAX || visited > FILES_MAX))) {
                     throw new IOException(String.format(Locale.ROOT, "exceeds a limit of %,d files, %,d with those "
                             + "of packages, or %d GiB", FILES_MAX, ENTRIES_MAX, BYTES_MAX >> 30));
                 }

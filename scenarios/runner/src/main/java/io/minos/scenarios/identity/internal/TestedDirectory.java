@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.scenarios.identity.internal.CandidateBuild.Match;
 import io.minos.scenarios.identity.internal.ProgramDirectory.Entry;
 import io.minos.scenarios.identity.internal.ProgramDirectory.Scope;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,10 +38,12 @@ record TestedDirectory(ProgramDirectory directory, Map<String, String> files) {
                 return;
             }
             String file = place.resolve(name).toString();
-            if (entry == null) {
+            if (entry == null && directory.scope() == Scope.PARENT) {
+                return; // A checkout moves without its neighbours.
+            } else if (entry == null) {
                 differences.add(Match.unknown(file + " is gone. Restore it, or repeat the run."));
             } else if (entry.kind() == FileKind.CODE && directory.scope() != Scope.AROUND
-                    && !TESTS.matcher(name).matches()) {
+                    && directory.scope() != Scope.PARENT && !TESTS.matcher(name).matches()) {
                 differences.add(Match.other(file + " has changed since."));
             } else {
                 differences.add(Match.unknown(file + " has changed since, and the nodes may read it. Repeat the run."));
@@ -55,18 +58,31 @@ record TestedDirectory(ProgramDirectory directory, Map<String, String> files) {
         return differences;
     }
 
+    /** Returns those of its own files that are at this place, however many others are there now. */
+    Map<String, Entry> relisted(Path place) {
+        Map<String, Entry> now = new TreeMap<>();
+        for (String name : files.keySet()) {
+            Path file = place.resolve(name);
+            if (Files.isRegularFile(file)) {
+                now.put(name, new Entry(FileKind.of(file), ProgramDirectory.sha256(file), List.of(file)));
+            }
+        }
+        return now;
+    }
+
     /** A new file matters if a program could prefer it to a tested one, or finds it by listing a directory. */
     private boolean mayBeLoaded(String name, Entry entry) {
-        if (entry.kind() == FileKind.DATA || directory.scope() == Scope.PACKAGES) {
+        if (entry.kind() == FileKind.DATA || directory.scope() == Scope.PACKAGES
+                || directory.scope() == Scope.PARENT) {
             return false;
         } else if (ProgramDirectory.isOutput(name)) {
-            // A job may put more products beside those that were tested, but a compiler's are code of one kind.
             return FileKind.isScript(name) && hasSibling(name);
         } else if (name.matches(".*\\.(jar|class)")) {
             return hasSibling(name);
         }
-        return entry.kind() == FileKind.CONFIGURATION || name.contains("node_modules/") || !entry.files().isEmpty()
-                && BuildFile.nameOf(Path.of(name)).contains(".");
+        // A new executable without a suffix is a product, unless a command finds it, which the gate checks anyway.
+        return entry.kind() == FileKind.CONFIGURATION || name.contains("node_modules/")
+                || (!entry.files().isEmpty() && BuildFile.nameOf(Path.of(name)).contains("."));
     }
 
     /** Returns whether a tested file has the same directory and suffix. */

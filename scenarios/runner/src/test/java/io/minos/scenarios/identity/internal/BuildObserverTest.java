@@ -249,6 +249,7 @@ class BuildObserverTest {
             exec perl kv.pl --modules=../shared            | ../shared/Outside.pm | OTHER
             PERL5LIB=../shared exec perl -MOutside kv.pl   | ../shared/Outside.pm | OTHER
             KV_HOME=../sha''red exec v1/kv -c "$WAIT"      | ../shared/kv.conf    | UNKNOWN
+            exec perl kv.pl                                | ../shared/Outside.pm | UNKNOWN
             exec perl ../shared/kv.pl                      | ../shared/Outside.pm | OTHER
             cd ../shared; exec ../home/v1/kv -c "$WAIT"    | ../shared/kv.conf    | UNKNOWN
             """)
@@ -264,7 +265,7 @@ class BuildObserverTest {
 
         Files.delete(home.resolve("vendor"));
         Files.createDirectory(temporary.resolve(".git"));
-        assertCovers("exec perl kv.pl", "../shared/Outside.pm", UNKNOWN);
+        assertCovers("exec perl kv.pl", "../shared/Added.pm", UNKNOWN);
     }
 
     @Test
