@@ -41,6 +41,8 @@ final class SessionCourse {
     /** Most of what can go wrong goes wrong at a compaction's own revision, or next to it. */
     private long old(long compacted, RandomGenerator random) {
         long about = compacted - 1 + random.nextInt(3);
-        return compacted == 0 || random.nextInt(3) == 0 ? Math.max(1, told - random.nextInt(300)) : Math.max(1, about);
+        if (compacted != 0 && random.nextInt(3) != 0) return Math.max(1, about);
+        // A store that keeps only one value of each key can answer only for the latest revision.
+        return Math.max(1, told - Math.max(0, random.nextInt(600) - 300));
     }
 }
