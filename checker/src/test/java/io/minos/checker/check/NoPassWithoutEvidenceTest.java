@@ -193,7 +193,8 @@ class NoPassWithoutEvidenceTest {
             INVALID; 139; fault f1 pause n1
             INVALID; 134; fault f1 disk-error n2
             INVALID; 139; fault f1 disk-error n1 | healed f1 true | +6000
-            VALID;   134; fault f1 disk-error n1
+            UNKNOWN; 134; fault f1 disk-error n1
+            VALID;   135; fault f1 disk-error n1
             UNKNOWN; 137; fault f1 partition n1
             """)
     void a_node_that_dies_without_a_word_is_no_pass(Verdict expected, int status, String before) {

@@ -50,13 +50,13 @@ public final class CrashExcuses {
      */
     public Decision decide(String line, OptionalLong stamp, OptionalLong previous, boolean clockIsOurs) {
         ExcusePeriods periods = engine.forCrash(node, line);
-        if (!periods.all().isEmpty() || !LostServer.mayBeReportedBy(line)) {
+        ExcusePeriods hinted = engine.forHint(node, line);
+        if (!periods.all().isEmpty() || hinted.all().isEmpty()) {
             return decide(line, periods, stamp, previous, clockIsOurs);
         }
-        Decision asLostServer = decide(line, engine.forLostServer(node), stamp, previous, clockIsOurs);
-        return asLostServer.outcome() != Outcome.EXCUSED ? asLostServer : new Decision(Outcome.UNDECIDED,
-                "it depends on a service that was under a fault, but its message is no known error of a connection",
-                asLostServer.nanos(), Optional.empty());
+        Decision byHint = decide(line, hinted, stamp, previous, clockIsOurs);
+        return byHint.excuse().isEmpty() ? byHint : new Decision(Outcome.UNDECIDED, "that is no known error for "
+                + hinted.all().get(0).fault().describe() + UnloggedExits.HOW_TO_EXCUSE, byHint.nanos(), Optional.empty());
     }
 
     private Decision decide(String line, ExcusePeriods periods, OptionalLong stamp, OptionalLong previous,

@@ -22,8 +22,6 @@ import io.minos.checker.internal.events.RestartFacts;
 import io.minos.checker.internal.excuse.Excuse.Subject;
 import io.minos.checker.internal.excuse.ExcusePeriods.Period;
 import io.minos.checker.internal.facts.LossWindows;
-import io.minos.checker.internal.profile.LineKind;
-import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +30,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Decides which faults can excuse what, and for how long. Each rule names its causes by their traits, and gives each
@@ -57,60 +54,49 @@ public final class ExcuseEngine {
             "^[\\w.$]*(\\wError|Exception)\\b|^Error: |\\(\\w+Error\\)$| panicked at ");
     /** The faults to which a node may respond by stopping, if it says why. */
     private static final Set<FaultTrait> STOPPING =
-            Set.of(FILLS_DISK, FAILS_DISK, WRITE_PROTECTS_DISK, CHANGES_MEMBERS);
-    /** The faults after which a node cannot trust its files, so that it may stop without a word, and abort. */
-    private static final Set<FaultTrait> BREAKING_DISK = Set.of(FAILS_DISK, WRITE_PROTECTS_DISK);
-
-    /** A message with which a node may rightly end itself under a fault that has one of these traits. */
-    private record Message(Predicate<String> isIn, Set<FaultTrait> traits, String because) {
-        Message(String regex, FaultTrait trait, String because) {
-            this(Pattern.compile(regex).asPredicate(), Set.of(trait), because);
-        }
-    }
-
-    /** A store's profile adds its own messages to these. */
-    private static final List<Message> OF_OPERATING_SYSTEM = List.of(
-            new Message("(?i)no space left on device", FILLS_DISK, "it could not write to its full disk"),
-            new Message("(?i)input/output error", FAILS_DISK, "a node must stop when its disk fails"),
-            // Some kernels, such as Linux 6.12, answer a write to such a disk with EIO.
-            new Message("(?i)read-only file system|input/output error", WRITE_PROTECTS_DISK,
-                    "a node must stop when its disk turns read-only"));
+            Set.of(FILLS_DISK, FAILS_DISK, WRITE_PROTECTS_DISK, DAMAGES_FILES, CHANGES_MEMBERS);
+    /** The faults after which a node cannot trust its files, so that it may also abort. */
+    private static final Set<FaultTrait> BREAKING_DISK = Set.of(FAILS_DISK, WRITE_PROTECTS_DISK, DAMAGES_FILES);
 
     private final History history;
     private final EventIndex events;
     private final Guarantees guarantees;
+    private final StopReasons reasons;
 
     public ExcuseEngine(History history) {
         this.history = history;
         events = EventIndex.of(history);
         guarantees = Guarantees.of(history);
+        reasons = history.derived(StopReasons.class, StopReasons::new);
     }
 
     /** Returns the periods in which the node may crash with this line in its log. */
     ExcusePeriods forCrash(String node, String line) {
         List<RecordedFault> faults = events.faultsOf(node);
         List<Period> periods = new ArrayList<>();
-        for (Message message : messages()) {
-            faults.stream().filter(fault -> hadAny(fault, node, message.traits()))
-                    .filter(fault -> message.isIn().test(line))
-                    .forEach(fault -> periods.add(period(fault, GRACE_NANOS, Subject.CRASH, message.because())));
+        for (RecordedFault fault : faults) {
+            reasons.excuse(line, had(fault, node))
+                    .ifPresent(because -> periods.add(period(fault, GRACE_NANOS, Subject.CRASH, because)));
         }
         faults.stream().filter(fault -> fault.has(DAMAGES_CHOSEN_FILES, LEAVES_DAMAGE) && !isCovered(fault))
                 .forEach(fault -> periods.add(period(fault, GRACE_NANOS, Subject.CRASH,
                         "the store does not guarantee to detect such damage")));
-        if (LostServer.isReportedBy(line)) periods.addAll(forLostServer(node).all());
+        periods.addAll(forLostServer(node, fault -> reasons.reportsLostServer(line, fault::mayHave)));
+        return new ExcusePeriods(periods);
+    }
+
+    /** Returns the periods of the faults at which this line only hints. They leave its crash undecided. */
+    ExcusePeriods forHint(String node, String line) {
+        List<Period> periods = new ArrayList<>(forLostServer(node, any -> StopReasons.hintsAtLostServer(line)));
+        events.faultsOf(node).stream().filter(fault -> reasons.hintsAt(line, had(fault, node)))
+                .forEach(fault -> periods.add(period(fault, GRACE_NANOS, Subject.CRASH, "")));
         return new ExcusePeriods(periods);
     }
 
     /** Returns the periods in which the node may crash because it misses a service on which it depends. */
-    ExcusePeriods forLostServer(String node) {
+    private List<Period> forLostServer(String node, Predicate<RecordedFault> isCause) {
         return events.exits(node).stream().filter(exit -> exit.restart().isPresent()).findFirst()
-                .map(exit -> restartPeriods(exit, Subject.CRASH)).orElse(new ExcusePeriods(List.of()));
-    }
-
-    private List<Message> messages() {
-        return Stream.concat(OF_OPERATING_SYSTEM.stream(), StoreProfile.of(history).logs().excused().stream()
-                .map(crash -> new Message(crash.message()::isIn, crash.traits(), crash.why()))).toList();
+                .map(exit -> restartPeriods(exit, Subject.CRASH, isCause).all()).orElse(List.of());
     }
 
     /**
@@ -120,39 +106,48 @@ public final class ExcuseEngine {
      */
     Optional<Excuse> forExit(NodeExit exit, String what, Supplier<List<String>> lastWords) {
         return exitPeriod(exit, fault -> mayEnd(fault, exit) || explains(fault, exit, lastWords))
-                .or(() -> reliesOnRestart(exit) ? restartPeriods(exit, Subject.EXIT).last(exit.nanos(), exit.nanos())
-                        : Optional.empty())
+                .or(() -> restartPeriods(exit, Subject.EXIT, fault -> reliesOnRestart(fault, exit, lastWords))
+                        .last(exit.nanos(), exit.nanos()))
                 .map(period -> period.grant(exit.node(), what, exit.nanos()));
     }
 
-    /** A signal of a crash, or an uncaught exception about something else than its server, is a bug all the same. */
-    private static boolean reliesOnRestart(NodeExit exit) {
-        return !isCrash(exit) && (!isUncaught(exit) || LostServer.isReportedBy(exit.logged()));
+    /** A signal of a crash is a bug whatever the process has said. */
+    private boolean reliesOnRestart(RecordedFault ofServer, NodeExit exit, Supplier<List<String>> lastWords) {
+        return !isCrash(exit)
+                && lastWords.get().stream().anyMatch(line -> reasons.reportsLostServer(line, ofServer::mayHave));
     }
 
     /** Returns the periods in which a node that has a restart policy may miss a service on which it depends. */
-    private ExcusePeriods restartPeriods(NodeExit exit, Subject subject) {
+    private ExcusePeriods restartPeriods(NodeExit exit, Subject subject, Predicate<RecordedFault> isCause) {
         List<String> servers = exit.restart().map(RestartFacts::dependsOn).orElse(List.of());
         return new ExcusePeriods(events.faults().stream()
                 .filter(fault -> fault.targets().stream().anyMatch(servers::contains)
                         || (!servers.isEmpty() && fault.has(CUTS_LINKS) && fault.targets().contains(exit.node())))
-                .map(fault -> period(fault, GRACE_NANOS, subject, "it depends on " + String.join(", ", servers)
+                .filter(isCause).map(fault -> period(fault, GRACE_NANOS, subject, "it depends on " + String.join(", ", servers)
                         + ", and its restart policy " + exit.restart().orElseThrow().policy() + " starts it again"))
                 .toList());
     }
 
     /** Returns whether the process lived through a fault of its server, which an idle client notices only later. */
     boolean mayHaveLostServer(NodeExit exit) {
-        boolean mayRelyOnRestart = !isCrash(exit) && (!isUncaught(exit) || LostServer.mayBeReportedBy(exit.logged()));
-        return mayRelyOnRestart && restartPeriods(exit, Subject.EXIT).all().stream().anyMatch(period ->
+        boolean mayRelyOnRestart =
+                !isCrash(exit) && (!isUncaught(exit) || StopReasons.hintsAtLostServer(exit.logged()));
+        return restartPeriods(exit, Subject.EXIT, any -> mayRelyOnRestart).all().stream().anyMatch(period ->
                 period.fromNanos() <= exit.nanos()
                 && (exit.nanos() <= period.toNanos() || exit.startNanos() < period.toNanos() - GRACE_NANOS));
     }
 
-    /** Returns a fault that does not excuse the exit, and yet may be behind it. An abort must have named the fault. */
-    Optional<FaultRecord> suspectFor(NodeExit exit, Supplier<List<String>> lastWords) {
-        return exitPeriod(exit, fault -> hadAny(fault, exit.node(), STOPPING)
-                && (!isCrash(exit) || (isAbort(exit) && names(fault, exit, lastWords)))).map(Period::fault);
+    /**
+     * Returns a fault that does not excuse the exit, and yet may be behind it. An abort must have hinted at the fault,
+     * unless the fault breaks the disk. So must an uncaught exception, unless the fault damages files.
+     */
+    Optional<FaultRecord> suspectFor(NodeExit exit, Supplier<List<String>> lastWords, boolean mayBeExplained) {
+        return exitPeriod(exit, fault -> {
+            if (!hadAny(fault, exit.node(), STOPPING) || (isCrash(exit) && !isAbort(exit))) return false;
+            boolean hints = lastWords.get().stream().anyMatch(line -> reasons.hintsAt(line, had(fault, exit.node())));
+            return hints || ((!isAbort(exit) || hadAny(fault, exit.node(), BREAKING_DISK))
+                    && (mayBeExplained || !isUncaught(exit) || fault.hadOn(exit.node(), DAMAGES_FILES)));
+        }).map(Period::fault);
     }
 
     private Optional<Period> exitPeriod(NodeExit exit, Predicate<RecordedFault> isCause) {
@@ -217,9 +212,8 @@ public final class ExcuseEngine {
         // A store that does not guarantee to survive damage may crash on what it reads.
         if (fault.has(RUNS_COMMAND) || (fault.has(DAMAGES_FILES) && !isCovered(fault))) return true;
         if (isCrash(exit) && !FAIL_STOP_SIGNALS.contains(exit.signal())) return false;
-        if (hadAny(fault, exit.node(), Set.of(SETS_FAILPOINT, DAMAGES_FILES))) return true;
-        if (hadAny(fault, exit.node(), BREAKING_DISK) && !isUncaught(exit)) return true;
-        if (fault.has(CHANGES_MEMBERS)) {
+        if (fault.hadOn(exit.node(), SETS_FAILPOINT)) return true;
+        if (fault.has(CHANGES_MEMBERS, DAMAGES_FILES)) { // The heal of damage replaces the member.
             return exit.isOrderly() || (fault.has(ENDS_PROCESS) && exit.signal().equals("SIGKILL"));
         }
         // A process that a fault has started must recover, and only a power cut takes the disk from a running one.
@@ -232,17 +226,11 @@ public final class ExcuseEngine {
         boolean breaksDisk = hadAny(fault, exit.node(), BREAKING_DISK);
         if (exit.signal().equals("SIGBUS")) return breaksDisk || fault.hadOn(exit.node(), FILLS_DISK);
         return hadAny(fault, exit.node(), STOPPING) && (!isCrash(exit) || (isAbort(exit) && breaksDisk))
-                && names(fault, exit, lastWords);
+                && lastWords.get().stream().anyMatch(line -> reasons.excuse(line, had(fault, exit.node())).isPresent());
     }
 
-    private boolean names(RecordedFault fault, NodeExit exit, Supplier<List<String>> lastWords) {
-        List<String> lines = lastWords.get();
-        if (fault.hadOn(exit.node(), FILLS_DISK)
-                && lines.stream().anyMatch(line -> StoreProfile.of(history).logs().is(LineKind.NO_SPACE, line))) {
-            return true;
-        }
-        return messages().stream().filter(message -> hadAny(fault, exit.node(), message.traits()))
-                .anyMatch(message -> lines.stream().anyMatch(message.isIn()));
+    private static Predicate<FaultTrait> had(RecordedFault fault, String node) {
+        return trait -> fault.hadOn(node, trait);
     }
 
     /**

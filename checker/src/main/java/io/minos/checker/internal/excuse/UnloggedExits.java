@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 /** Checks the exits of nodes that Minos did not ask for, since a process can die without a word in its log. */
 public final class UnloggedExits {
 
+    static final String HOW_TO_EXCUSE = "; if it is right to stop, list its message under logs.excused in a profile";
     /** A success, a command that a shell cannot run, and SIGHUP, SIGINT, SIGQUIT, SIGKILL and SIGTERM from outside. */
     private static final Set<Integer> NO_FAILURE = Set.of(0, 126, 127, 129, 130, 131, 137, 143);
     private static final Pattern OF_MACHINE = Pattern.compile(
@@ -69,14 +70,19 @@ public final class UnloggedExits {
                 if (!isLogged) excuses.add(excuse.get());
                 continue;
             }
-            Optional<FaultRecord> suspect = engine.suspectFor(exit, lastWords);
+            boolean mayBeExplained = isLogged || undecided.contains(exit.node());
+            Optional<FaultRecord> suspect =
+                    engine.suspectFor(exit, lastWords, mayBeExplained || OF_SHUTDOWN.matcher(exit.logged()).find());
             // The crash is excused, and this is how it ended the process.
             if (isLogged && (suspect.isPresent() || ExcuseEngine.isAbort(exit))) continue;
-            boolean mayBeExplained = isLogged || undecided.contains(exit.node());
-            if (suspect.isPresent() && (mayBeExplained || !ExcuseEngine.isUncaught(exit)
-                    || OF_SHUTDOWN.matcher(exit.logged()).find())) {
+            if (suspect.isPresent()) {
                 ruling.suspect(summary(exit, status, " under " + suspect.get().describe()
-                        + ", which may not be the cause"));
+                        + ", which may not be the cause") + HOW_TO_EXCUSE);
+            } else if (engine.mayHaveLostServer(exit) && !hasOutsideCause(exit, history)) {
+                if (!isLogged) {
+                    ruling.suspect(summary(exit, status, ", perhaps because of a fault of a service on which it depends")
+                            + HOW_TO_EXCUSE);
+                }
             } else {
                 report(exit, status, !mayBeExplained && isFailureOfStore(exit, status, history, engine), history,
                         ruling, logs);
@@ -101,9 +107,7 @@ public final class UnloggedExits {
 
     /** A failing status is a crash in any language, unless something other than a bug can be behind it. */
     private static boolean isFailureOfStore(NodeExit exit, int status, History history, ExcuseEngine engine) {
-        if (NO_FAILURE.contains(status) || hasOutsideCause(exit, history) || engine.mayHaveLostServer(exit)) {
-            return false;
-        }
+        if (NO_FAILURE.contains(status) || hasOutsideCause(exit, history)) return false;
         // On another host, the status may be that of ssh or kubectl.
         return ExcuseEngine.isUncaught(exit)
                 || !(EventIndex.of(history).header().remote() || engine.mayHaveGivenUp(exit));

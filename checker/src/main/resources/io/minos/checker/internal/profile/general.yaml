@@ -25,14 +25,6 @@ logs:
     - {kind: fatal, message: '^\S+:\d+:\d+: runtime error: '}
     # In an SQL database's log, or quoted by its client, FATAL ends only one session.
     - {kind: fatal, message: '(?<!PSQLException: )\bFATAL\b(?!:  |.*\(SQLSTATE )'}
-  excused:
-    - {message: 'failpoint panic', under: [sets-failpoint], why: the failpoint was set to panic}
-    - message: '(?i)corrupt(ed|ion)?\b|checksum|crc mismatch|\bsnap: '
-      under: [damages-chosen-files, leaves-damage]
-      why: a node must stop when it finds its files damaged
-    - message: '(?i)removed from (the )?(cluster|group)|no longer a (member|voter)'
-      under: [changes-members]
-      why: a node may stop when it learns of its removal
   crashReport: ['^panic: |^fatal error: |^Exception in thread|^Traceback |"level":"(?:panic|fatal)"| C \| |\bFATAL\b']
   noSpace: ['(?i)no.space|ENOSPC|space exceeded|disk (is )?full|quota exceeded']
   snapshotSaved: ['saved (a )?snapshot']

@@ -28,10 +28,12 @@ class RestartPolicyExcuseTest {
 
     @ParameterizedTest(name = "{0}: {1}; {2}; {3}")
     @CsvSource(delimiter = ';', textBlock = """
-            VALID;   n1; kill n1, exit 1;                    lost the server
-            VALID;   n1; kill n1, exit 0;                    lost the server
-            VALID;   n1; pause n1, exit 1;                   lost the server
-            VALID;   n1; partition b1, exit 1;               lost the server
+            VALID;   n1; kill n1, exit 1;                    send: Broken pipe
+            VALID;   n1; kill n1, exit 0;                    send: Broken pipe
+            VALID;   n1; pause n1, exit 1;                   read: i/o timeout
+            VALID;   n1; partition b1, exit 1;               No route to host
+            UNKNOWN; n1; kill n1, exit 1;                    lost the server
+            UNKNOWN; n1; kill n1, exit 1;                    transaction 7 was committed twice
             VALID;   n1; kill n1, exit 1;                    redis.exceptions.ConnectionError: closed by server
             VALID;   n1; kill n1, exit 2;                    panic: dial tcp: connection refused
             INVALID; n1; kill n1, exit 1;                    KeyError: 7

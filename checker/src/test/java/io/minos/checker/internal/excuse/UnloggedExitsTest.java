@@ -59,7 +59,7 @@ class UnloggedExitsTest {
             VALID;   member-remove n1, unexpected 0
             INVALID; member-add-learner n1, unexpected 1
             INVALID; member-add-learner n2, unexpected 134
-            VALID;   bit-flip n1, wanted 137, started, unexpected 134
+            UNKNOWN; bit-flip n1, wanted 137, started, unexpected 134
             INVALID; bit-flip n1, wanted 137, started, unexpected 139
             VALID;   failpoint n1, unexpected 2
             INVALID; failpoint n1, unexpected 139
@@ -107,7 +107,10 @@ class UnloggedExitsTest {
     @ParameterizedTest(name = "{0}: {1}, {2}")
     @CsvSource(delimiter = ';', textBlock = """
             VALID;   disk-full n1, unexpected 1;       OSError: [Errno 28] No space left on device
-            VALID;   disk-full n1, unexpected 1;       cannot append: disk full
+            VALID;   disk-full n1, unexpected 1;       cannot append: ENOSPC
+            UNKNOWN; disk-full n1, unexpected 1;       cannot append: disk full
+            UNKNOWN; disk-full n1, unexpected 1;       a name may have no spaces
+            UNKNOWN; disk-full n1, unexpected 1;       KeyError: 'No space left on device'
             UNKNOWN; disk-full n1, unexpected 134;     cannot append: disk full
             UNKNOWN; disk-full n1, unexpected 0;       cannot recover
             UNKNOWN; disk-full n1, unexpected 1;       java.net.SocketException: Socket closed
@@ -117,7 +120,10 @@ class UnloggedExitsTest {
             INVALID; disk-full n1, unexpected 1;       java.lang.NullPointerException
             INVALID; disk-full n1, unexpected 101;     thread 'main' panicked at src/log.rs:7:9:
             VALID;   disk-error n1, unexpected 134;    fsync: Input/output error
-            VALID;   disk-error n1, unexpected 134;    cannot recover
+            UNKNOWN; disk-error n1, unexpected 134;    cannot recover
+            UNKNOWN; disk-error n1, unexpected 1;      the commit index went back
+            VALID;   read-only-disk n1, unexpected 1;  Error: EROFS, open wal
+            UNKNOWN; bit-flip n1, unexpected 1;        ValueError: invalid literal for int()
             INVALID; disk-error n1, unexpected 1;      KeyError: 7
             VALID;   member-remove n1, unexpected 1;   this node was removed from the cluster
             VALID;   member-remove n1, unexpected 137; cannot recover
@@ -165,6 +171,36 @@ class UnloggedExitsTest {
 
         assertThat(result.verdict()).isEqualTo(Verdict.INVALID);
         assertThat(result.reason()).contains(quoted);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   panic: wal: crc mismatch
+            VALID;   panic: segment is corrupted
+            UNKNOWN; panic: the checksum of the votes went back
+            INVALID; Exception in thread "main" java.lang.NullPointerException: invalid checksum
+            INVALID; panic: two leaders in term 7
+            """)
+    void lasting_damage_excuses_only_a_crash_that_reports_the_damage(Verdict expected, String line) {
+        run.putObject("profile");
+        ObjectNode fault = note(F.FAULT_INJECT).put("id", "f1").put("kind", "bit-flip");
+        fault.putArray("target").add("n1");
+        fault.putArray("traits").add("damages-files").add("leaves-damage");
+        lastError = line;
+
+        assertThat(check("unexpected 2", line).verdict()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cannot recover, VALID", "another message, UNKNOWN"})
+    void a_declared_message_excuses_an_exit_that_names_no_error_of_the_system(String declared, Verdict expected) {
+        run.putObject("profile").putObject("logs").putArray("excused").addObject().put("message", declared)
+                .put("why", "it must stop").putArray("under").add("fails-disk");
+
+        CheckResult result = check("disk-error n1, unexpected 1");
+
+        assertThat(result.verdict()).isEqualTo(expected);
+        assertThat(result.reason().contains("logs.excused")).isEqualTo(expected == Verdict.UNKNOWN);
     }
 
     @Test

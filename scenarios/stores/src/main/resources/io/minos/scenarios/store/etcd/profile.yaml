@@ -69,6 +69,9 @@ logs:
     - message: 'crc mismatch|\bproto: |\bwal(pb)?: '
       under: [corrupts-files]
       why: a member must not start on a damaged log
+    - message: '\bsnap: '
+      under: [damages-chosen-files, leaves-damage]
+      why: a member must not start on a damaged snapshot
     - message: 'cannot use none as id'
       under: [damages-files]
       why: a member must not start on a log that has lost its header
