@@ -78,6 +78,21 @@ final class DevicesTest {
     }
 
     @Test
+    void a_read_only_disk_is_repaired_although_a_deleted_file_was_open() throws Exception {
+        Path temporary = disks.dataDirFromHere("n1").resolve("temporary");
+        Path kept = disks.dataDirFromHere("n1").resolve("kept");
+        try (FileChannel deleted = FileChannel.open(temporary, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            deleted.write(StandardCharsets.UTF_8.encode("scratch"));
+            deleted.force(true);
+            Files.delete(temporary);
+            Files.writeString(kept, "kept", StandardOpenOption.CREATE, StandardOpenOption.SYNC);
+            devices.turnReadOnly("n1");
+        }
+        devices.mountAgain("n1");
+        assertThat(kept).hasContent("kept");
+    }
+
+    @Test
     void it_fills_up_as_others_do() throws Exception {
         Ballast ballast = Ballast.load(disks.diskFromHere("n1"), 0);
         assertThat(ballast.refusal()).isPresent();
