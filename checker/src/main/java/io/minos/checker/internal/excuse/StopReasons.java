@@ -1,11 +1,9 @@
 package io.minos.checker.internal.excuse;
 
 import static io.minos.checker.internal.events.FaultTrait.CHANGES_MEMBERS;
-import static io.minos.checker.internal.events.FaultTrait.DAMAGES_CHOSEN_FILES;
 import static io.minos.checker.internal.events.FaultTrait.DAMAGES_FILES;
 import static io.minos.checker.internal.events.FaultTrait.FAILS_DISK;
 import static io.minos.checker.internal.events.FaultTrait.FILLS_DISK;
-import static io.minos.checker.internal.events.FaultTrait.LEAVES_DAMAGE;
 import static io.minos.checker.internal.events.FaultTrait.SETS_FAILPOINT;
 import static io.minos.checker.internal.events.FaultTrait.WRITE_PROTECTS_DISK;
 
@@ -32,7 +30,6 @@ final class StopReasons {
     private record Reason(Set<FaultTrait> traits, Predicate<String> isIn, String because) {}
 
     private static final String FULL_DISK = "it could not write to its full disk";
-    private static final Set<FaultTrait> LASTING_DAMAGE = Set.of(DAMAGES_CHOSEN_FILES, LEAVES_DAMAGE);
 
     /** A runtime raises these for a mistake in the program, and quotes the program's identifiers in them. */
     private static final Pattern PROGRAMMING_ERROR = Pattern.compile(
@@ -52,7 +49,7 @@ final class StopReasons {
             new Reason(Set.of(WRITE_PROTECTS_DISK), error("(?i:read-only file system|input/output error)|EROFS|EIO"),
                     "a node must stop when its disk turns read-only"),
             new Reason(Set.of(SETS_FAILPOINT), error("failpoint panic"), "the failpoint was set to panic"),
-            new Reason(LASTING_DAMAGE, error("(?i)(checksum|crc(32c?)?) (mismatch|error|check failed)"
+            new Reason(Set.of(DAMAGES_FILES), error("(?i)(checksum|crc(32c?)?) (mismatch|error|check failed)"
                     + "|(bad|invalid|wrong) (checksum|crc)|Corruption: \\w+|disk image is malformed"
                     + "|corrupt(ed)? (block|file|log|page|record|segment|snapshot|wal)"
                     + "|(block|file|log|page|record|segment|snapshot|wal) is corrupt(ed)?"),

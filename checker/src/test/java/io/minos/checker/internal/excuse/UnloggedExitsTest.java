@@ -181,11 +181,11 @@ class UnloggedExitsTest {
             INVALID; Exception in thread "main" java.lang.NullPointerException: invalid checksum
             INVALID; panic: two leaders in term 7
             """)
-    void lasting_damage_excuses_only_a_crash_that_reports_the_damage(Verdict expected, String line) {
+    void damage_excuses_only_a_crash_that_reports_the_damage(Verdict expected, String line) {
         run.putObject("profile");
         ObjectNode fault = note(F.FAULT_INJECT).put("id", "f1").put("kind", "bit-flip");
         fault.putArray("target").add("n1");
-        fault.putArray("traits").add("damages-files").add("leaves-damage");
+        fault.putArray("traits").add("damages-files");
         lastError = line;
 
         assertThat(check("unexpected 2", line).verdict()).isEqualTo(expected);

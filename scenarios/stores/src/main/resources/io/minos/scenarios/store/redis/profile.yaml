@@ -28,6 +28,10 @@ settings:
 
 logs:
   crashReport: ['(REDIS|VALKEY) BUG REPORT START']
+  excused:
+    - message: 'reading the append only file|Short read or OOM loading DB|Internal error in RDB reading'
+      under: [damages-files]
+      why: a server must not start on a damaged file
   noSpace: ['(?i)MISCONF']
   snapshotInstalled: ['REPLICA sync: Finished with success']
 

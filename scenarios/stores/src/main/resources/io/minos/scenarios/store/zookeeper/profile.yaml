@@ -17,6 +17,10 @@ settings:
 logs:
   # Jute, which decodes all records, would be the first frame of every damaged file.
   ownCode: ['^org\.apache\.zookeeper\.']
+  excused:
+    - message: 'Unable to load database on disk|Unable to run quorum server'
+      under: [damages-files]
+      why: a server must not start on damaged files
   exitNotice: ['- Exiting JVM with code ']
   snapshotInstalled: ['Getting a snapshot from leader']
   snapshotSaved: ['Snapshotting: ']
