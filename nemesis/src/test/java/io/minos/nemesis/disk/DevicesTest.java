@@ -78,15 +78,16 @@ final class DevicesTest {
     }
 
     @Test
-    void a_read_only_disk_is_repaired_although_a_deleted_file_was_open() throws Exception {
-        Path temporary = disks.dataDirFromHere("n1").resolve("temporary");
-        Path kept = disks.dataDirFromHere("n1").resolve("kept");
-        try (FileChannel deleted = FileChannel.open(temporary, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            deleted.write(StandardCharsets.UTF_8.encode("scratch"));
-            deleted.force(true);
-            Files.delete(temporary);
+    void a_read_only_disk_is_repaired_although_deleted_files_were_open() throws Exception {
+        Path data = disks.dataDirFromHere("n1");
+        Path kept = data.resolve("kept");
+        try (FileChannel one = FileChannel.open(Files.writeString(data.resolve("one"), "scratch"));
+                FileChannel two = FileChannel.open(Files.writeString(data.resolve("two"), "scratch"))) {
+            Files.delete(data.resolve("one"));
+            Files.delete(data.resolve("two"));
             Files.writeString(kept, "kept", StandardOpenOption.CREATE, StandardOpenOption.SYNC);
             devices.turnReadOnly("n1");
+            assertThat(one.size()).isEqualTo(two.size());
         }
         devices.mountAgain("n1");
         assertThat(kept).hasContent("kept");
