@@ -109,10 +109,12 @@ public record CandidateSummary(Candidate candidate, String files, Optional<Perio
     /** Returns the directories that stand for a build which has no declaration, without those of packages. */
     private static String undeclaredDirectories(Provenance run) {
         List<String> paths = new ArrayList<>();
-        if (run.facts().get(Provenance.BUILD) instanceof Map<?, ?> build && Boolean.FALSE.equals(build.get("vouchedFor"))
+        if (run.facts().get(Provenance.BUILD) instanceof Map<?, ?> build
+                && Boolean.FALSE.equals(build.get("vouchedFor"))
                 && build.get("directories") instanceof List<?> directories) {
             for (Object each : directories) {
-                if (each instanceof Map<?, ?> directory && String.valueOf(directory.get("scope")).matches("whole|around")) {
+                if (each instanceof Map<?, ?> directory
+                        && String.valueOf(directory.get("scope")).matches("whole|around")) {
                     paths.add(String.valueOf(directory.get("path")));
                 }
             }

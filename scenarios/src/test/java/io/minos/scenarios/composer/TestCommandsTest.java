@@ -108,7 +108,8 @@ class TestCommandsTest {
     @Test
     void a_driver_that_never_reaches_the_store_is_no_evidence_although_other_commands_do() throws IOException {
         script("first_a", ASKS);
-        script("singleton_driver_a", HOLDS + "; assert sometimes true succeeds k; until test -e asked; do sleep 0.1; done");
+        script("singleton_driver_a", HOLDS + "; assert sometimes true succeeds k\n"
+                + "until test -e asked; do sleep 0.1; done");
         script("anytime_a", ASKS + " && touch asked");
         script("finally_a", ASKS);
 

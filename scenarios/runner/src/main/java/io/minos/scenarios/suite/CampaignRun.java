@@ -111,8 +111,8 @@ public record CampaignRun(String name, String scenario, String target, long seed
 
     /** Returns the record of a run that has no result and is not done again. */
     CampaignRun undecided(String time, String why) {
-        return new CampaignRun(name, scenario, target, seed, shard, Ending.UNKNOWN, why, time, 0, List.of(), "", null, "",
-                toConfirm);
+        return new CampaignRun(name, scenario, target, seed, shard, Ending.UNKNOWN, why, time, 0, List.of(), "",
+                null, "", toConfirm);
     }
 
     /** Returns the same record, as the only shard of a merged campaign has it. */

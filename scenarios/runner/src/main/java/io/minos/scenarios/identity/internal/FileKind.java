@@ -19,9 +19,10 @@ enum FileKind {
     private static final Pattern SCRIPT = Pattern.compile(".*\\.((ba)?sh|py[cz]?|[cm]?[jt]s|[jt]sx|rb|p[lm]|php|lua)");
     private static final Pattern COMPILED = Pattern.compile(".*\\.(class|jar|so(\\.[\\d.]+)?|node|wasm|dll|beam)");
     private static final Pattern SETTINGS =
-            Pattern.compile(".*\\.(conf|config|cfg|cnf|ini|json[5c]?|properties|toml|ya?ml|xml|env|hcl|pth)|\\.env\\..*");
-    private static final Pattern OUTPUT = Pattern.compile("(?i).*\\.(log(\\.\\d+)?|out|err|pid|tmp|swp|md|html|sarif|png|svg)"
-            + "|classpath-[0-9a-f]{8}\\.jar|\\.coverage|\\.git"
+            Pattern.compile(".*\\.(conf|config|cfg|cnf|ini|json[5c]?|properties|toml|ya?ml|xml"
+                    + "|env|hcl|pth)|\\.env\\..*");
+    private static final Pattern OUTPUT = Pattern.compile("(?i).*\\.(log(\\.\\d+)?|out|err|pid|tmp|swp|md|html"
+            + "|sarif|png|svg)|classpath-[0-9a-f]{8}\\.jar|\\.coverage|\\.git"
             + "|(.*[-_.])?(out|output|log)\\.txt|(gate|compare|TEST-.*)\\.(json|xml)"
             + "|(.*[-_.])?(reports?|results?|summary|junit|coverage)([-_.].*)?\\.(json|xml|txt)");
     private static final Pattern POLICY_FIELD = Pattern.compile("scenarios|targets|maxAge|minDuration|checks|proved"
@@ -56,9 +57,10 @@ enum FileKind {
             JsonNode top = YAML.readTree(file.toFile());
             return top.isMissingNode() || Stream.of("workloads", "scenarios", "episodes").anyMatch(top::has)
                     || (top.path("faults").isArray() && top.has("duration"))
-                    || Stream.of("adapter", "maelstrom", "compose", "attach", "target").anyMatch(top.path("cluster")::has)
-                    || (top.isObject()
-                            && top.properties().stream().allMatch(each -> POLICY_FIELD.matcher(each.getKey()).matches()));
+                    || Stream.of("adapter", "maelstrom", "compose", "attach", "target")
+                            .anyMatch(top.path("cluster")::has)
+                    || (top.isObject() && top.properties().stream()
+                            .allMatch(each -> POLICY_FIELD.matcher(each.getKey()).matches()));
         } catch (IOException other) {
             return false;
         }

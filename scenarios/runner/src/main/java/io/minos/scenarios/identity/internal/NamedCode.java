@@ -51,7 +51,8 @@ final class NamedCode {
 
     /** Returns the directories of the shell scripts, which may read any file beside them. */
     List<ProgramDirectory> scriptDirectories() {
-        return scripts.stream().map(script -> script.resolveSibling(".")).filter(each -> !ProgramDirectory.isShared(each))
+        return scripts.stream().map(script -> script.resolveSibling("."))
+                .filter(each -> !ProgramDirectory.isShared(each))
                 .map(each -> new ProgramDirectory(each, ProgramDirectory.Scope.AROUND)).toList();
     }
 

@@ -77,7 +77,7 @@ final class ObservedDirectories {
         return code;
     }
 
-    /** A job may send the output of Minos to a file of any name, also through {@code tee}, which has just emptied it. */
+    /** A job may send the output of Minos to any file, also through {@code tee}, which has just emptied it. */
     private static boolean isJobOutput(Path file) {
         return OWN_OUTPUT.contains(BuildFile.real(file)) || (file.toFile().length() == 0
                 && file.toFile().lastModified() > System.currentTimeMillis() - PIPELINE_AGE_MAX.toMillis());

@@ -28,7 +28,8 @@ record ProgramDirectory(Path path, Scope scope) {
     static final long BYTES_MAX = 1L << 30;
     private static final int PROGRAM_BYTES_MAX = 1 << 20;
     private static final int DIGITS = 32;
-    private static final Pattern CACHE = Pattern.compile("__pycache__|\\.(git|hg|svn|minos|gradle|m2|npm|tox|idea|.*cache)");
+    private static final Pattern CACHE =
+            Pattern.compile("__pycache__|\\.(git|hg|svn|minos|gradle|m2|npm|tox|idea|.*cache)");
     private static final Pattern BUILD_OUTPUT = Pattern.compile("(.*/)?(target|build|dist|out)/.*");
     private static final Pattern REPORTS =
             Pattern.compile("(.*/)?(([\\w.]+-)?(reports?|results|status)|coverage|logs?|cache|tmp)/.*");
@@ -125,7 +126,8 @@ record ProgramDirectory(Path path, Scope scope) {
     private boolean isSkipped(Path directory) {
         String name = BuildFile.nameOf(directory);
         // A Python process shows which virtual environment it uses.
-        return CACHE.matcher(name).matches() || ((scope == Scope.AROUND || scope == Scope.PARENT) && name.matches("target|node_modules"))
+        return CACHE.matcher(name).matches()
+                || ((scope == Scope.AROUND || scope == Scope.PARENT) && name.matches("target|node_modules"))
                 || Files.exists(directory.resolve("CACHEDIR.TAG")) || Files.exists(directory.resolve("pyvenv.cfg"))
                 || isRun(directory);
     }

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /** Finds the script of an interpreter, and the directories of its modules, by its command line and environment. */
 final class ScriptCommand {
-    private static final Pattern KNOWN = Pattern.compile("(python|pypy|node|nodejs|deno|bun|ruby|perl|php|lua|luajit)[\\d.]*t?");
+    private static final Pattern KNOWN =
+            Pattern.compile("(python|pypy|node|nodejs|deno|bun|ruby|perl|php|lua|luajit)[\\d.]*t?");
     private static final Pattern EDITABLE = Pattern.compile("\"(file://[^\"]+)\"");
 
     private final ProcessImage process;
@@ -105,7 +106,8 @@ final class ScriptCommand {
         if (!place.endsWith("bin")) {
             directories.addAll(ProgramDirectory.withCheckout(place));
             isCovered = !ProgramDirectory.isShared(place);
-        } else if (sites.stream().anyMatch(site -> BuildFile.real(site).startsWith(above) && !above.equals(site.getRoot()))) {
+        } else if (sites.stream()
+                .anyMatch(site -> BuildFile.real(site).startsWith(above) && !above.equals(site.getRoot()))) {
             isCovered = true;
         } else if (!ProgramDirectory.isShared(above)) {
             directories.addAll(ProgramDirectory.withCheckout(above));
@@ -126,10 +128,12 @@ final class ScriptCommand {
                 .map(file -> file.resolveSibling("..").normalize())
                 .filter(prefix -> Files.exists(prefix.resolve("pyvenv.cfg")));
         environment.ifPresent(prefix -> addSites(prefix, Scope.PACKAGES));
-        if (environment.isEmpty() || BuildFile.text(environment.get().resolve("pyvenv.cfg")).contains("packages = true")) {
+        if (environment.isEmpty()
+                || BuildFile.text(environment.get().resolve("pyvenv.cfg")).contains("packages = true")) {
             Path prefix = process.executable().resolveSibling("..").normalize();
             addSites(prefix.equals(Path.of("/usr")) ? prefix.resolve("local") : prefix, Scope.INSTALLED);
-            BuildFile.find(process.variable("HOME") + "/.local", bases).ifPresent(own -> addSites(own, Scope.INSTALLED));
+            BuildFile.find(process.variable("HOME") + "/.local", bases)
+                    .ifPresent(own -> addSites(own, Scope.INSTALLED));
         }
     }
 

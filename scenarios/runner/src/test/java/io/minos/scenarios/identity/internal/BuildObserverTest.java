@@ -281,7 +281,8 @@ class BuildObserverTest {
     void what_the_job_writes_into_the_checkout_changes_no_build() throws IOException {
         List<String> products = List.of("job.log", "reports/unit.xml", "target/surefire-reports/TEST-Kv.xml",
                 "results.json", "target/kv.jar", "dist/kv.tar.gz", "build/kv.o", "__pycache__/kv.pyc", "README.md",
-                ".pytest_cache/v/lastfailed", ".git/index", "gate/gate.json", "gate/junit.xml", "runs/1/nodes/n1/a.conf");
+                ".pytest_cache/v/lastfailed", ".git/index", "gate/gate.json", "gate/junit.xml",
+                "runs/1/nodes/n1/a.conf");
         write("runs/1/history.jsonl", "");
         write("out.txt", "");
         for (String product : products) {
