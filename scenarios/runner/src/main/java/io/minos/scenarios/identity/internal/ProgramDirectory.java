@@ -32,7 +32,8 @@ record ProgramDirectory(Path path, Scope scope) {
             Pattern.compile("__pycache__|\\.(git|hg|svn|minos|gradle|m2|npm|tox|idea|.*cache)");
     private static final Pattern BUILD_OUTPUT = Pattern.compile("(.*/)?(target|build|dist|out)/.*");
     private static final Pattern REPORTS =
-            Pattern.compile("(.*/)?(([\\w.]+-)?(reports?|results|status)|coverage|logs?|cache|tmp)/.*");
+            Pattern.compile("(.*/)?(([\\w.]+-)?(reports?|results|status)"
+                    + "|runs|artifacts|coverage|htmlcov|logs?|cache|tmp)/.*");
     private static final Pattern SHARED = Pattern.compile("/(|tmp|var|var/tmp|opt|srv|home|mnt|etc|run|usr|usr/local)");
 
     /** Which files of a directory count. */
@@ -92,10 +93,13 @@ record ProgramDirectory(Path path, Scope scope) {
                 || real.toString().matches("(/usr)?/(s?bin|lib\\w*)|/(dev|proc|sys)(/.*)?");
     }
 
-    /** Returns whether Minos has written a run, a sweep, a campaign or a hunt to this directory. */
+    /** Returns whether Minos has written a run, or a series of runs, to this directory. */
     private static boolean isRun(Path directory) {
         if (Files.exists(directory.resolve(Reports.SUMMARY))
                 && Stream.of("campaign.json", Reports.RESULT).map(directory::resolve).anyMatch(Files::exists)) {
+            return true;
+        }
+        if (Files.exists(directory.resolve("shrink.json")) && Files.exists(directory.resolve("scenario.yaml"))) {
             return true;
         }
         return Stream.of(directory, directory.resolve("recording")).map(Reports::history).filter(Files::exists)

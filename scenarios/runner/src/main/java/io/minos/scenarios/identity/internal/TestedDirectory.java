@@ -21,6 +21,8 @@ import java.util.regex.Pattern;
  */
 record TestedDirectory(ProgramDirectory directory, Map<String, String> files) {
     static final String WRITTEN = "written";
+    /** Configuration in any other new directory is a product of the job. */
+    private static final Pattern SETTINGS = Pattern.compile("(?i)\\.?(conf.*|cfg|etc|settings|.*\\.d)/");
     private static final Pattern TESTS = Pattern.compile("(?i)(.*[-_./])?(tests?|specs?|adapter)([-_./].*)?");
 
     /**
@@ -79,9 +81,13 @@ record TestedDirectory(ProgramDirectory directory, Map<String, String> files) {
             return FileKind.isScript(name) && hasSibling(name);
         } else if (name.matches(".*\\.(jar|class)")) {
             return hasSibling(name);
+        } else if (entry.kind() == FileKind.CONFIGURATION) {
+            String top = name.substring(0, name.indexOf('/') + 1);
+            return top.isEmpty() || SETTINGS.matcher(top).matches()
+                    || files.keySet().stream().anyMatch(other -> other.startsWith(top));
         }
         // A new executable without a suffix is a product, unless a command finds it, which the gate checks anyway.
-        return entry.kind() == FileKind.CONFIGURATION || name.contains("node_modules/")
+        return name.contains("node_modules/")
                 || (!entry.files().isEmpty() && BuildFile.nameOf(Path.of(name)).contains("."));
     }
 

@@ -294,7 +294,8 @@ class BuildObserverTest {
         for (String product : products) {
             write(product, "2");
         }
-        for (String added : List.of("out.txt", "state", "notes.txt", "build/lib/kv.py", "kv.tar.gz", "kv.jar")) {
+        for (String added : List.of("out.txt", "state", "notes.txt", "build/lib/kv.py", "kv.tar.gz", "kv.jar",
+                "metrics/load.json")) {
             write(added, "2");
         }
         write("policy.yaml", "maxAge: 2d\nfaults: 0\n");
