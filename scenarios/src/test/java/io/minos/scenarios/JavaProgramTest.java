@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class JavaProgramTest {
     @TempDir
     Path directory;
+    @TempDir
+    Path elsewhere;
 
     @Test
     @Tag("long")
@@ -38,6 +41,20 @@ class JavaProgramTest {
                 .endsWith("minos run smoke --nodes 1 --time-limit 2s --workload register --seed 7");
         assertThat(printed.toString()).startsWith("seed 7, scenario smoke, 1 reference node,");
         assertThat(directory.toFile().list()).contains("history.jsonl", "report.html", "scenario.yaml");
+        assertTheGateReadsItsOwnDraft();
+    }
+
+    /** A draft names every check that the run had, so the reader of policies must know them all. */
+    private void assertTheGateReadsItsOwnDraft() {
+        var printed = new StringWriter();
+        var to = new PrintWriter(printed);
+        String policy = elsewhere.resolve("policy.yaml").toString();
+
+        Cli.execute(new String[] {"gate", "--init", directory.toString(), "--out", policy}, to, to);
+        Cli.execute(new String[] {"gate", policy, directory.toString(), "--out", elsewhere + "/gate"}, to, to);
+
+        assertThat(Path.of(policy)).content().contains("certificate");
+        assertThat(printed.toString()).doesNotContain("cannot be").contains("SHIP");
     }
 
     @Test

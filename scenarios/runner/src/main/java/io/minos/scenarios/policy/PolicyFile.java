@@ -1,5 +1,7 @@
 package io.minos.scenarios.policy;
 
+import io.minos.checker.certificate.internal.Certification;
+import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.registry.CheckRegistry;
@@ -21,6 +23,7 @@ import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.scenario.Fields;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.sweep.internal.SweepCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -198,8 +201,11 @@ public final class PolicyFile {
     }
 
     /** The check of a Maelstrom run is called after its workload's model. */
+    /** The registry lacks the checks that come after all others: of a certificate, a long run and a sweep. */
     private static List<String> checkNames() {
-        return Stream.concat(CheckRegistry.names().stream(), ModelSpec.names().stream()).distinct().sorted().toList();
+        return Stream.of(CheckRegistry.names(), ModelSpec.names(),
+                        List.of(Certification.NAME, SegmentEnd.SEGMENTS, SweepCheck.NAME))
+                .flatMap(List::stream).distinct().sorted().toList();
     }
 
     private static Map<String, Integer> checks(Fields top, String field) {

@@ -54,6 +54,12 @@ class PolicyFileTest {
     }
 
     @Test
+    void the_checks_that_follow_all_others_can_be_demanded() {
+        assertThat(PolicyFile.parse("p.yaml", "checks: [certificate, segments, sweep]").checks())
+                .containsOnlyKeys("certificate", "segments", "sweep");
+    }
+
+    @Test
     void nothing_needs_to_be_said() {
         assertThat(PolicyFile.parse("p.yaml", "{}")).isEqualTo(new Policy("p.yaml"));
     }
