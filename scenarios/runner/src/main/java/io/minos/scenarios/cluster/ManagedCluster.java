@@ -33,6 +33,7 @@ import io.minos.nemesis.fault.Nemesis;
 import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.fault.Restarts;
+import io.minos.nemesis.internal.Attempts;
 import io.minos.nemesis.internal.crash.RecordedDisk;
 import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.nemesis.internal.members.DeclaredOperators;
@@ -539,9 +540,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
 
     @Override
     public void keepData() throws IOException {
-        for (String node : roster.names()) {
-            placement.fetch(node, spec.directory().resolve(node + ".data"));
-        }
+        Attempts.each(roster.names(), node -> placement.fetch(node, spec.directory().resolve(node + ".data")));
     }
 
     @Override

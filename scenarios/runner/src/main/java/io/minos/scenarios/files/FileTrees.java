@@ -14,18 +14,32 @@ import java.util.stream.Stream;
 public final class FileTrees {
     private FileTrees() {}
 
-    /** Copies a directory with all that is in it; does nothing when there is none. */
+    /**
+     * Copies a directory's files, directories and links; does nothing when there is none. Sockets, pipes and devices
+     * hold no data, and are skipped.
+     *
+     * @throws IOException for the first entry that could not be copied, after all others have been
+     */
     public static void copy(Path from, Path to) throws IOException {
         if (!Files.isDirectory(from)) {
             return;
         }
-        for (Path path : all(from)) {
-            Path target = to.resolve(from.relativize(path).toString());
-            if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-                Files.createDirectories(target);
-            } else {
-                Files.copy(path, target, StandardCopyOption.REPLACE_EXISTING, LinkOption.NOFOLLOW_LINKS);
+        Files.createDirectories(to);
+        IOException first = null;
+        for (Path entry : entries(from)) {
+            Path target = to.resolve(entry.getFileName().toString());
+            try {
+                if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                    copy(entry, target);
+                } else if (Files.isSymbolicLink(entry) || Files.isRegularFile(entry)) {
+                    Files.copy(entry, target, StandardCopyOption.REPLACE_EXISTING, LinkOption.NOFOLLOW_LINKS);
+                }
+            } catch (IOException e) {
+                first = first == null ? e : first;
             }
+        }
+        if (first != null) {
+            throw first;
         }
     }
 

@@ -123,14 +123,11 @@ public final class LongRun {
         }
     }
 
-    private void keepData() throws IOException {
+    private void keepData() {
         try {
             cluster.keepData();
         } catch (IOException e) {
-            if (!violated) {
-                throw e;
-            }
-            console.accept("The nodes' data could not be kept: " + e.getMessage());
+            console.accept(ReportPhase.unsaved(e));
         }
     }
 

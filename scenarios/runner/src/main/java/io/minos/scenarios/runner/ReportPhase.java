@@ -15,6 +15,7 @@ import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +32,22 @@ final class ReportPhase {
             keepCrashFiles(run); // The report names them.
         }
         report(run.directory, judged.judgement(), run.cluster.logs(), judged.events());
-        if (keepData || judged.judgement().verdict() != Verdict.VALID) {
-            run.cluster.keepData();
-        } else {
-            FileTrees.delete(run.directory.resolve(CommandLauncher.WORK));
+        try {
+            if (keepData || judged.judgement().verdict() != Verdict.VALID) {
+                run.cluster.keepData();
+            } else {
+                FileTrees.delete(run.directory.resolve(CommandLauncher.WORK));
+            }
+        } catch (IOException e) {
+            run.progress.notice(unsaved(e));
         }
         return judged.judgement();
+    }
+
+    /** A failure to save the nodes' files never hides a verdict. */
+    static String unsaved(IOException failure) {
+        return "The verdict stands, but not all of the nodes' files could be saved or removed: "
+                + (failure instanceof AccessDeniedException ? "permission denied for " : "") + failure.getMessage();
     }
 
     /** A full disk must not keep the violation from being reported. */

@@ -153,7 +153,7 @@ class MemoryCluster implements SystemUnderTest {
     }
 
     @Override
-    public void keepData() {}
+    public void keepData() throws IOException {}
 
     @Override
     public void close() {}

@@ -175,6 +175,18 @@ class RunTest {
     }
 
     @Test
+    void a_failure_to_save_the_data_does_not_hide_a_violation() throws Exception {
+        var cluster = new MemoryCluster(Lie.STALE_READ) {
+            @Override
+            public void keepData() throws IOException {
+                throw new IOException("n1.sock: No such device or address");
+            }
+        };
+
+        assertThat(run(cluster).verdict()).isEqualTo(Verdict.INVALID);
+    }
+
+    @Test
     void a_node_that_panics_at_its_start_is_invalid_in_the_run_and_when_it_is_judged_again() throws Exception {
         MemoryCluster cluster = failingToStart("panic: runtime error: index out of range");
 
