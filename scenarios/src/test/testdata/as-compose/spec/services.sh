@@ -57,7 +57,7 @@ worker() {
   address=$(getent ahostsv4 web | awk '{print $1; exit}')
   touch "/order/worker-$(wc -l </tmp/lives)"
   while answers "$address"; do sleep 0.2; done
-  echo "lost the server"
+  echo "lost the server: Connection refused"
   exit 1
 }
 
