@@ -12,6 +12,7 @@ import java.util.Optional;
  * One attempt to commit a write with a bare majority, while all other members are paused. A majority that commits a
  * write shows that each of its members replicates again.
  *
+ * @param paused empty if the whole cluster has failed to serve again after the trial before
  * @param waited the time from the first write to the start of the last one
  * @param error why the last write failed; empty if a write was acknowledged
  * @param isGuaranteed whether the store declares that any majority serves

@@ -35,10 +35,29 @@ final class MemberTrialCheck {
     /** Returns what the reason of a VALID adds about the trials. */
     String check(Ruling ruling) {
         for (MemberTrial trial : trials) {
-            if (!trial.hasCommitted() && trial.waited().compareTo(RecoveryCheck.BOUND) >= 0) judge(trial, ruling);
+            if (trial.paused().isEmpty()) {
+                judgeWholeCluster(trial, ruling);
+            } else if (!trial.hasCommitted() && isPermanent(trial)) {
+                judge(trial, ruling);
+            }
         }
         return !trials.isEmpty() && EventIndex.of(history).header().nodes().stream().allMatch(this::shows)
                 ? "; each member was part of a bare majority that committed a write" : "";
+    }
+
+    private static boolean isPermanent(MemberTrial trial) {
+        return trial.waited().compareTo(RecoveryCheck.BOUND) >= 0;
+    }
+
+    private static void judgeWholeCluster(MemberTrial trial, Ruling ruling) {
+        String outage = "committed no write for " + trial.waited().toSeconds() + " s after Minos had paused and resumed"
+                + " a minority of its nodes, to show that the others have recovered (last error: " + trial.error() + ")";
+        if (isPermanent(trial)) {
+            ruling.anomaly(new Anomaly("no-writes", "The cluster " + outage + ".", null, List.of(), List.of())
+                    .at(trial.majority()));
+        } else {
+            ruling.doubt("the cluster " + outage);
+        }
     }
 
     private void judge(MemberTrial trial, Ruling ruling) {

@@ -52,6 +52,16 @@ class MemberRecoveryTest {
                 .endsWith("each member was part of a bare majority that committed a write");
     }
 
+    @ParameterizedTest
+    @CsvSource({"60, INVALID", "5, UNKNOWN"})
+    void a_cluster_must_serve_again_after_a_trial(int seconds, Verdict expected) {
+        var whole = new MemberTrial(List.of("n1", "n2", "n3"), List.of(), Duration.ofSeconds(seconds), "timeout", false);
+
+        CheckResult result = check(FACTS, FAULT + SERVED, trial("n2", 1, "timeout", false), whole.json());
+
+        assertThat(result.verdict()).isEqualTo(expected);
+    }
+
     @Test
     void a_run_without_trials_says_why() {
         assertThat(check(FACTS, FAULT + SERVED, MemberTrial.skipped("n2 has crashed")).reason())

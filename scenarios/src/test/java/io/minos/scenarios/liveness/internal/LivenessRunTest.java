@@ -69,7 +69,7 @@ class LivenessRunTest {
                 .filter(check -> check.check().equals("recovery")).findFirst().orElseThrow();
     }
 
-    /** Each violation takes a minute of waiting, so the runs go side by side. */
+    /** Each violation takes a minute or two of waiting, so the runs go side by side. */
     @Test
     @Tag("programs")
     void each_member_must_show_that_it_has_recovered(@TempDir Path directory) throws Exception {

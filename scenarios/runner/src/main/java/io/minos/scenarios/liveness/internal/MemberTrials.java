@@ -15,7 +15,9 @@ import java.util.Set;
  */
 final class MemberTrials {
     /** The time for a first trial, unless the store guarantees that any majority serves. It may need all its nodes. */
-    static final Duration BRIEFLY = Duration.ofSeconds(2);
+    private static final Duration BRIEFLY = Duration.ofSeconds(2);
+    /** Some stores go on without a silent node only after they have excluded it. */
+    private static final Duration PATIENTLY = Duration.ofSeconds(15);
 
     /** The cluster on which the trials run. */
     interface Cluster {
@@ -23,6 +25,9 @@ final class MemberTrials {
 
         /** Returns how the other nodes fare while these are paused. */
         Outcome writeWithout(List<String> paused, Duration within) throws InterruptedException;
+
+        /** Lets all nodes run for this time. */
+        void rest(Duration time) throws InterruptedException;
     }
 
     enum Outcome { COMMITTED, FAILED, ABANDONED }
@@ -49,7 +54,7 @@ final class MemberTrials {
     void perform() throws InterruptedException {
         List<List<String>> failed = new ArrayList<>();
         for (List<String> paused = nextMinority(); !paused.isEmpty(); paused = nextMinority()) {
-            Outcome outcome = cluster.writeWithout(paused, isGuaranteed ? RecoveryCheck.BOUND : BRIEFLY);
+            Outcome outcome = isGuaranteed ? insist(paused) : cluster.writeWithout(paused, BRIEFLY);
             if (outcome == Outcome.COMMITTED) {
                 unshown.retainAll(paused);
             } else if (outcome == Outcome.ABANDONED || isGuaranteed) {
@@ -61,8 +66,19 @@ final class MemberTrials {
         }
         // One bare majority has served, so the store does not need all its nodes. The other may only be slow.
         if (!failed.isEmpty() && !unshown.isEmpty() && unshown.size() < suspects.size()) {
-            cluster.writeWithout(failed.get(0), RecoveryCheck.BOUND);
+            insist(failed.get(0));
         }
+    }
+
+    /**
+     * A member may need the paused nodes to finish its recovery, as one does that has returned without a vote and is
+     * yet to be promoted. So the whole cluster gets the rest of the bound before the trial that can be a violation.
+     */
+    private Outcome insist(List<String> paused) throws InterruptedException {
+        Outcome first = cluster.writeWithout(paused, PATIENTLY);
+        if (first != Outcome.FAILED) return first;
+        cluster.rest(RecoveryCheck.BOUND.minus(PATIENTLY));
+        return cluster.writeWithout(paused, RecoveryCheck.BOUND);
     }
 
     /** Returns the nodes to pause next, or none if no further trial can show a member. */

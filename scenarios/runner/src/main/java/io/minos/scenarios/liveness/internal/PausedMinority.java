@@ -27,7 +27,6 @@ import java.util.concurrent.atomic.AtomicLong;
 final class PausedMinority implements MemberTrials.Cluster {
     private static final long POLL_MILLIS = 5;
     private static final long REST_MILLIS = 100;
-    private static final Duration SERVES_AGAIN_WITHIN = Duration.ofSeconds(20);
 
     private final HangMonitor monitor;
     private final SystemUnderTest system;
@@ -81,15 +80,23 @@ final class PausedMinority implements MemberTrials.Cluster {
             monitor.dumpAtEnd("the majority " + String.join(", ", majority) + " committed no write");
             return MemberTrials.Outcome.FAILED;
         }
-        return servesAgain() ? MemberTrials.Outcome.FAILED
-                : abandon("the cluster did not serve after a pause of " + String.join(", ", paused));
+        return servesAgain() ? MemberTrials.Outcome.FAILED : MemberTrials.Outcome.ABANDONED;
+    }
+
+    @Override
+    public void rest(Duration time) throws InterruptedException {
+        Thread.sleep(time.toMillis());
     }
 
     /** A node that is resumed may start an election, which must not count against the next trial. */
     private boolean servesAgain() throws InterruptedException {
         var writes = new Writes();
-        writes.sendTo(system.nodes(), SERVES_AGAIN_WITHIN);
+        writes.sendTo(system.nodes(), RecoveryCheck.BOUND);
         writes.awaitEnd();
+        if (!writes.hasCommitted) {
+            monitor.record(MemberTrial.EVENT, writes.outcome(system.nodes(), List.of()).json());
+            monitor.dumpAtEnd("the cluster committed no write after a pause");
+        }
         return writes.hasCommitted;
     }
 

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ class MemberTrialsTest {
     private record Trial(List<String> paused, long seconds, boolean hasCommitted) {
         @Override
         public String toString() {
+            if (paused.isEmpty()) return "rest " + seconds;
             return String.join("+", paused) + " " + seconds + (hasCommitted ? " ok" : " failed");
         }
     }
@@ -35,9 +37,15 @@ class MemberTrialsTest {
             }
 
             @Override
+            public void rest(Duration time) {
+                trials.add(new Trial(List.of(), time.toSeconds(), true));
+            }
+
+            @Override
             public MemberTrials.Outcome writeWithout(List<String> paused, Duration within) {
-                trials.add(new Trial(paused, within.toSeconds(), commitsWithout.test(paused)));
-                return commitsWithout.test(paused) ? MemberTrials.Outcome.COMMITTED : MemberTrials.Outcome.FAILED;
+                boolean commits = commitsWithout.test(paused);
+                trials.add(new Trial(paused, within.toSeconds(), commits));
+                return commits ? MemberTrials.Outcome.COMMITTED : MemberTrials.Outcome.FAILED;
             }
         }, nodes(size), isGuaranteed).perform();
         return trials;
@@ -89,7 +97,15 @@ class MemberTrialsTest {
     }
 
     @Test
+    void a_member_that_needs_the_paused_node_to_regain_its_vote_gets_time_with_all_nodes() throws InterruptedException {
+        var attempts = new AtomicInteger();
+
+        assertThat(trials(3, "n3", true, paused -> attempts.incrementAndGet() > 1))
+                .hasToString("[n2 15 failed, rest 45, n2 60 ok, n1 15 ok]");
+    }
+
+    @Test
     void the_node_with_the_latest_fault_is_needed_first() throws InterruptedException {
-        assertThat(trials(3, "n3", true, paused -> true)).hasToString("[n2 60 ok, n1 60 ok]");
+        assertThat(trials(3, "n3", true, paused -> true)).hasToString("[n2 15 ok, n1 15 ok]");
     }
 }
