@@ -55,7 +55,8 @@ public record CandidateSummary(Candidate candidate, String files, Optional<Perio
         }
         runs.counted().stream().map(run -> undeclaredDirectories(run.provenance())).filter(text -> !text.isEmpty())
                 .findFirst().ifPresent(directories -> notes.add("The build includes the files in " + directories
-                        + ". If the nodes read a file elsewhere, list it under cluster.build."));
+                        + ". Around the program's own directory, and in build output, only code and configuration count."
+                        + " If the nodes read any other file, list it under cluster.build."));
         runs.own().stream().filter(run -> !run.provenance().setOptions().isEmpty())
                 .map(run -> names.label(run.run()) + " ran with " + run.provenance().setOptions() + ".").distinct()
                 .forEach(notes::add);
