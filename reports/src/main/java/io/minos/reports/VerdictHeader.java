@@ -63,7 +63,9 @@ record VerdictHeader(Markup page, RunReport report) {
         caveats(caveat -> caveat.topic().equals(Caveats.SETTINGS));
     }
 
-    private void caveats(Predicate<Caveat> isFolded) {
+    /** An error that a node keeps logging is never folded, whatever the verdict. */
+    private void caveats(Predicate<Caveat> mayBeFolded) {
+        Predicate<Caveat> isFolded = mayBeFolded.and(caveat -> !caveat.topic().equals(Caveats.LOGS));
         List<Caveat> all = Caveats.of(report.judgement());
         all.stream().filter(isFolded.negate()).forEach(caveat -> page.leaf("p", caveat.sentence(), "class", "meaning"));
         List<Caveat> folded = all.stream().filter(isFolded).toList();
