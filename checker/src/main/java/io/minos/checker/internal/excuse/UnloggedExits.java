@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
 /** Checks the exits of nodes that Minos did not ask for, since a process can die without a word in its log. */
 public final class UnloggedExits {
 
-    static final String HOW_TO_EXCUSE = "; if it is right to stop, list its message under logs.excused in a profile";
+    static final String HOW_TO_EXCUSE = "; if it is right to stop, list its message under logs.excused in a profile,"
+            + " as docs/reference/checks.md shows";
     /** A success, a command that a shell cannot run, and SIGHUP, SIGINT, SIGQUIT, SIGKILL and SIGTERM from outside. */
     private static final Set<Integer> NO_FAILURE = Set.of(0, 126, 127, 129, 130, 131, 137, 143);
     private static final Pattern OF_MACHINE = Pattern.compile(

@@ -31,6 +31,11 @@ public record MemberTrial(List<String> majority, List<String> paused, Duration w
         return error.isEmpty();
     }
 
+    /** Returns whether less than a majority was running, so that the trial should fail. */
+    public boolean isControl() {
+        return majority.size() <= paused.size();
+    }
+
     public ObjectNode json() {
         ObjectNode value = JsonNodeFactory.instance.objectNode();
         majority.forEach(value.putArray("majority")::add);

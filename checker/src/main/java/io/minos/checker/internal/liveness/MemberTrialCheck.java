@@ -23,11 +23,18 @@ final class MemberTrialCheck {
 
     /** Returns whether the node was part of a bare majority that committed a write. */
     boolean shows(String node) {
-        return trials.stream().anyMatch(trial -> trial.hasCommitted() && trial.majority().contains(node));
+        return !commitsWithoutMajority()
+                && trials.stream().anyMatch(trial -> trial.hasCommitted() && trial.majority().contains(node));
+    }
+
+    /** If fewer nodes can commit a write, a bare majority may have done so without one of its members. */
+    private boolean commitsWithoutMajority() {
+        return trials.stream().anyMatch(trial -> trial.hasCommitted() && trial.isControl());
     }
 
     /** Returns why the trials do not show every member, if the history says so. */
     Optional<String> obstacle() {
+        if (commitsWithoutMajority()) return Optional.of("the store also commits writes without a majority");
         return MemberTrial.skipReason(history).or(() -> trials.stream().filter(trial -> !trial.hasCommitted())
                 .findFirst().map(trial -> "no write succeeded while " + werePaused(trial)));
     }
@@ -67,12 +74,15 @@ final class MemberTrialCheck {
                 + trial.waited().toSeconds() + " s while " + werePaused(trial) + " (last error: " + trial.error() + ")";
         String blame = (suspects.isEmpty() ? "a member" : String.join(" or ", suspects)) + " has not recovered";
         if (trial.isGuaranteed() || hasServedWithout(trial.paused())) {
+            String basis = trial.isGuaranteed() ? "" : " During a fault, the store took writes without "
+                    + String.join(", ", trial.paused()) + " or without its leader. If it may need all its nodes even so,"
+                    + " put guarantees: {availableWith: all} into its profile.";
             ruling.anomaly(new Anomaly(RecoveryCheck.NEVER_CATCHES_UP, "After the last fault was healed, " + blame
-                    + ": " + outage + ".", null, List.of(), List.of())
+                    + ": " + outage + "." + basis, null, List.of(), List.of())
                     .at(suspects.isEmpty() ? trial.majority() : suspects));
         } else {
             ruling.suspect(outage + ", so either " + blame + ", or the store needs " + String.join(", ", trial.paused())
-                    + "; state availableWith in its profile");
+                    + "; put guarantees: {availableWith: majority} or {availableWith: all} into its profile");
         }
     }
 
@@ -80,17 +90,21 @@ final class MemberTrialCheck {
         return String.join(", ", trial.paused()) + (trial.paused().size() == 1 ? " was" : " were") + " paused";
     }
 
-    /** A store that has taken writes without these nodes, or without its leader, does not depend on a fixed node. */
+    /**
+     * A store that has taken writes while these nodes were silent, or without its leader, depends on no fixed node. A
+     * kill is no silence, because it closes connections, and a store may wait for a replica until that happens.
+     */
     private boolean hasServedWithout(List<String> nodes) {
         return EventIndex.of(history).faults().stream()
-                .filter(fault -> fault.record().effective() && takesAway(fault))
-                .filter(fault -> fault.targets().containsAll(nodes) || (fault.targets().size() >= nodes.size()
-                        && fault.targets().contains(leaderAt(fault.injectedNanos()))))
+                .filter(fault -> fault.record().effective() && (silences(fault) || fault.has(FaultTrait.CRASHES)))
+                .filter(fault -> (silences(fault) && fault.targets().containsAll(nodes))
+                        || (fault.targets().size() >= nodes.size()
+                                && fault.targets().contains(leaderAt(fault.injectedNanos()))))
                 .anyMatch(this::hasWriteDuring);
     }
 
-    private static boolean takesAway(RecordedFault fault) {
-        return fault.has(FaultTrait.CRASHES) || List.of("pause", "partition").contains(fault.record().kind());
+    private static boolean silences(RecordedFault fault) {
+        return List.of("pause", "partition").contains(fault.record().kind());
     }
 
     /** The writes of a partition's own targets show nothing about the other nodes. */

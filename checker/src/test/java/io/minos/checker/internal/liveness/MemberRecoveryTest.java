@@ -62,6 +62,15 @@ class MemberRecoveryTest {
         assertThat(result.verdict()).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"timeout, part of a bare majority that committed a write", "'', commits writes without a majority"})
+    void majorities_show_their_members_only_if_fewer_nodes_do_not_commit(String error, String expected) {
+        var control = new MemberTrial(List.of("n1"), List.of("n2", "n3"), Duration.ZERO, error, false);
+
+        assertThat(check(FACTS, FAULT + SERVED, trial("n2", 0, "", false), trial("n3", 0, "", false), control.json())
+                .reason()).endsWith(expected);
+    }
+
     @Test
     void a_run_without_trials_says_why() {
         assertThat(check(FACTS, FAULT + SERVED, MemberTrial.skipped("n2 has crashed")).reason())
@@ -72,15 +81,16 @@ class MemberRecoveryTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', textBlock = """
-            any majority is guaranteed;        INVALID; true;  n3; 1 r x 1
-            it has served without its leader;  INVALID; false; n1; 2:n2 w x 1
-            it has served without that node;   INVALID; false; n2; 1 w x 1
-            only the cut-off leader has;       UNKNOWN; false; n1; 1 w x 1
-            it has only served without n3;     UNKNOWN; false; n3; 1 w x 1
+            any majority is guaranteed;        INVALID; true;  partition n3; 1 r x 1
+            it has served without its leader;  INVALID; false; kill n1; 2:n2 w x 1
+            it has served without that node;   INVALID; false; partition n2; 1 w x 1
+            its connections were closed then;  UNKNOWN; false; kill n2; 1 w x 1
+            only the cut-off leader has;       UNKNOWN; false; partition n1; 1 w x 1
+            it has only served without n3;     UNKNOWN; false; partition n3; 1 w x 1
             """)
     void a_majority_that_never_commits_is_a_violation_if_the_store_does_not_need_the_paused_node(String name,
-            Verdict expected, boolean isGuaranteed, String target, String during) {
-        String words = "fault f1 partition " + target + " | active f1 | " + during + " | healed f1 true" + SERVED;
+            Verdict expected, boolean isGuaranteed, String fault, String during) {
+        String words = "fault f1 " + fault + " | active f1 | " + during + " | healed f1 true" + SERVED;
 
         CheckResult result = check(FACTS, words, trial("n3", 0, "", isGuaranteed),
                 trial("n2", 60, "timeout", isGuaranteed));

@@ -63,9 +63,13 @@ public final class Pause implements Fault {
         this.targets = List.copyOf(targets);
     }
 
-    /** Returns a pause that no nemesis records. Its caller heals it. */
-    public static Pause of(Capabilities cluster, List<String> targets) {
-        return new Pause(cluster, targets, false, false);
+    /**
+     * Returns a pause that no nemesis records. Its caller heals it.
+     *
+     * @param probed whether an earlier pause has shown that these nodes are silent when they are stopped
+     */
+    public static Pause of(Capabilities cluster, List<String> targets, boolean probed) {
+        return new Pause(cluster, targets, false, probed);
     }
 
     @Override

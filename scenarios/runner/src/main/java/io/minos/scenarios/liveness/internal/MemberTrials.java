@@ -19,6 +19,9 @@ final class MemberTrials {
     /** Some stores go on without a silent node only after they have excluded it. */
     private static final Duration PATIENTLY = Duration.ofSeconds(15);
 
+    /** A store that needs no majority acknowledges a write as quickly as ever. */
+    private static final Duration CONTROL = Duration.ofMillis(700);
+
     /** The cluster on which the trials run. */
     interface Cluster {
         Optional<String> leader();
@@ -38,6 +41,8 @@ final class MemberTrials {
     private final Set<String> unshown;
     /** The nodes without which a trial has failed. */
     private final Set<String> missed = new HashSet<>();
+    /** The nodes without which a trial has committed. */
+    private final Set<String> dispensable = new HashSet<>();
 
     /**
      * @param suspects all members, those with the latest faults first
@@ -57,6 +62,7 @@ final class MemberTrials {
             Outcome outcome = isGuaranteed ? insist(paused) : cluster.writeWithout(paused, BRIEFLY);
             if (outcome == Outcome.COMMITTED) {
                 unshown.retainAll(paused);
+                dispensable.addAll(paused);
             } else if (outcome == Outcome.ABANDONED || isGuaranteed) {
                 return;
             } else {
@@ -66,8 +72,17 @@ final class MemberTrials {
         }
         // One bare majority has served, so the store does not need all its nodes. The other may only be slow.
         if (!failed.isEmpty() && !unshown.isEmpty() && unshown.size() < suspects.size()) {
-            insist(failed.get(0));
+            if (insist(failed.get(0)) != Outcome.COMMITTED) return;
         }
+        if (!dispensable.isEmpty()) cluster.writeWithout(oneTooMany(), CONTROL);
+    }
+
+    /** Returns the nodes whose pause leaves one less than a majority. The trials show nothing if those commit too. */
+    private List<String> oneTooMany() {
+        String leader = cluster.leader().orElse("");
+        return suspects.stream().filter(node -> !node.equals(leader))
+                .sorted(Comparator.comparing(node -> !dispensable.contains(node)))
+                .limit((suspects.size() + 1) / 2).sorted().toList();
     }
 
     /**

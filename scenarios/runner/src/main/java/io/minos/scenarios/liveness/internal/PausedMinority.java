@@ -16,8 +16,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -32,6 +34,8 @@ final class PausedMinority implements MemberTrials.Cluster {
     private final SystemUnderTest system;
     private final Duration timeout;
     private final boolean isGuaranteed;
+    /** The nodes that an earlier pause has shown to fall silent. */
+    private final Set<String> silenced = new HashSet<>();
     private final AtomicLong written = new AtomicLong();
 
     /** @param timeout of one write */
@@ -60,7 +64,7 @@ final class PausedMinority implements MemberTrials.Cluster {
         List<String> majority = system.nodes().stream().filter(node -> !paused.contains(node)).toList();
         List<Evidence> seen = new ArrayList<>();
         var writes = new Writes();
-        Pause pause = Pause.of(monitor.cluster().capabilities(), paused);
+        Pause pause = Pause.of(monitor.cluster().capabilities(), paused, silenced.containsAll(paused));
         try {
             try {
                 pause.inject(seen::add);
@@ -73,9 +77,11 @@ final class PausedMinority implements MemberTrials.Cluster {
             throw new UncheckedIOException("a pause of " + String.join(", ", paused) + " failed: " + e.getMessage(), e);
         }
         if (!Evidence.prove(seen)) return abandon("a pause of " + String.join(", ", paused) + " had no effect");
+        silenced.addAll(paused);
         MemberTrial trial = writes.outcome(majority, paused);
         monitor.record(MemberTrial.EVENT, trial.json());
         if (trial.hasCommitted()) return MemberTrials.Outcome.COMMITTED;
+        if (trial.isControl()) return MemberTrials.Outcome.FAILED;
         if (trial.waited().compareTo(RecoveryCheck.BOUND) >= 0) {
             monitor.dumpAtEnd("the majority " + String.join(", ", majority) + " committed no write");
             return MemberTrials.Outcome.FAILED;

@@ -53,12 +53,13 @@ class MemberTrialsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5, 6, 7, 9})
-    void two_bare_majorities_cover_a_sound_cluster_and_spare_its_leader(int size) throws InterruptedException {
+    void two_bare_majorities_cover_a_sound_cluster_and_a_control_follows_and_all_spare_the_leader(int size) throws InterruptedException {
         for (String leader : nodes(size)) {
             List<Trial> trials = trials(size, leader, false, paused -> true);
 
-            assertThat(trials).hasSize(2).allSatisfy(trial -> assertThat(trial.paused()).doesNotContain(leader)
-                    .hasSize(size - (size / 2 + 1)));
+            assertThat(trials).allSatisfy(trial -> assertThat(trial.paused()).doesNotContain(leader))
+                    .extracting(trial -> size - trial.paused().size())
+                    .containsExactly(size / 2 + 1, size / 2 + 1, size / 2);
             assertThat(trials.get(0).paused()).doesNotContainAnyElementsOf(trials.get(1).paused());
         }
     }
@@ -85,9 +86,10 @@ class MemberTrialsTest {
         for (String primary : nodes(size)) {
             List<Trial> trials = trials(size, "", false, paused -> !paused.contains(primary));
 
-            assertThat(trials).allMatch(trial -> trial.seconds() == 2);
+            assertThat(trials).allMatch(trial -> trial.seconds() <= 2);
             assertThat(nodes(size)).allMatch(node -> trials.stream()
                     .anyMatch(trial -> trial.hasCommitted() && !trial.paused().contains(node)));
+            assertThat(trials).as("the control").last().matches(Trial::hasCommitted);
         }
     }
 
@@ -101,11 +103,11 @@ class MemberTrialsTest {
         var attempts = new AtomicInteger();
 
         assertThat(trials(3, "n3", true, paused -> attempts.incrementAndGet() > 1))
-                .hasToString("[n2 15 failed, rest 45, n2 60 ok, n1 15 ok]");
+                .hasToString("[n2 15 failed, rest 45, n2 60 ok, n1 15 ok, n1+n2 0 ok]");
     }
 
     @Test
     void the_node_with_the_latest_fault_is_needed_first() throws InterruptedException {
-        assertThat(trials(3, "n3", true, paused -> true)).hasToString("[n2 15 ok, n1 15 ok]");
+        assertThat(trials(3, "n3", true, paused -> true)).hasToString("[n2 15 ok, n1 15 ok, n1+n2 0 ok]");
     }
 }
