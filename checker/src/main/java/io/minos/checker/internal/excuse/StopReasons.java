@@ -52,7 +52,7 @@ final class StopReasons {
             new Reason(Set.of(DAMAGES_FILES), error("(?i)(checksum|crc(32c?)?) (mismatch|error|check failed)"
                     + "|(bad|invalid|wrong) (checksum|crc)|Corruption: \\w+|disk image is malformed"
                     + "|corrupt(ed)? (block|file|log|page|record|segment|snapshot|wal)"
-                    + "|(block|file|log|page|record|segment|snapshot|wal) is corrupt(ed)?"),
+                    + "|(block|file|log|page|record|segment|snapshot|wal)( \\S+)? is corrupt(ed)?"),
                     "a node must stop when it finds its files damaged"),
             new Reason(Set.of(CHANGES_MEMBERS),
                     error("(?i)removed from (the )?(cluster|group)|no longer a (member|voter)"),
