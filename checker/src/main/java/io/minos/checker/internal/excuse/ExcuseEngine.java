@@ -123,7 +123,8 @@ public final class ExcuseEngine {
         return new ExcusePeriods(events.faults().stream()
                 .filter(fault -> fault.targets().stream().anyMatch(servers::contains)
                         || (!servers.isEmpty() && fault.has(CUTS_LINKS) && fault.targets().contains(exit.node())))
-                .filter(isCause).map(fault -> period(fault, GRACE_NANOS, subject, "it depends on " + String.join(", ", servers)
+                .filter(isCause)
+                .map(fault -> period(fault, GRACE_NANOS, subject, "it depends on " + String.join(", ", servers)
                         + ", and its restart policy " + exit.restart().orElseThrow().policy() + " starts it again"))
                 .toList());
     }

@@ -64,9 +64,20 @@ class LivenessRunTest {
                 concurrency: 3
                 duration: 1500ms
                 faults: [{kind: kill, target: n3, at: 500ms, for: 200ms}]
-                """.formatted(bug, bug.equals("majority") ? "store-profile.yaml" : "majority.yaml"));
+                %s
+                """.formatted(bug, bug.equals("majority") ? "store-profile.yaml" : "majority.yaml",
+                        bug.equals("bounded") ? "blastRadius: {nodes: 1}" : ""));
         return ScenarioRun.of(file.toString()).seed(1).run(directory.resolve("run")).checks().stream()
                 .filter(check -> check.check().equals("recovery")).findFirst().orElseThrow();
+    }
+
+    @Test
+    @Tag("programs")
+    void no_trial_pauses_more_nodes_than_the_blast_radius_allows(@TempDir Path directory) throws Exception {
+        assumeTrue(Question.ask(List.of("python3", "--version"), 60).succeeded(), "there is no python3 here");
+
+        assertThat(recovery("bounded", directory).reason()).endsWith("the blast radius allows no pause of 2 nodes");
+        assertThat(directory.resolve("run/history.jsonl")).content().doesNotContain("\"paused\":[");
     }
 
     /** Each violation takes a minute or two of waiting, so the runs go side by side. */

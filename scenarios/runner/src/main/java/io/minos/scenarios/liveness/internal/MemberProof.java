@@ -54,9 +54,9 @@ public record MemberProof(HangMonitor monitor, SystemUnderTest system, JsonNode 
     }
 
     private Optional<String> obstacleOfRun() {
-        int minority = (system.nodes().size() - 1) / 2;
-        if (run.path("blastRadiusNodes").asInt(minority) < minority) {
-            return Optional.of("the blast radius allows no pause of " + minority + " nodes");
+        int paused = MemberTrials.pausedMax(system.nodes().size());
+        if (run.path("blastRadiusNodes").asInt(paused) < paused) {
+            return Optional.of("the blast radius allows no pause of " + paused + " nodes");
         }
         return MajorityHeal.obstacle(monitor.faults(), Guarantees.of(run)).or(() -> system.nodes().stream()
                 .filter(system::isCrashed).findFirst().map(node -> node + " has crashed"));

@@ -55,6 +55,11 @@ final class MemberTrials {
         unshown = new HashSet<>(suspects);
     }
 
+    /** Returns how many nodes the control pauses, which is one more than any other trial does. */
+    static int pausedMax(int nodes) {
+        return (nodes + 1) / 2;
+    }
+
     /** Each round shows a further member or misses a further node, so the rounds end. */
     void perform() throws InterruptedException {
         List<List<String>> failed = new ArrayList<>();
@@ -82,7 +87,7 @@ final class MemberTrials {
         String leader = cluster.leader().orElse("");
         return suspects.stream().filter(node -> !node.equals(leader))
                 .sorted(Comparator.comparing(node -> !dispensable.contains(node)))
-                .limit((suspects.size() + 1) / 2).sorted().toList();
+                .limit(pausedMax(suspects.size())).sorted().toList();
     }
 
     /**
