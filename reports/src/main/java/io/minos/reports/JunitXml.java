@@ -6,7 +6,6 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Hypothesis;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
-import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.Triage;
@@ -15,10 +14,12 @@ import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.AnomalyText;
 import io.minos.reports.text.PreludeText;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,7 +53,8 @@ public final class JunitXml {
                 judgement.faults().stream().filter(fault -> !fault.missed()
                         && !(fault.effective() && judgement.run().containsKey(PlayedRound.FACT))).map(JunitXml::fault)).flatMap(each -> each).toList();
         List<Case> cases = Stream.concat(shown.stream(), unshown(judgement, verdict, shown).stream()).toList();
-        return of(suite, Baseline.NONE.recordIn(judgement).run(), cases, judgement.skipped());
+        return of(suite, Baseline.NONE.recordIn(judgement).run(), cases, judgement.skipped().stream()
+                .map(check -> new Case("checks", check.check(), 0, Verdict.UNKNOWN, check.reason(), "")).toList());
     }
 
     /** @param properties of the suite, in this order */
@@ -60,7 +62,12 @@ public final class JunitXml {
         return of(suite, properties, cases, List.of());
     }
 
-    private static String of(String suite, Map<String, Object> properties, List<Case> cases, List<SkippedCheck> skipped) {
+    /**
+     * A name that repeats gets a number, because CI servers merge the tests with one name.
+     *
+     * @param skipped cases of which only the name and the message are written
+     */
+    public static String of(String suite, Map<String, Object> properties, List<Case> cases, List<Case> skipped) {
         Markup xml = new Markup().raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
         xml.open("testsuite", "name", suite, "time", seconds(cases.stream().mapToLong(Case::millis).sum()), "tests", cases.size() + skipped.size(),
                 "errors", count(cases, Verdict.UNKNOWN), "skipped", skipped.size(), "failures", count(cases, Verdict.INVALID)).line();
@@ -69,14 +76,21 @@ public final class JunitXml {
             properties.forEach((name, value) -> xml.empty("property", "name", name, "value", RunFacts.text(value)));
             xml.close();
         }
-        cases.forEach(c -> write(xml, suite, c));
-        skipped.forEach(check -> xml.open("testcase", "name", check.check(), "classname", suite + ".checks", "time", seconds(0)).line()
-                .empty("skipped", "message", check.reason()).close());
+        Set<List<String>> taken = new HashSet<>();
+        cases.forEach(c -> write(open(xml, suite, c, taken), c));
+        skipped.forEach(c -> open(xml, suite, c, taken).line().empty("skipped", "message", c.message()).close());
         return xml.close().toString();
     }
 
-    private static void write(Markup xml, String suite, Case c) {
-        xml.open("testcase", "name", c.name(), "classname", suite + "." + c.group(), "time", seconds(c.millis()));
+    private static Markup open(Markup xml, String suite, Case c, Set<List<String>> taken) {
+        String name = c.name();
+        for (int twin = 2; !taken.add(List.of(c.group(), name)); twin++) {
+            name = c.name() + " (" + twin + ")";
+        }
+        return xml.open("testcase", "name", name, "classname", suite + "." + c.group(), "time", seconds(c.millis()));
+    }
+
+    private static void write(Markup xml, Case c) {
         if (c.verdict() != Verdict.VALID) {
             String element = c.verdict() == Verdict.INVALID ? "failure" : "error";
             xml.line().leaf(element, c.detail(), "message", c.message(), "type", c.verdict());

@@ -1,6 +1,7 @@
 package io.minos.reports.gate;
 
 import io.minos.reports.Reports;
+import io.minos.reports.internal.CommandSummary;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -35,6 +36,9 @@ public final class GateReports {
         Reports.replace(directory.resolve(JSON), GateJson.of(decision));
         Reports.replace(directory.resolve(HTML), GateHtml.of(decision, links(directory, decision)));
         Reports.replace(directory.resolve(MARKDOWN), GateMarkdown.of(decision));
+        if (!CommandSummary.isTaken(directory)) {
+            Reports.replace(directory.resolve(Reports.SUMMARY), GateMarkdown.of(decision));
+        }
         Reports.replace(directory.resolve(SARIF), GateSarif.of(decision, uri(fromHere(decision.policy())), line));
         Reports.replace(directory.resolve(Reports.JUNIT), GateJunit.of(decision));
     }
@@ -42,6 +46,9 @@ public final class GateReports {
     /** Deletes the reports of an earlier decision, so that a gate that fails does not leave an old SHIP behind. */
     public static void withdraw(Path directory) throws IOException {
         if (Files.isRegularFile(directory.resolve(JSON))) {
+            if (!CommandSummary.isTaken(directory)) {
+                Files.deleteIfExists(directory.resolve(Reports.SUMMARY));
+            }
             for (String name : List.of(HTML, MARKDOWN, SARIF, Reports.JUNIT, JSON)) {
                 Files.deleteIfExists(directory.resolve(name));
             }

@@ -72,7 +72,7 @@ class GateCommandTest {
     void the_reports_go_where_they_are_wanted_in_place_of_older_ones() throws IOException {
         assertThat(gate("{}", "new", "--out=" + directory.resolve("out"))).isEqualTo(2);
         assertThat(gate("faults: 0", "new/good", "--out=" + directory.resolve("out"))).isZero();
-        assertThat(directory.resolve("out").toFile().list()).containsExactlyInAnyOrder("gate.html", "gate.md", "gate.json", "gate.sarif", "junit.xml");
+        assertThat(directory.resolve("out").toFile().list()).containsExactlyInAnyOrder("gate.html", "gate.md", "gate.json", "gate.sarif", "junit.xml", "summary.md");
         assertThat(directory.resolve("out/gate.md")).content().contains("SHIP").doesNotContain("NOT ENOUGH");
     }
 

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli.internal;
 
 import io.minos.scenarios.launch.internal.RunEnvironment;
+import io.minos.scenarios.logs.internal.PlainText;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -21,5 +22,10 @@ public abstract class Subcommand implements Callable<Integer> {
     /** A line is there when it is printed. What may be anybody's text comes out as text. */
     public final PrintWriter terminal() {
         return spec.commandLine().getOut();
+    }
+
+    /** Prints one line on standard error, about something that does not end the command. */
+    public final void warn(String sentence) {
+        spec.commandLine().getErr().println("minos: " + PlainText.line(sentence));
     }
 }

@@ -8,7 +8,9 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.reports.Headline;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.CommandSummary;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.internal.finding.RunFindings;
@@ -30,16 +32,19 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Several runs, one after the other, with one verdict at the end. One that fails does not keep the others from running. */
@@ -47,6 +52,11 @@ public final class RunSeries {
     /** One of them. */
     public interface Part {
         String name();
+
+        /** Returns the name without the seed that it ends in, which may be random. */
+        default String subject() {
+            return name().replaceFirst("--?\\d+$", "");
+        }
 
         /** How long it takes, about. */
         Duration length();
@@ -90,8 +100,10 @@ public final class RunSeries {
      * @param verdict null: Minos itself failed
      * @param exitCode without the findings that the baseline accepts
      * @param checks the names of those that kept it from being VALID
+     * @param position among the planned runs
      */
-    private record Ended(@Nullable Verdict verdict, int exitCode, Path directory, String checks) {}
+    private record Ended(@Nullable Verdict verdict, int exitCode, Path directory, String checks, int position,
+            String reason) {}
 
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("EEE HH:mm", Locale.ROOT);
@@ -109,6 +121,7 @@ public final class RunSeries {
     private Baseline baseline = Baseline.NONE;
     private final long startNanos = System.nanoTime();
     private Duration foreseen = Duration.ZERO;
+    private @Nullable Path summaryDirectory;
 
     /** @param place makes the directory of the run with this name */
     public RunSeries(List<? extends Part> runs, Function<String, Path> place, Optional<Duration> budget, PrintWriter terminal) {
@@ -122,6 +135,12 @@ public final class RunSeries {
     public RunSeries failFast(boolean yes) {
         endsSeries = run -> yes && run.exitCode() == Verdict.INVALID.exitCode();
         endedBy = "by --fail-fast";
+        return this;
+    }
+
+    /** Keeps a summary of all runs at the top of this directory, unless it is null. */
+    public RunSeries summarizedIn(@Nullable Path directory) {
+        summaryDirectory = directory;
         return this;
     }
 
@@ -143,7 +162,8 @@ public final class RunSeries {
             return Baseline.recordedIn(judgement).exitCode(judgement);
         }
         Path parent = out != null ? out : Path.of("runs", stamp());
-        return new RunSeries(runs, name -> Destination.fresh(parent, name), budget, terminal).failFast(failFast).perform().conclude().exitCode();
+        return new RunSeries(runs, name -> Destination.fresh(parent, name), budget, terminal).failFast(failFast)
+                .summarizedIn(parent).perform().conclude().exitCode();
     }
 
     /** @throws ScenarioException if they are too many for a series */
@@ -173,7 +193,10 @@ public final class RunSeries {
                     skipped++;
                 } else if (fits(run)) {
                     announce(i, progress);
-                    ended.add(perform(run, place.apply(run.name())));
+                    Path directory = place.apply(run.name());
+                    // A job that is killed must leave neither an earlier command's pass nor no verdict at all.
+                    summarize(i, warning -> { });
+                    ended.add(perform(run, directory, i));
                     foreseen = foreseen.plus(run.length());
                 }
             }
@@ -206,7 +229,7 @@ public final class RunSeries {
         return budget.map(all -> all.minus(spent())).filter(rest -> rest.compareTo(left) < 0).orElse(left);
     }
 
-    private Ended perform(Part run, Path directory) {
+    private Ended perform(Part run, Path directory, int position) {
         try {
             Judgement judgement = run.perform(directory, terminal);
             boolean attached = judgement.run().containsKey("attached");
@@ -216,7 +239,8 @@ public final class RunSeries {
             baseline = Baseline.recordedIn(judgement);
             findings.put(String.valueOf(directory.getFileName()), RunFindings.of(judgement));
             return new Ended(judgement.failed() ? null : judgement.verdict(), baseline.exitCode(judgement), directory, judgement.checks().stream()
-                    .filter(check -> check.verdict() == judgement.verdict() && check.verdict() != Verdict.VALID).map(CheckResult::check).collect(Collectors.joining(", ")));
+                    .filter(check -> check.verdict() == judgement.verdict() && check.verdict() != Verdict.VALID).map(CheckResult::check).collect(Collectors.joining(", ")),
+                    position, TriageText.outcome(judgement).orElseGet(() -> Headline.of(judgement).sentence()));
         } catch (ScenarioException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -226,7 +250,7 @@ public final class RunSeries {
                     && !attached.plan().scenario().faults().isEmpty()) {
                 endAfterFault(true);
             }
-            return new Ended(null, ExitCodes.HARNESS_FAILED, directory, "");
+            return new Ended(null, ExitCodes.HARNESS_FAILED, directory, "", position, FailureLog.complaint(e));
         }
     }
 
@@ -256,9 +280,53 @@ public final class RunSeries {
         return ended.stream().anyMatch(run -> run.verdict() == null);
     }
 
+    private long count(@Nullable Verdict verdict) {
+        return ended.stream().filter(run -> run.verdict() == verdict).count();
+    }
+
+    private String word() {
+        Verdict worst = ended.stream().flatMap(run -> Stream.ofNullable(run.verdict())).reduce(Verdict::and)
+                .orElse(Verdict.UNKNOWN);
+        return hasFailed() && worst != Verdict.INVALID ? "FAILED" : worst.name();
+    }
+
+    /** @param reached how many of the planned runs have ended, or have been skipped */
+    private String tally(int reached) {
+        int late = reached - ended.size() - skipped;
+        return String.format(Locale.ROOT, "%s: %d valid, %d invalid, %d unknown", Quantity.of(ended.size(), "run"),
+                count(Verdict.VALID), count(Verdict.INVALID), count(Verdict.UNKNOWN))
+                + (hasFailed() ? ", " + count(null) + " failed" : "")
+                + (late == 0 ? "" : "; " + late + " did not fit into the budget")
+                + (skipped == 0 ? "" : "; " + skipped + " skipped " + endedBy)
+                + (reached == runs.size() ? "" : "; " + (runs.size() - reached) + " did not finish");
+    }
+
+    private void summarize(int reached, Consumer<String> warn) {
+        if (summaryDirectory == null) {
+            return;
+        }
+        var summary = new CommandSummary("run").findings(Triage.of(findings, baseline));
+        Map<Integer, Ended> byPosition = ended.stream().collect(Collectors.toMap(Ended::position, run -> run));
+        Map<String, Integer> numbers = new HashMap<>();
+        for (int i = 0; i < runs.size(); i++) {
+            String subject = runs.get(i).subject();
+            String name = subject + " run " + numbers.merge(subject, 1, Integer::sum);
+            Ended run = byPosition.get(i);
+            if (run != null) {
+                summary.add(name, Objects.toString(run.verdict(), "FAILED"), run.exitCode(), run.reason(),
+                        run.directory().resolve(Reports.HTML));
+            } else if (i < reached) {
+                summary.skip(name, "The series ended without this run.");
+            } else {
+                summary.add(name, "UNKNOWN", Verdict.UNKNOWN.exitCode(), "The run did not finish.", null);
+            }
+        }
+        boolean isOpen = reached < runs.size() && count(Verdict.INVALID) == 0;
+        summary.write(summaryDirectory, isOpen ? "UNKNOWN" : word(), exitCode(), tally(reached) + ".", warn);
+    }
+
     public RunSeries conclude() {
-        Map<Verdict, Integer> counts = new EnumMap<>(Verdict.class);
-        ended.stream().filter(run -> run.verdict() != null).forEach(run -> counts.merge(run.verdict(), 1, Integer::sum));
+        summarize(runs.size(), warning -> terminal.println("minos: " + PlainText.line(warning)));
         Screen.detail(terminal, "");
         for (Ended run : ended) {
             Screen.detail(terminal, String.format(Locale.ROOT, "%-8s %s%s", run.verdict() == null ? "FAILED" : run.verdict(),
@@ -266,14 +334,8 @@ public final class RunSeries {
         }
         terminal.println();
         TriageText.console(Triage.of(findings, baseline)).forEach(line -> Screen.remark(terminal, PlainText.line(line)));
-        String tally = String.format(Locale.ROOT, "%s: %d valid, %d invalid, %d unknown", Quantity.of(ended.size(), "run"),
-                counts.getOrDefault(Verdict.VALID, 0), counts.getOrDefault(Verdict.INVALID, 0), counts.getOrDefault(Verdict.UNKNOWN, 0));
-        long failed = ended.stream().filter(run -> run.verdict() == null).count();
-        int late = runs.size() - ended.size() - skipped;
-        String sentence = tally + (failed == 0 ? "" : ", " + failed + " failed") + (late == 0 ? "" : "; " + late + " did not fit into the budget")
-                + (skipped == 0 ? "" : "; " + skipped + " skipped " + endedBy);
-        Verdict worst = counts.keySet().stream().reduce(Verdict::and).orElse(Verdict.UNKNOWN);
-        String word = failed > 0 && worst != Verdict.INVALID ? "FAILED" : worst.name();
+        String sentence = tally(runs.size());
+        String word = word();
         Screen.brief(terminal).ifPresentOrElse(screen -> screen.show(brief -> brief.verdict(word, sentence)),
                 () -> terminal.println(sentence));
         ended.stream().findFirst().map(run -> run.directory().getParent()).ifPresent(parent -> Screen.brief(terminal)

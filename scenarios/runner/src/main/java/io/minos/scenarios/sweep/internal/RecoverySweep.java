@@ -15,8 +15,10 @@ import io.minos.nemesis.internal.crash.RecordedDisk;
 import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.CommandSummary;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.RunFindings;
+import io.minos.reports.internal.finding.Triage;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.load.Phase;
@@ -119,6 +121,11 @@ public final class RecoverySweep {
                 .allMatch(finding -> baseline.accepts(finding) || isKnown.test(finding.id()))) {
             Judgement unswept = baseline.recordIn(SweepCheck.add(recorded, Verdict.UNKNOWN, NOT_SWEPT, 0));
             Run.report(options.directory(), unswept, RunLogs.in(options.directory()));
+            int exitCode = baseline.verdict(unswept).exitCode();
+            new CommandSummary(SweepCheck.NAME).findings(Triage.of(unswept))
+                    .add(SweepCheck.TEST, unswept.verdict().name(), exitCode, Headline.of(unswept).sentence(),
+                            options.directory().resolve(Reports.HTML))
+                    .write(directory, unswept.verdict().name(), exitCode, NOT_SWEPT, display::print);
             return baseline.verdict(unswept);
         }
         List<DiskJournal> journals = new ArrayList<>();
@@ -262,6 +269,7 @@ public final class RecoverySweep {
             result.note("States are left. Each point has up to eight kinds, and a bug may show in only one of them.");
         }
         result.write(directory, true);
+        result.summarize(directory, true, display::print);
         ended = Optional.of(result);
         return result.outcome();
     }
@@ -286,6 +294,7 @@ public final class RecoverySweep {
         display.step("restarting on crash state " + (result.size() + 1)
                 + (result.verdict() == Verdict.INVALID ? ", after a violation" : ""), state.line());
         result.write(directory, false);
+        result.summarize(directory, false, warning -> { });
     }
 
     /** Returns why the state that was just tried is one that no crash leaves. */

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 /** What a sweep adds to the result of the run that stands for it. The run's history does not show any of it. */
 public final class SweepCheck {
     public static final String NAME = "sweep";
+    /** The name of a whole sweep in {@code junit.xml}. */
+    static final String TEST = "recovery from crash states";
 
     /** The load ends at the crash and does not resume, so only the recorded run can satisfy these checks. */
     private static final List<String> OF_LOAD =

@@ -11,6 +11,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
+import io.minos.reports.internal.CommandSummary;
 import io.minos.reports.internal.CrashFiles;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.RunFinding;
@@ -31,6 +32,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -303,6 +305,21 @@ final class SweepResult {
                 .ifPresent(recover -> lines.add("  " + CrashFiles.INVITATION + recover));
         lines.add("");
         return lines;
+    }
+
+    /** The states differ from sweep to sweep, so the tests are the sweep as a whole and its findings. */
+    void summarize(Path directory, boolean finished, Consumer<String> warn) {
+        Verdict best = finished ? Verdict.VALID : Verdict.UNKNOWN;
+        String word = verdict().and(ofRecording).and(best).name();
+        int exitCode = outcome().and(best).exitCode();
+        String sentence = (finished ? "" : "The sweep did not finish. ") + headline();
+        var summary = new CommandSummary(SweepCheck.NAME).add(SweepCheck.TEST, word, exitCode, sentence, null);
+        for (Triage.Item item : triage().fresh()) {
+            summary.add(item.id(), Verdict.INVALID.name(), outcome() == Verdict.INVALID ? exitCode : 0,
+                    place(item.finding().title(), numbers(item)) + " " + item.finding().summary(),
+                    directory.resolve(first(numbers(item)).directory()).resolve(Reports.HTML));
+        }
+        summary.findings(triage()).write(directory, word, exitCode, sentence, warn);
     }
 
     /** A sweep that has not finished is no pass. */

@@ -45,6 +45,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -121,6 +122,10 @@ public final class CheckCommand extends StoreCommand {
     @Mixin
     private ElleOptions elle;
 
+    /** The directories with the reports, by the positions of their files. */
+    private final Map<Integer, Path> reports = new HashMap<>();
+    private final List<CheckedFile> checked = new ArrayList<>();
+
     @Override
     protected int perform() throws Exception {
         if (list) {
@@ -147,7 +152,6 @@ public final class CheckCommand extends StoreCommand {
         if (files.isEmpty()) {
             throw new ScenarioException("which history? give one FILE or more");
         }
-        List<CheckedFile> checked = new ArrayList<>();
         try (var workers = new Workers(options.jobs())) {
             Function<Path, CheckedFile> judging = whole ? byAll()
                     : own.isPresent() ? file -> byOwnModel(file, own.get()) : byModel(specs, workers);
@@ -159,6 +163,9 @@ public final class CheckCommand extends StoreCommand {
             }
         }
         CheckText text = new CheckText(checked, name, options.engineName());
+        if (out != null && files.size() > 1) {
+            text.summarize(out, reports, this::warn);
+        }
         if (!elle.printsLines()) PlainText.document(terminal(), json ? text.json(elle.verbose()) : text.total());
         terminal().flush();
         return text.exitCode();
@@ -405,6 +412,7 @@ public final class CheckCommand extends StoreCommand {
     }
 
     private void reported(Path directory) {
+        reports.put(checked.size(), directory);
         if (printsProse()) {
             terminal().println("report " + directory.resolve(Reports.HTML));
         }
@@ -427,7 +435,7 @@ public final class CheckCommand extends StoreCommand {
 
     private void told(CheckedFile checked) {
         if (checked.error() != null) {
-            spec.commandLine().getErr().println("minos: " + PlainText.line(checked.error()));
+            warn(checked.error());
         } else if (elle.printsLines()) {
             terminal().println(checked.file() + " \t " + CheckText.validity(checked.exitCode()));
             Objects.requireNonNullElse(checked.remarks(), List.<String>of())
@@ -445,7 +453,7 @@ public final class CheckCommand extends StoreCommand {
     }
 
     private void warn(String file, String remark) {
-        spec.commandLine().getErr().println("minos: " + PlainText.line(file + ": " + remark));
+        warn(file + ": " + remark);
     }
 
     private String progress(int judged, Workers workers) {

@@ -9,16 +9,20 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Caveats;
+import io.minos.reports.Reports;
+import io.minos.reports.internal.CommandSummary;
 import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.text.AnomalyText;
 import io.minos.scenarios.console.internal.ExitCodes;
 import io.minos.scenarios.logs.internal.PlainText;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -90,6 +94,21 @@ record CheckText(List<CheckedFile> files, String model, String engine) {
         long gaveUp = files.stream().filter(file -> file.whySearchGaveUp().isPresent()).count();
         return files.size() + " files: " + verdicts + (wrong == 0 ? "" : ", " + wrong + " not readable")
                 + (gaveUp == 0 ? "" : "; the search gave up on " + gaveUp + " of the valid ones") + System.lineSeparator();
+    }
+
+    /** @param reports the directories with the reports, by the positions of their files */
+    void summarize(Path directory, Map<Integer, Path> reports, Consumer<String> warn) {
+        var summary = new CommandSummary("check");
+        for (int i = 0; i < files.size(); i++) {
+            CheckedFile file = files.get(i);
+            summary.add(file.file(), word(file.exitCode()), file.exitCode(), file.reason(),
+                    reports.containsKey(i) ? reports.get(i).resolve(Reports.HTML) : null);
+        }
+        summary.write(directory, word(exitCode()), exitCode(), total().strip() + ".", warn);
+    }
+
+    private static String word(int exitCode) {
+        return exitCode == ExitCodes.USAGE ? "UNREADABLE" : CommandSummary.word(exitCode);
     }
 
     /** @param likeElle whether to add elle-cli's field, which is true, false or "unknown" */

@@ -7,6 +7,7 @@ import io.minos.checker.linear.internal.check.ModelCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.ViolationHeadline;
 import io.minos.scenarios.console.internal.ExitCodes;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,6 +56,16 @@ record CheckedFile(String file, @Nullable String format, @Nullable Verdict verdi
         Stream<CheckResult> all = checks != null ? checks.stream() : Stream.ofNullable(result);
         return verdict != Verdict.VALID ? Optional.empty()
                 : all.map(CheckResult::whySearchGaveUp).flatMap(Optional::stream).findFirst();
+    }
+
+    /** Returns why it has its verdict, or none. */
+    String reason() {
+        if (error != null) return error;
+        Stream<CheckResult> all = checks != null ? checks.stream() : Stream.ofNullable(result);
+        return all.filter(check -> check.verdict() == verdict && (verdict != Verdict.VALID || checks == null)).findFirst()
+                .map(check -> check.anomalies().isEmpty() ? check.passedAndReason()
+                        : ViolationHeadline.of(check, check.anomalies().get(0)).sentence())
+                .orElse(verdict == Verdict.VALID ? "Every check passed." : "The report says why.");
     }
 
     int exitCode() {

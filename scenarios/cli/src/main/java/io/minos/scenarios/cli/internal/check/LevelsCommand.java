@@ -92,6 +92,7 @@ public final class LevelsCommand extends StoreCommand {
         }
         StoreLevelsText text = store.run(timeLimit, run -> ofRun(HistoryFile.in(run), budget(CHECK_TIME)),
                 spec.commandLine().getErr());
+        text.summarize(this::warn);
         print(text.json(), text.lines());
         return text.exitCode();
     }

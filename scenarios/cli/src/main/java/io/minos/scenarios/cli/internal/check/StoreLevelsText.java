@@ -5,11 +5,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.history.Quantity;
 import io.minos.checker.judge.internal.levels.IsolationAnomaly;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Headline;
+import io.minos.reports.Reports;
+import io.minos.reports.internal.CommandSummary;
 import io.minos.reports.internal.NextCommands;
 import io.minos.scenarios.logs.internal.PlainText;
 import java.nio.file.Path;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -57,6 +61,16 @@ record StoreLevelsText(long seed, Map<String, String> settings, List<LevelRun> r
     int exitCode() {
         return verdict() == Verdict.INVALID ? verdict().exitCode()
                 : runs.stream().mapToInt(run -> run.judgement().exitCode()).max().orElseThrow();
+    }
+
+    void summarize(Consumer<String> warn) {
+        var summary = new CommandSummary("levels");
+        runs.forEach(run -> summary.add(run.level(), run.judgement().verdict().name(), run.judgement().exitCode(),
+                Headline.of(run.judgement()).sentence(), run.directory().resolve(Reports.HTML)));
+        long kept = runs.stream().filter(run -> run.judgement().verdict() == Verdict.VALID).count();
+        summary.write(runs.get(0).directory().resolveSibling(""), CommandSummary.word(exitCode()), exitCode(),
+                "The store kept its guarantees at " + kept + " of " + Quantity.of(runs.size(), "isolation level") + ".",
+                warn);
     }
 
     private Verdict verdict() {

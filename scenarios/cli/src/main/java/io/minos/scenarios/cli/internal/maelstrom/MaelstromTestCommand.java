@@ -172,7 +172,7 @@ public final class MaelstromTestCommand extends Subcommand {
         AtomicInteger begun = new AtomicInteger();
         return new RunSeries(tests, run -> out == null ? RunSeries.directory(run, null)
                 : Destination.empty(out.resolve("test-" + begun.incrementAndGet())), Optional.empty(), terminal())
-                .untilOneIsNotValid().perform().conclude().exitCode();
+                .untilOneIsNotValid().summarizedIn(out).perform().conclude().exitCode();
     }
 
     /** @throws ScenarioException if an option is wrong */

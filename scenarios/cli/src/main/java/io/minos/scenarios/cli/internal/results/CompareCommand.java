@@ -6,7 +6,9 @@ import io.minos.reports.compare.Comparison;
 import io.minos.reports.compare.ComparisonFile;
 import io.minos.reports.compare.ComparisonPage;
 import io.minos.reports.compare.ComparisonText;
+import io.minos.reports.compare.Finding.News;
 import io.minos.reports.gate.CampaignPlan;
+import io.minos.reports.internal.CommandSummary;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.cli.internal.VerboseOption;
@@ -26,6 +28,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -95,7 +98,7 @@ public final class CompareCommand extends Subcommand {
         boolean twice = names.size() == 2 && Files.isSameFile(Path.of(names.get(0)), Path.of(names.get(1)));
         Comparison comparison = names.size() == 1 || twice && BuildPair.builds(first).size() > 1 ? byBuild(first)
                 : Comparison.of(first, second);
-        return concluded(comparison, out == null ? Optional.empty() : Optional.of(Destination.empty(out)));
+        return concluded(comparison, out == null ? Optional.empty() : Optional.of(Destination.empty(out)), false);
     }
 
     private Comparison byBuild(RecordedRuns runs) {
@@ -114,21 +117,28 @@ public final class CompareCommand extends Subcommand {
         List<Path> sides = RunsInTurn.SIDES.stream().map(directory::resolve).toList();
         RunSeries series = new RunSeries(runs, name -> Destination.fresh(directory.resolve(name).getParent(), Path.of(name).getFileName().toString()), Optional.empty(), terminal()).perform();
         terminal().println();
-        int code = concluded(Comparison.of(RecordedRuns.asFound(sides.subList(0, 1)), RecordedRuns.asFound(sides.subList(1, 2))), Optional.of(directory));
-        return series.hasFailed() && code != Verdict.INVALID.exitCode() ? ExitCodes.HARNESS_FAILED : code;
+        return concluded(Comparison.of(RecordedRuns.asFound(sides.subList(0, 1)), RecordedRuns.asFound(sides.subList(1, 2))),
+                Optional.of(directory), series.hasFailed());
     }
 
-    private int concluded(Comparison comparison, Optional<Path> directory) throws IOException {
+    private int concluded(Comparison comparison, Optional<Path> directory, boolean hasFailed) throws IOException {
+        Verdict verdict = comparison.verdict();
+        int code = hasFailed && verdict != Verdict.INVALID ? ExitCodes.HARNESS_FAILED : verdict.exitCode();
         if (directory.isPresent()) {
             Files.writeString(directory.get().resolve(ComparisonFile.NAME), ComparisonFile.json(comparison));
             Files.writeString(directory.get().resolve(ComparisonPage.NAME), ComparisonPage.html(comparison));
+            String word = CommandSummary.word(code);
+            String reason = comparison.sentence() + comparison.findings(News.NEW).stream()
+                    .map(finding -> " New: " + finding.id() + " – " + finding.bug().title() + ".").collect(Collectors.joining());
+            new CommandSummary("compare").add("no new violation", word, code, reason, directory.get().resolve(ComparisonPage.NAME))
+                    .write(directory.get(), word, code, ComparisonText.conclusion(comparison), this::warn);
         }
         PrintWriter terminal = terminal();
         ComparisonText.rows(comparison).forEach(row -> Screen.row(terminal, String.format(Locale.ROOT, "  %-9s ", row.mark()), row.says()));
         terminal.println();
         Screen.row(terminal, "", ComparisonText.conclusion(comparison));
         directory.ifPresent(written -> terminal.println("report " + written.resolve(ComparisonPage.NAME)));
-        return comparison.verdict().exitCode();
+        return code;
     }
 
     private static RecordedRuns runs(String directory) {

@@ -1,5 +1,7 @@
 package io.minos.scenarios.cli.internal.sim;
 
+import io.minos.checker.history.Quantity;
+import io.minos.reports.internal.CommandSummary;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.console.internal.Interruption;
 import io.minos.scenarios.console.internal.ProgressLine;
@@ -26,6 +28,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -127,7 +131,8 @@ public final class SimCommand extends Subcommand {
             played.doubts().forEach(doubt -> terminal.println("  " + doubt));
         }
         terminal.println("SEED=" + chosen);
-        return SimulationText.verdict(played).exitCode();
+        return summarized(SimulationText.verdict(played).exitCode(), "Seed " + chosen + " was simulated.",
+                Stream.concat(played.violation().map(SimulationText::violation).stream(), played.doubts().stream()));
     }
 
     private Played played(SimulatedScenario scenario, long chosen) throws Exception {
@@ -162,7 +167,20 @@ public final class SimCommand extends Subcommand {
         terminal.println(SimulationText.total(tally, System.nanoTime() - start));
         failures().tell(tally, scenarios);
         terminal.println("SEEDS=" + range);
-        return SimulationText.exitCode(tally);
+        return summarized(SimulationText.exitCode(tally), "Of " + Quantity.of(tally.seeds(), "simulated seed") + ", "
+                + tally.invalid() + " had a violation and " + tally.undecided() + " gave too little evidence.",
+                tally.violations().values().stream().map(found -> SimulationText.found(found, true).strip()));
+    }
+
+    /** The default of {@code --out} is shared with all other commands, so it gets no summary. */
+    private int summarized(int exitCode, String sentence, Stream<String> problems) {
+        if (spec.commandLine().getParseResult().hasMatchedOption("--out")) {
+            String word = CommandSummary.word(exitCode);
+            String reason = Stream.concat(Stream.of(sentence), problems).collect(Collectors.joining(" "));
+            new CommandSummary("sim").add("simulation", word, exitCode, reason, null)
+                    .write(out, word, exitCode, sentence, this::warn);
+        }
+        return exitCode;
     }
 
     private SeedRange range() {
