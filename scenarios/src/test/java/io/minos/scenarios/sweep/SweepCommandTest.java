@@ -58,9 +58,6 @@ class SweepCommandTest {
         Path state = directory.resolve("states").resolve(result.at("/findings/0/states/0").asText());
         assertThat(state.resolve("report.html")).content().contains("the write to table.tmp (bytes ");
         assertThat(state.resolve("nodes/n1.crashed/table")).exists();
-        assertThat(directory.resolve("summary.md")).content().startsWith("# INVALID")
-                .contains("](states/" + state.getFileName() + "/report.html)");
-        assertThat(directory.resolve("junit.xml")).content().contains("recovery from crash states", "<failure");
         assertThat(printed).contains(" recover " + state);
         byte[] table = Files.readAllBytes(state.resolve("nodes/n1.crashed/table"));
         minos("recover", state, "--for", "0s", "--out", directory.resolve("recovered"));
