@@ -6,16 +6,17 @@ import io.minos.reports.internal.Times;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Candidate;
 import io.minos.reports.runs.Provenance;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +36,7 @@ final class CandidateRuns {
     private final List<WeighedRun> counted;
     private final List<WeighedRun> undecided;
     private final Map<WeighedRun, String> excluded = new IdentityHashMap<>();
+    private final Set<WeighedRun> repeats = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** @param all the runs of every build */
     CandidateRuns(Candidate candidate, List<WeighedRun> all, RunLimits limits, ScenarioNames names, Instant now) {
@@ -45,10 +47,8 @@ final class CandidateRuns {
             run.provenance().buildDoubt().or(() -> age(run.provenance(), limits, now))
                     .or(() -> length(run, limits, names)).ifPresent(why -> excluded.put(run, why));
         }
-        own.stream().filter(this::isWaivedCrashState).forEach(run ->
-                excluded.put(run, "It is a crash state with waived violations; its sweep's recorded run counts."));
         this.undecided = own.stream().filter(run -> !run.decided() && !excluded.containsKey(run)).toList();
-        undecided.forEach(run -> excluded.put(run, "It is undecided: " + run.undecided().says()));
+        undecided.forEach(run -> excluded.put(run, "It gave no verdict: " + run.undecided().says()));
         excludeRepeats(names);
         this.counted = own.stream().filter(run -> !excluded.containsKey(run)).toList();
     }
@@ -66,6 +66,11 @@ final class CandidateRuns {
         return own;
     }
 
+    /** Returns its own runs and their crash states, in any of which something may speak against it. */
+    List<WeighedRun> ownWithStates() {
+        return own.stream().flatMap(WeighedRun::withStates).toList();
+    }
+
     /** Returns the runs that are decided, recent and long enough, each scenario and seed once. */
     List<WeighedRun> counted() {
         return counted;
@@ -81,13 +86,18 @@ final class CandidateRuns {
         return Optional.ofNullable(excluded.get(run));
     }
 
+    /** Returns whether a run would count if no other had its scenario and seed. */
+    boolean isRepeat(WeighedRun run) {
+        return repeats.contains(run);
+    }
+
     boolean isOwn(Provenance run) {
         return run.plantedBug().isEmpty() && !run.isMixed() && run.candidate().equals(candidate);
     }
 
     /** Returns the runs in which the candidate's program has or may have taken part. */
     Stream<WeighedRun> involved() {
-        return all.stream().filter(run -> isInvolved(run.provenance()));
+        return all.stream().flatMap(WeighedRun::withStates).filter(run -> isInvolved(run.provenance()));
     }
 
     boolean isInvolved(Provenance run) {
@@ -97,13 +107,6 @@ final class CandidateRuns {
     /** Returns the INVALID ones among them that are not its own. */
     List<WeighedRun> suspects() {
         return involved().filter(run -> run.verdict() == Verdict.INVALID && !isOwn(run.provenance())).toList();
-    }
-
-    /** A crash state has no load after its fault, so without its violations it is always undecided. */
-    private boolean isWaivedCrashState(WeighedRun run) {
-        Path parent = run.run().directory().getParent();
-        return !run.decided() && !run.violations().isEmpty() && parent != null && parent.endsWith("states")
-                && own.stream().anyMatch(other -> other.run().directory().equals(parent.resolveSibling("recording")));
     }
 
     private boolean mayInvolve(Provenance run) {
@@ -180,6 +183,7 @@ final class CandidateRuns {
                 same = same == null ? earlier : same;
             }
             if (same != null) {
+                repeats.add(run);
                 excluded.put(run, "It repeats the scenario and seed of " + same.run().directory() + ".");
             }
         }

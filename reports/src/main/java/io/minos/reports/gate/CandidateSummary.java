@@ -10,6 +10,8 @@ import io.minos.reports.runs.Provenance;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,14 +25,21 @@ import java.util.stream.Stream;
  * @param tested when its counted runs started; empty if none says
  * @param clean its counted runs without any violation, waived or not
  * @param notes sentences on what the decision cannot vouch for, such as facts that older runs lack
+ * @param extent sentences on what its counted runs have tested, by their labels
  */
 public record CandidateSummary(Candidate candidate, String files, Optional<Period> tested, Coverage coverage,
-        Sensitivity clean, List<String> notes) {
+        Sensitivity clean, List<String> notes, Map<String, String> extent) {
     /** Without a maxAge, runs from this age on get a note. */
     private static final Duration OLD = Duration.ofDays(30);
 
     public CandidateSummary {
         notes = List.copyOf(notes);
+        extent = Collections.unmodifiableMap(new LinkedHashMap<>(extent));
+    }
+
+    public CandidateSummary(Candidate candidate, String files, Optional<Period> tested, Coverage coverage,
+            Sensitivity clean, List<String> notes) {
+        this(candidate, files, tested, coverage, clean, notes, Map.of());
     }
 
     /** The starts of the first and the last run. */
@@ -46,17 +55,15 @@ public record CandidateSummary(Candidate candidate, String files, Optional<Perio
                 .map(run -> run.run().fact(Provenance.FILES)).filter(text -> !text.isEmpty()).findFirst().orElse("");
         ScenarioNames names = new ScenarioNames(evidence.builtIn());
         Coverage coverage = Coverage.of(runs.counted(), policy, names);
-        List<String> notes = new ArrayList<>(missingFacts(runs));
+        var text = new TestedText(runs, coverage);
+        List<String> notes = new ArrayList<>(text.regressions());
+        notes.addAll(missingFacts(runs));
         boolean isBound = Stream.concat(picks.stream(), policy.targets().keySet().stream().map(CandidatePattern::parse))
                 .anyMatch(pattern -> pattern.hasDigest() && pattern.matches(runs.candidate()));
         if (!isBound && !runs.candidate().sha256().isEmpty()) {
             notes.add("The build may have changed since these runs. To check that, give --candidate its program, or "
                     + "the scenario file that starts it.");
         }
-        runs.counted().stream().map(run -> undeclaredDirectories(run.provenance())).filter(text -> !text.isEmpty())
-                .findFirst().ifPresent(directories -> notes.add("The build includes the files in " + directories
-                        + ". Around the program's own directory, and in build output, only code and configuration count."
-                        + " If the nodes read any other file, list it under cluster.build."));
         runs.own().stream().filter(run -> !run.provenance().setOptions().isEmpty())
                 .map(run -> names.label(run.run()) + " ran with " + run.provenance().setOptions() + ".").distinct()
                 .forEach(notes::add);
@@ -71,7 +78,8 @@ public record CandidateSummary(Candidate candidate, String files, Optional<Perio
                         + String.join(", ", run.unlistedChecks()) + ".").distinct().forEach(notes::add);
         runs.counted().stream().flatMap(run -> run.checksByBoundsOnly().stream()
                 .map(check -> "In " + run.run().scenario() + ", the check " + check
-                        + " gave up its search for a linearization, and passed by bounds alone.")).distinct().forEach(notes::add);
+                        + " could not finish its search for a legal order, and confirmed only that the sums are"
+                        + " possible.")).distinct().forEach(notes::add);
         if (!runs.counted().isEmpty() && coverage.faults().isEmpty()) {
             notes.add("No counted run had a fault that took effect.");
         }
@@ -79,8 +87,13 @@ public record CandidateSummary(Candidate candidate, String files, Optional<Perio
                 && evidence.baseline().stream().anyMatch(run -> runs.isOwn(new Provenance(run)))) {
             notes.add("The performance baseline has runs of the candidate itself.");
         }
+        runs.counted().stream().map(run -> undeclaredDirectories(run.provenance())).filter(paths -> !paths.isEmpty())
+                .findFirst().ifPresent(directories -> notes.add("Minos recognizes this build by the files in "
+                        + directories + " (in build output and outside the program's directory, only by code and "
+                        + "configuration). If the store reads any other file, list it under cluster.build, or a change "
+                        + "to it goes unnoticed."));
         return new CandidateSummary(runs.candidate(), files, tested, coverage,
-                new Sensitivity(runs.counted().stream().filter(WeighedRun::clean).count()), notes);
+                new Sensitivity(runs.counted().stream().filter(WeighedRun::clean).count()), notes, text.rows());
     }
 
     private static List<String> missingFacts(CandidateRuns runs) {
@@ -140,7 +153,8 @@ public record CandidateSummary(Candidate candidate, String files, Optional<Perio
         }).orElse(coverage.runs() == 0 ? "no run counts" : "not recorded");
     }
 
-    /** Returns {@code 12 runs (11 clean), 130,214 operations, 48 faults}. */
+    /** @deprecated the reports show {@link #extent} */
+    @Deprecated
     public String countedText() {
         return Units.count(coverage.runs(), "run") + " (" + Units.count(clean.runs()) + " clean), "
                 + Units.count(coverage.rows().stream().mapToLong(Coverage.Row::operations).sum(), "operation") + ", "

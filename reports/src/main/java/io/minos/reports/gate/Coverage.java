@@ -1,10 +1,10 @@
 package io.minos.reports.gate;
 
-import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import io.minos.checker.verdict.Judgement.FaultRecord;
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.SweepTally;
 import io.minos.reports.plot.Units;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,19 +81,33 @@ public record Coverage(List<Row> rows, List<String> checks, List<String> faults)
 
     private static Row row(String scenario, int demanded, List<WeighedRun> runs) {
         Map<String, Cell> checks = new LinkedHashMap<>();
-        runs.forEach(run -> run.checks().forEach(check -> checks.merge(check, cell(run, check), Cell::plus)));
+        runs.forEach(run -> columns(run).forEach(check -> checks.merge(check, cell(run, check), Cell::plus)));
+        Map<String, Long> faults = new TreeMap<>();
+        runs.forEach(run ->
+                Amount.faults(run.run().judgement()).forEach((kind, count) -> faults.merge(kind, count, Long::sum)));
         return new Row(scenario, runs.size(), demanded,
                 runs.stream().flatMap(run -> run.provenance().duration().stream()).map(Duration::toMillis).distinct()
                         .sorted().toList(),
-                runs.stream().mapToLong(run -> Amount.OPERATIONS.in(run.run().judgement())).sum(), checks,
-                runs.stream().flatMap(run -> run.run().judgement().faults().stream()).filter(FaultRecord::effective)
-                        .collect(groupingBy(FaultRecord::kind, TreeMap::new, counting())));
+                runs.stream().mapToLong(run -> Amount.OPERATIONS.in(run.run().judgement())).sum(), checks, faults);
+    }
+
+    /** A check may have come to a verdict only in a crash state, and a sweep that fails has no check of its own. */
+    private static Stream<String> columns(WeighedRun run) {
+        Stream<String> ofStates = run.states().stream().flatMap(state -> state.violations().stream())
+                .map(violation -> violation.fingerprint().promise());
+        Stream<String> sweep = SweepTally.in(run.run().judgement()).states() > 0 ? Stream.of(SweepTally.CHECK)
+                : Stream.empty();
+        return Stream.of(run.checks().stream(), ofStates, sweep).flatMap(names -> names).distinct();
     }
 
     private static Cell cell(WeighedRun run, String check) {
-        boolean violated = run.unwaived().stream().anyMatch(fingerprint -> fingerprint.promise().equals(check));
-        boolean waived = !violated
-                && run.violations().stream().anyMatch(each -> each.fingerprint().promise().equals(check));
+        if (check.equals(SweepTally.CHECK) && SweepTally.in(run.run().judgement()).failed() > 0) {
+            return run.outcome() == Verdict.INVALID ? new Cell(1, 1, 0) : new Cell(1, 0, 1);
+        }
+        boolean violated = run.withStates().flatMap(part -> part.unwaived().stream())
+                .anyMatch(fingerprint -> fingerprint.promise().equals(check));
+        boolean waived = !violated && run.withStates().flatMap(part -> part.violations().stream())
+                .anyMatch(each -> each.fingerprint().promise().equals(check));
         return new Cell(1, violated ? 1 : 0, waived ? 1 : 0);
     }
 

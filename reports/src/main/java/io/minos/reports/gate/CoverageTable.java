@@ -25,22 +25,22 @@ final class CoverageTable {
             table(page, coverage.rows(), coverage.checks(), List.of());
             table(page, coverage.rows(), List.of(), coverage.faults());
         }
-        page.open("p", "class", "key");
-        key(page, "held", "2", "runs in which the check held");
+        page.open("p", "class", "key").leaf("span", "A number counts:");
+        key(page, "held", "runs in which the check held");
         List<Cell> cells = coverage.rows().stream().flatMap(row -> row.checks().values().stream()).toList();
         if (cells.stream().anyMatch(cell -> cell.violated() > 0)) {
-            key(page, "violated", "✗1", "runs that violated it");
+            key(page, "violated", "runs that violated it (✗)");
         }
         if (cells.stream().anyMatch(cell -> cell.waived() > 0)) {
-            key(page, "waived", "!1", "runs with a waived violation");
+            key(page, "waived", "runs with a waived violation (!)");
         }
-        key(page, "hit", "4", "faults that took effect");
-        key(page, "none", "·", "not tested");
-        page.close();
+        key(page, "hit", "faults that took effect");
+        page.leaf("span", "A dot means that it was not tested.").close();
     }
 
-    private static void key(Markup page, String css, String sample, String meaning) {
-        page.open("span").leaf("b", sample, "class", css).text(" " + meaning).close();
+    /** A sample with a number in it would read as a result. */
+    private static void key(Markup page, String css, String meaning) {
+        page.open("span").leaf("i", "", "class", css).text(" " + meaning).close();
     }
 
     private static void table(Markup page, List<Row> rows, List<String> checks, List<String> faults) {

@@ -1,14 +1,19 @@
 package io.minos.reports.gate;
 
+import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.plot.Units;
+import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Whether the release ships, and why.
@@ -23,6 +28,9 @@ import java.util.stream.Collectors;
  */
 public record Decision(String policy, LocalDate day, List<Finding> findings, List<WaiverUse> waivers, Sensitivity clean,
         List<CandidateSummary> candidates, List<ListedRun> runs, Triage triage) {
+    /** So many bugs or other reasons are named in the decision's sentence. */
+    private static final int NAMED_MAX = 2;
+
     public Decision {
         findings = findings.stream().sorted(Comparator.comparing(Finding::verdict).reversed()).toList();
         waivers = List.copyOf(waivers);
@@ -73,24 +81,77 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
         return findings.stream().filter(finding -> finding.verdict() != Verdict.VALID).toList();
     }
 
-    /** One sentence. */
+    /** Returns the bugs that keep the release back. Without waivers, those that the store's profile knows do so too. */
+    public List<Triage.Item> blockingBugs() {
+        return waivers.isEmpty() ? triage.all() : triage.fresh();
+    }
+
+    public List<Triage.Item> waivedBugs() {
+        return waivers.isEmpty() ? List.of() : triage.known();
+    }
+
+    /** Returns the findings that keep the release back, and that {@link #blockingBugs} do not stand for. */
+    public List<Finding> otherReasons() {
+        boolean hasBugs = !blockingBugs().isEmpty();
+        return reasons().stream().filter(finding -> !hasBugs || !finding.isViolation()).toList();
+    }
+
+    /** Returns the findings that demand nothing, and say why a SHIP is worth less. */
+    public List<Finding> caveats() {
+        return findings.stream().filter(Finding::isCaveat).toList();
+    }
+
+    /** Returns sentences on what a bug looked like and in how many runs, for the lines below its title. */
+    public String describe(Triage.Item bug) {
+        KnownBug known = bug.finding().knownBug();
+        Set<String> listed = runs.stream().map(ListedRun::directory).collect(Collectors.toSet());
+        long seen = bug.runs().stream().map(run -> listed.contains(run) ? run
+                : WeighedRun.recordingOf(Path.of(run)).toString()).distinct().count();
+        List<String> sentences = new ArrayList<>(List.of(bug.finding().summary()));
+        if (known != null) {
+            sentences.add("The store is known to have this bug"
+                    + (known.mendedIn().isEmpty() ? "" : ", which is fixed in " + String.join(", ", known.mendedIn()))
+                    + (blockingBugs().contains(bug) ? "; it blocks the release until a waiver accepts it" : ""));
+        }
+        sentences.addAll(List.of(bug.note(), "It showed in " + Units.count(seen, "run")));
+        return sentences.stream().map(String::strip).filter(text -> !text.isEmpty())
+                .map(text -> text.endsWith(".") ? text : text + ".").collect(Collectors.joining(" "));
+    }
+
+    /** Returns a sentence on the runs that were set aside, or an empty text. Whoever signs should know of failures. */
+    String uncounted() {
+        List<ListedRun> aside = runs.stream().filter(run -> !run.counted()).toList();
+        long failed = aside.stream().filter(run -> run.outcome() == ListedRun.Outcome.INVALID).count();
+        return aside.isEmpty() ? "" : Units.count(aside.size(), "further run")
+                + (aside.size() == 1 ? " does" : " do") + " not count"
+                + (failed == 0 ? "." : ", of which " + Units.count(failed) + " failed.");
+    }
+
+    /** Says why the decision fell. */
     public String sentence() {
-        int unwaivedKnown = waivers.isEmpty() ? triage.known().size() : 0;
-        int bugs = verdict() == Verdict.INVALID ? triage.fresh().size() + unwaivedKnown : 0;
-        long count = bugs + findings.stream()
-                .filter(finding -> finding.verdict() == verdict() && (bugs == 0 || !finding.isViolation())).count();
         String names = candidates.isEmpty() ? "this release" : candidates.stream()
                 .map(summary -> summary.candidate().name()).collect(Collectors.joining(" and "));
+        List<String> gists = otherReasons().stream().filter(finding -> finding.verdict() == verdict())
+                .map(Finding::gist).distinct().toList();
         return switch (verdict()) {
-            case VALID -> "The runs of " + names + (restsOnWaivers()
-                    ? " meet the policy only because violations are waived." : " meet all that the policy demands.");
-            case INVALID -> Units.count(count, "finding") + (count == 1 ? " speaks" : " speak") + " against "
-                    + (candidates.size() > 1 ? "this release" : names)
-                    + (unwaivedKnown == 0 ? "." : "; a known bug does so until a waiver or a baseline accepts it.");
+            case VALID -> restsOnWaivers() ? "The runs of " + names + " meet the policy only because bugs are waived"
+                    + clauses(titles(waivedBugs()))
+                    : "No run found a bug in " + names + ", and the runs meet all that the policy demands.";
+            case INVALID -> (candidates.size() == 1 ? names : "This release") + " failed its tests"
+                    + clauses(Stream.concat(titles(blockingBugs()).stream(), gists.stream()).toList());
             case UNKNOWN -> candidates.isEmpty()
-                    ? "The gate cannot attribute the runs to one candidate. Test the build that ships."
-                    : Units.count(count, "demand") + (count == 1 ? " is" : " are") + " not met yet for "
-                            + (candidates.size() > 1 ? "this release" : names) + ".";
+                    ? "The gate cannot tell that any run tested the build that is to ship."
+                    : "The tests of " + names + " are not enough to decide" + clauses(gists);
         };
+    }
+
+    private static List<String> titles(List<Triage.Item> bugs) {
+        return bugs.stream().map(bug -> bug.finding().title()).distinct().toList();
+    }
+
+    /** It gives no number, which would compete with the list of reasons that follows. */
+    private static String clauses(List<String> all) {
+        return all.isEmpty() ? "." : all.stream().limit(NAMED_MAX)
+                .collect(Collectors.joining("; ", ": ", all.size() > NAMED_MAX ? "; and more." : "."));
     }
 }

@@ -18,6 +18,7 @@ import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.Violation;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -97,7 +98,7 @@ final class Demands {
     /** One is enough, whatever the other runs say. */
     private void violations() {
         Map<Fingerprint, List<Occurrence>> violations = new LinkedHashMap<>();
-        runs.own().forEach(run -> run.violations().forEach(violation -> violations
+        runs.ownWithStates().forEach(run -> run.violations().forEach(violation -> violations
                 .computeIfAbsent(violation.fingerprint(), first -> new ArrayList<>())
                 .add(new Occurrence(run, violation))));
         violations.forEach(this::violation);
@@ -118,9 +119,11 @@ final class Demands {
         String ids = occurrences.stream().flatMap(each -> each.run().findings().stream())
                 .filter(finding -> finding.fingerprints().contains(fingerprint.toString())).map(RunFinding::id)
                 .distinct().collect(joining(", "));
+        long affected = runs.own().stream().filter(run -> run.withStates()
+                .anyMatch(part -> occurrences.stream().anyMatch(each -> each.run() == part))).count();
         String says = (waived ? "Waived: " : "") + Units.count(total, "violation")
                 + (ids.isEmpty() ? "" : " (" + ids + ")") + " in "
-                + Units.count(occurrences.size(), "run") + " of " + runs.own().size() + "."
+                + Units.count(affected, "run") + " of " + runs.own().size() + "."
                 + (expired ? " Its waiver has expired. " : " ")
                 + new Waivers(policy.waivers(), today).uncovered(judgement, first).orElse(first.summary());
         findings.add(new Finding(Finding.VIOLATIONS, fingerprint.toString(), waived ? Verdict.VALID : Verdict.INVALID,
@@ -132,18 +135,23 @@ final class Demands {
         List<Place> places = runs.suspects().stream()
                 .map(run -> run.place(run.findings().stream().map(RunFinding::id).collect(joining(", ")))).toList();
         if (!places.isEmpty()) {
-            findings.add(new Finding("attribution", "", Verdict.UNKNOWN, "The candidate may have taken part in "
-                    + Units.count(places.size(), "INVALID run") + " that cannot be attributed to one build. Waive "
+            findings.add(new Finding("attribution", "", Verdict.UNKNOWN, "A guarantee was violated in "
+                    + Units.count(runsOf(places), "run") + " that may have tested this build. Waive "
                     + "the violation, or remove the run if it is of another build.", places));
         }
+    }
+
+    /** The crash states of a sweep are one run. */
+    private static long runsOf(List<Place> places) {
+        return places.stream().map(place -> WeighedRun.recordingOf(Path.of(place.run()))).distinct().count();
     }
 
     private void counted() {
         List<Place> excluded = !counted.isEmpty() ? List.of()
                 : runs.own().stream().map(run -> run.place(runs.exclusion(run).orElse(""))).toList();
         findings.add(new Finding(Finding.RUNS, "", counted.isEmpty() ? Verdict.UNKNOWN : Verdict.VALID,
-                "The gate counts " + Units.count(counted.size()) + " of the candidate's "
-                        + Units.count(runs.own().size(), "run") + ".", excluded));
+                "The gate counts " + Units.count(counted.size()) + " of this build's "
+                        + Units.count(runs.own().size() + unreadable().size(), "run") + ".", excluded));
     }
 
     /** A SHIP must say that it rests on less than linearizability. */
@@ -173,34 +181,39 @@ final class Demands {
         List<Place> places = counted.stream().flatMap(run -> Stream.ofNullable(run.run().judgement().availability().service())
                 .flatMap(service -> service.degradation().stream()).map(run::place)).toList();
         if (!places.isEmpty()) {
-            findings.add(new Finding("degraded", "", Verdict.VALID, "The store stayed degraded in "
-                    + Units.count(places.size(), "counted run") + ". To make that a violation, bound its figures under limits.after.",
+            findings.add(new Finding("degraded", "", Verdict.VALID,
+                    "The store stayed much slower or less reliable after its faults in "
+                    + Units.count(places.size(), "counted run")
+                    + ". To make that a violation, set limits.after in the scenario.",
                     places));
         }
     }
 
     /** A run that cannot be read is the candidate's, unless its history says that it is of another build. */
+    private List<Place> unreadable() {
+        return evidence.runs().unusable().stream().filter(run -> run.isRun() && runs.isInvolved(run.provenance()))
+                .map(run -> new Place(run.directory().toString(), run.why())).toList();
+    }
+
     private void undecided() {
         List<Place> undecided = Stream.concat(
                 runs.undecided().stream().filter(run -> !policy.hunt().covers(run)).map(WeighedRun::undecided),
-                evidence.runs().unusable().stream().filter(run -> run.isRun() && runs.isInvolved(run.provenance()))
-                        .map(run -> new Place(run.directory().toString(), run.why()))).toList();
+                unreadable().stream()).toList();
         String says = undecided.isEmpty()
-                ? "No " + (runs.undecided().isEmpty() ? "run" : "run outside the hunt") + " is UNKNOWN or unusable."
-                : Units.count(undecided.size(), "run") + (undecided.size() == 1 ? " is" : " are")
-                        + " UNKNOWN or unusable; the policy allows " + policy.unknown() + ".";
+                ? "Every " + (runs.undecided().isEmpty() ? "run" : "run outside the hunt") + " gave a verdict."
+                : Units.count(undecided.size(), "run") + " gave no verdict or cannot be read; the policy allows "
+                        + policy.unknown() + ".";
         findings.add(new Finding("unknown", "", undecided.size() > policy.unknown() ? Verdict.UNKNOWN : Verdict.VALID,
                 says, undecided));
     }
 
-    /** A policy's allowance for UNKNOWN does not cover a check that crashed, which may have hidden a violation. */
     /** A policy's allowance for UNKNOWN runs is meant for those that tested too little. */
     private void toConfirm() {
-        List<Place> places = runs.own().stream()
+        List<Place> places = runs.ownWithStates().stream()
                 .flatMap(run -> run.run().judgement().toConfirm().stream().map(run::place)).toList();
         if (!places.isEmpty()) {
-            findings.add(new Finding("toConfirm", "", Verdict.UNKNOWN, "The runs have " + Units.count(places.size())
-                    + (places.size() == 1 ? " exit or hang that may be a bug." : " exits or hangs that may be bugs.")
+            findings.add(new Finding("toConfirm", "", Verdict.UNKNOWN, "A node exited or hung in "
+                    + Units.count(runsOf(places), "run") + ", and that may be a bug."
                     + " Read the logs, and remove such a run only if the store was not the cause.", places));
         }
     }
@@ -211,17 +224,19 @@ final class Demands {
                 .map(account -> String.join(" ", new PlanText(account).shortfalls())).filter(text -> !text.isEmpty())
                 .ifPresent(text -> places.add(run.place(text))));
         if (!places.isEmpty()) {
-            findings.add(new Finding("plan", "", Verdict.VALID, Units.count(places.size(), "counted run")
-                    + " did not go as planned, and the gate counts only what happened.", places));
+            findings.add(new Finding("plan", "", Verdict.VALID, "The load or the faults of "
+                    + Units.count(places.size(), "run")
+                    + " did not go as planned, and the totals count only what happened.", places));
         }
     }
 
+    /** A policy's allowance for UNKNOWN does not cover a check that crashed, which may have hidden a violation. */
     private void harnessFailures() {
-        List<Place> places = runs.own().stream()
+        List<Place> places = runs.ownWithStates().stream()
                 .flatMap(run -> run.run().judgement().harnessFailures().stream().limit(1).map(run::place)).toList();
         if (!places.isEmpty()) {
             findings.add(new Finding("failures", "", Verdict.UNKNOWN, "Minos itself failed in "
-                    + Units.count(places.size(), "run") + ". Remove the cause, and repeat or recheck the run.", places));
+                    + Units.count(runsOf(places), "run") + ". Remove the cause, and repeat or recheck the run.", places));
         }
     }
 
@@ -238,11 +253,11 @@ final class Demands {
                 .filter(run -> run.run().scenario().equalsIgnoreCase(ScenarioNames.name(demand))).toList();
         long others = namesakes.stream().filter(run -> !names.meets(run.run(), demand)).count();
         long excluded = namesakes.size() - others - meeting.size();
-        String hint = (others == 0 ? "" : " Another content has this name in " + Units.count(others, "run")
+        String hint = (others == 0 ? "" : " A changed scenario had this name in " + Units.count(others, "run")
                 + ": a different file, or one that was run with --set, --workload, fewer nodes or skipped faults.")
                 + (excluded == 0 ? "" : " The list of runs says why the gate does not count " + excluded + " more.");
         if (namesakes.isEmpty() && !counted.isEmpty()) {
-            hint = " The candidate has run only " + counted.stream().map(run -> names.label(run.run())).distinct()
+            hint = " This build has run only " + counted.stream().map(run -> names.label(run.run())).distinct()
                     .sorted().collect(joining(", ")) + ".";
         }
         atLeast("scenarios", demand, meeting.size(), least, hint);
@@ -257,11 +272,12 @@ final class Demands {
                 .collect(Collectors.groupingBy(Object::toString, TreeMap::new, Collectors.counting()));
         String caveats = weaker.entrySet().stream().map(promises -> " In " + Units.count(promises.getValue(), "run")
                 + " it checked against weaker guarantees: " + promises.getKey() + ".").collect(joining());
-        long violated = judged.stream().filter(run -> run.run().judgement().checks().stream().anyMatch(
+        long violated = judged.stream().filter(run -> run.withStates()
+                .flatMap(part -> part.run().judgement().checks().stream()).anyMatch(
                 result -> result.check().equalsIgnoreCase(check) && result.verdict() == Verdict.INVALID)).count();
         boolean tooFew = judged.size() < least;
         findings.add(new Finding("checks", check, tooFew ? Verdict.UNKNOWN : Verdict.VALID,
-                Units.count(judged.size(), "counted run") + demands(least) + caveats
+                tested(judged.size(), least) + caveats
                         + (violated == 0 ? "" : " The check found violations in " + Units.count(violated, "run") + ".")
                         + (tooFew ? whySkipped(check) : "")));
     }
@@ -279,6 +295,8 @@ final class Demands {
             case CERTIFICATE -> "The verifier accepted the certificates of " + Units.count(some.size(), "run") + " again.";
             case HISTORY -> "Minos judged the histories of " + Units.count(some.size(), "run") + " again.";
             case RESULT_ALONE -> "No history was kept of " + Units.count(some.size(), "run") + ", so the stored results count unverified.";
+            case IMPORTED -> "Another tool recorded " + Units.count(some.size(), "run")
+                    + ", so the stored results count unverified.";
         }));
         if (sentences.isEmpty()) return;
         findings.add(new Finding("certificates", "", Verdict.VALID, String.join(" ", sentences),
@@ -308,7 +326,7 @@ final class Demands {
     /** @param hint sentences that are added if there are too few */
     private void atLeast(String rule, String subject, long count, int least, String hint) {
         findings.add(new Finding(rule, subject, count < least ? Verdict.UNKNOWN : Verdict.VALID,
-                Units.count(count, "counted run") + demands(least) + (count < least ? hint : "")));
+                tested(count, least) + (count < least ? hint : "")));
     }
 
     private void amount(Amount amount, long least) {
@@ -330,12 +348,16 @@ final class Demands {
         }
     }
 
+    private static String tested(long runs, long least) {
+        return "It was tested in " + Units.count(runs, "run") + demands(least);
+    }
+
     private static String demands(long least) {
         return "; the policy demands " + Units.count(least) + ".";
     }
 
     private void limit(Measure measure, Duration limit) {
-        findings.add(new OutageDemand(measure, limit).judge(runs.own(), counted));
+        findings.add(new OutageDemand(measure, limit).judge(runs.ownWithStates(), counted));
     }
 
     /** A run that is compared with itself is never slower, and one with a planted bug is no standard. */
@@ -349,9 +371,9 @@ final class Demands {
         Sensitivity clean = new Sensitivity(counted.stream().filter(WeighedRun::clean).count());
         long missing = clean.missing(bugs.oneRunIn(), bugs.confidence());
         String says = String.format(Locale.ROOT,
-                "%s would catch a 1-in-%,d bug with a probability of %s; "
+                "%s without a violation would catch a bug that shows in 1 run of %,d with a probability of %s; "
                         + "the policy demands %s.%s",
-                Units.count(clean.runs(), "clean run"), bugs.oneRunIn(),
+                Units.count(clean.runs(), "run"), bugs.oneRunIn(),
                 Sensitivity.percent(clean.seen(bugs.oneRunIn())), Sensitivity.percent(bugs.confidence()),
                 missing == 0 ? "" : " That takes " + Units.count(missing) + " more, with new seeds.");
         findings.add(new Finding("bugs", "", missing > 0 ? Verdict.UNKNOWN : Verdict.VALID, says));

@@ -96,10 +96,11 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
         reliable(counted, WeighedRun::checks).forEach(check -> checks.put(check, 1));
         Policy policy = new Policy("", scenarios, targets, checks, amounts(counting), 0, limits(counting, counted),
                 null, null, List.of(), runLimits, coverage(counting), hunt(counting, evidence.campaigns()));
-        List<Fingerprint> violations = candidates.stream().flatMap(runs -> runs.own().stream())
+        List<Fingerprint> violations = candidates.stream().flatMap(runs -> runs.ownWithStates().stream())
                 .flatMap(run -> run.violations().stream()).map(Violation::fingerprint).distinct().toList();
         return new Draft(policy, violations, candidates.stream().map(CandidateRuns::candidate).toList(),
-                warnings(evidence, candidates, policy), candidates.stream().flatMap(runs -> runs.own().stream())
+                warnings(evidence, candidates, policy), candidates.stream()
+                        .flatMap(runs -> runs.ownWithStates().stream())
                         .flatMap(run -> run.findings().stream()).toList());
     }
 
@@ -116,7 +117,7 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
 
     private static List<CandidateRuns> candidates(Evidence evidence, List<CandidatePattern> picks,
             ScenarioNames names) {
-        List<WeighedRun> runs = evidence.runs().runs().stream().map(run -> WeighedRun.of(run, Waivers.NONE, false)).toList();
+        List<WeighedRun> runs = WeighedRun.all(evidence.runs().runs(), Waivers.NONE, false);
         return new Selection(evidence.runs().runs(), List.of(), picks).builds().stream()
                 .filter(build -> picks.isEmpty() || picks.stream().anyMatch(pick -> pick.matches(build)))
                 .map(build -> new CandidateRuns(build, runs, ANY_LENGTH, names, Instant.EPOCH))
@@ -145,7 +146,8 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
         for (Amount amount : Amount.values()) {
             // A leader change in a run without faults is an accident of the machine.
             long count = candidates.stream().mapToLong(runs -> runs.counted().stream().map(run -> run.run().judgement())
-                    .filter(judgement -> amount == Amount.OPERATIONS || !judgement.faults().isEmpty())
+                    .filter(judgement -> amount == Amount.OPERATIONS || !judgement.faults().isEmpty()
+                            || Amount.FAULTS.in(judgement) > 0)
                     .mapToLong(amount::in).sum()).min().orElse(0);
             if (count >= ROOM || (count == 0 && amount == Amount.FAULTS)) {
                 least.put(amount, BigDecimal.valueOf(count / ROOM).round(TWO_DIGITS).longValue());
@@ -175,7 +177,7 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
         Map<Measure, Duration> limits = new EnumMap<>(Measure.class);
         reliable(suites, run -> run.run().judgement().availability().distributions().keySet())
                 .forEach(measure -> limits.put(measure, LIMIT_MIN));
-        candidates.stream().flatMap(runs -> runs.own().stream()).forEach(run ->
+        candidates.stream().flatMap(runs -> runs.ownWithStates().stream()).forEach(run ->
                 OutageDemand.longest(run).forEach((measure, outage) -> {
                     Duration room = Duration.ofSeconds(Duration.ofNanos(ROOM * outage.nanosMax()).toSeconds() + 1);
                     limits.computeIfPresent(measure, (same, limit) -> limit.compareTo(room) > 0 ? limit : room);

@@ -30,8 +30,7 @@ public final class Gate {
         LocalDate today = LocalDate.ofInstant(now, clock.getZone());
         ScenarioNames names = new ScenarioNames(evidence.builtIn());
         Waivers inForce = new Waivers(policy.waivers(), today);
-        List<WeighedRun> runs = evidence.runs().runs().stream()
-                .map(run -> WeighedRun.of(run, inForce, policy.allowsLostWrites())).toList();
+        List<WeighedRun> runs = WeighedRun.all(evidence.runs().runs(), inForce, policy.allowsLostWrites());
         Selection selection = new Selection(evidence.runs().runs(), policy.targets().keySet(), picks);
         List<CandidateRuns> candidates = selection.candidates().keySet().stream()
                 .map(candidate -> new CandidateRuns(candidate, runs, policy.runLimits(), names, now)).toList();
@@ -54,11 +53,11 @@ public final class Gate {
                 .map(waiver -> WaiverUse.of(waiver, today, runsWith(waiver, candidates))).toList();
         return new Decision(policy.name(), today, findings, waivers, clean, summaries,
                 ListedRun.all(runs, evidence.runs(), candidates, names),
-                inForce.triage(candidates.stream().flatMap(candidate -> candidate.own().stream()).toList()));
+                inForce.triage(candidates.stream().flatMap(candidate -> candidate.ownWithStates().stream()).toList()));
     }
 
     private static int runsWith(Waiver waiver, List<CandidateRuns> candidates) {
         return (int) candidates.stream().flatMap(CandidateRuns::involved).filter(run -> Waivers.concerns(waiver, run))
-                .map(run -> run.run().directory()).distinct().count();
+                .map(run -> WeighedRun.recordingOf(run.run().directory())).distinct().count();
     }
 }

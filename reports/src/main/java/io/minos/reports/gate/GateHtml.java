@@ -5,23 +5,30 @@ import io.minos.reports.PageHead;
 import io.minos.reports.TableHead;
 import io.minos.reports.VerdictMark;
 import io.minos.reports.gate.Finding.Place;
+import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /**
- * {@code gate.html}: one file that needs no network and runs no script. It has the decision and its candidates, what
- * keeps them back, what was tested, every run, and last the demands that are met.
+ * {@code gate.html}: one file that needs no network and runs no script. Its first screen has the decision, its reasons
+ * and what was tested, for a reader who does not know Minos. The details follow: checks, runs and demands.
  */
 final class GateHtml {
+    private static final String INTRODUCTION = "In each run, Minos sends operations to a cluster, injects faults, and "
+            + "checks the store's guarantees. The policy says how much testing a release needs.";
     /** Bugs of these rates are shown: one run of so many. */
     private static final List<Long> RATES = List.of(2L, 10L, 100L, 1000L);
     /** A longer list of a finding's runs is folded. */
     private static final int FEW = 3;
     /** A longer table of runs is folded, so that what follows it can be found. */
     private static final int ROWS_OPEN_MAX = 60;
+
+    /** Further reasons are folded, so that what was tested stays on the first screen. */
+    private static final int REASONS_OPEN_MAX = 3;
 
     private final Decision decision;
     private final Map<String, String> links;
@@ -43,19 +50,19 @@ final class GateHtml {
         page.open("body");
         header();
         page.open("main");
-        findings("Against this release", Verdict.INVALID);
-        findings("Missing", Verdict.UNKNOWN);
+        tested();
+        limits();
         waivers("Waivers without effect",
                 decision.waivers().stream().filter(use -> use.state() != WaiverUse.State.IN_FORCE).toList());
         violations();
         for (CandidateSummary summary : decision.candidates()) {
-            page.open("section").leaf("h2", "What was tested" + suffix(summary));
+            page.open("section").leaf("h2", "Checks and faults by scenario" + suffix(summary));
             CoverageTable.write(page, summary.coverage());
             page.close();
         }
         runs("Counted", decision.runs().stream().filter(ListedRun::counted).toList(), "Remarks");
         runs("Not counted", decision.runs().stream().filter(run -> !run.counted()).toList(), "Why not");
-        findings("Met", Verdict.VALID);
+        met();
         decision.candidates().forEach(this::cleanRuns);
         page.close().open("footer").text("Written by ").leaf("code", "minos gate").text(".").close();
         return page.close().close() + "\n";
@@ -73,47 +80,79 @@ final class GateHtml {
         page.open("h1").leaf("span", VerdictMark.glyph(decision.verdict()), "class", "glyph", "aria-hidden", "true")
                 .text(decision.headline()).close();
         page.leaf("p", decision.sentence(), "class", "lead");
-        TriageText.html(page, decision.triage(), run -> links.getOrDefault(run, ""));
-        decision.candidates().forEach(this::candidate);
+        List<Runnable> reasons = new ArrayList<>();
+        decision.blockingBugs().forEach(bug -> reasons.add(() -> bug(bug, Verdict.INVALID, "")));
+        decision.otherReasons().forEach(finding -> reasons.add(() -> finding(finding)));
+        decision.waivedBugs().forEach(bug -> reasons.add(() -> bug(bug, Verdict.UNKNOWN, "Waived: ")));
+        int open = reasons.size() == REASONS_OPEN_MAX + 1 ? reasons.size() : Math.min(reasons.size(), REASONS_OPEN_MAX);
+        reasons.subList(0, open).forEach(Runnable::run);
+        if (open < reasons.size()) {
+            page.open("details").leaf("summary", Units.count(reasons.size() - open) + " more");
+            reasons.subList(open, reasons.size()).forEach(Runnable::run);
+            page.close();
+        }
         page.close();
     }
 
-    private void candidate(CandidateSummary summary) {
-        page.open("dl", "class", "candidate");
-        page.open("div", "class", "build").leaf("dt", "Candidate").leaf("dd", summary.candidate().name()).close();
-        page.open("div", "class", "digest")
-                .leaf("dt", "SHA-256 of " + (summary.files().isEmpty() ? "its program" : summary.files())).open("dd");
-        if (summary.candidate().sha256().isEmpty()) {
-            page.text("not recorded");
-        } else {
-            page.leaf("code", summary.candidate().sha256());
-        }
-        page.close().close().open("div").leaf("dt", "Tested").leaf("dd", summary.testedText()).close();
-        page.open("div").leaf("dt", "Counted").open("dd").text(summary.countedText());
-        if (decision.candidates().size() == 1) {
-            uncounted();
-        }
+    private void bug(Triage.Item bug, Verdict verdict, String prefix) {
+        page.open("div", "class", "finding " + VerdictMark.css(verdict));
+        page.open("h3").leaf("span", verdict == Verdict.INVALID ? VerdictMark.glyph(verdict) : "!", "class", "mark",
+                "aria-hidden", "true").text(prefix + bug.finding().title()).close();
+        page.leaf("p", decision.describe(bug)).open("ul").open("li").text("Example: ");
+        link(bug.runs().get(0));
+        page.close().open("li").text("Name for a waiver: ");
+        TriageText.link(bug.finding().knownBug()).ifPresentOrElse(url -> page.leaf("a", bug.id(), "href", url),
+                () -> page.leaf("code", bug.id()));
         page.close().close().close();
-        summary.notes().forEach(note -> page.leaf("p", note, "class", "caveat"));
     }
 
-    /** Whoever signs should know that INVALID runs were set aside, although they are of other builds. */
-    private void uncounted() {
-        List<ListedRun> runs = decision.runs().stream().filter(run -> !run.counted()).toList();
-        long invalid = runs.stream().filter(run -> run.outcome() == ListedRun.Outcome.INVALID).count();
-        if (!runs.isEmpty()) {
-            page.text("; ").leaf("a", Units.count(runs.size()) + " not counted"
-                    + (invalid == 0 ? "" : " (" + Units.count(invalid) + " INVALID)"), "href", "#not-counted");
+    private void tested() {
+        page.open("section").leaf("h2", "What was tested").leaf("p", INTRODUCTION, "class", "intro");
+        for (CandidateSummary summary : decision.candidates()) {
+            page.open("dl", "class", "candidate").leaf("dt", "Build").open("dd").leaf("b", summary.candidate().name())
+                    .text(summary.tested().isEmpty() ? "" : ", tested " + summary.testedText()).close();
+            summary.extent().forEach((label, text) -> page.leaf("dt", label).leaf("dd", text));
+            page.leaf("dt", "SHA-256").open("dd", "class", "digest");
+            if (summary.candidate().sha256().isEmpty()) {
+                page.text("not recorded");
+            } else {
+                page.leaf("code", summary.candidate().sha256())
+                        .text(" of " + (summary.files().isEmpty() ? "its program" : summary.files()));
+            }
+            page.close().close();
         }
+        if (!decision.uncounted().isEmpty()) {
+            page.open("p", "class", "aside").leaf("a", decision.uncounted(), "href", "#not-counted").close();
+        }
+        page.close();
     }
 
-    private void findings(String title, Verdict verdict) {
-        List<Finding> findings = decision.findings().stream()
-                .filter(finding -> finding.verdict() == verdict && !finding.isViolation()).toList();
+    private void limits() {
+        if (decision.candidates().isEmpty()) {
+            return;
+        }
+        page.open("section").leaf("h2", "Limits of this evidence");
+        for (CandidateSummary summary : decision.candidates()) {
+            String prefix = decision.candidates().size() > 1 ? summary.candidate().id() + ": " : "";
+            summary.notes().forEach(note -> page.leaf("p", prefix + note, "class", "caveat"));
+        }
+        for (Finding caveat : decision.caveats()) {
+            page.open("div", "class", "caveat")
+                    .text((caveat.target().isEmpty() ? "" : caveat.target() + ": ") + caveat.says());
+            page.open("details").leaf("summary", "Which runs");
+            list(caveat.places());
+            page.close().close();
+        }
+        page.leaf("p", decision.clean().sentence(), "class", "caveat").close();
+    }
+
+    private void met() {
+        List<Finding> findings = decision.findings().stream().filter(finding -> finding.verdict() == Verdict.VALID
+                && !finding.isViolation() && !finding.isCaveat()).toList();
         if (findings.isEmpty()) {
             return;
         }
-        page.open("section").leaf("h2", title);
+        page.open("section").leaf("h2", "Demands that are met");
         findings.forEach(this::finding);
         page.close();
     }
@@ -133,23 +172,22 @@ final class GateHtml {
     private void finding(Finding finding) {
         page.open("div", "class", "finding " + VerdictMark.css(finding.verdict()));
         page.open("h3").leaf("span", VerdictMark.glyph(finding.verdict()), "class", "mark", "aria-hidden", "true");
-        if (finding.subject().isEmpty()) {
-            page.text(finding.rule());
-        } else {
-            page.leaf("span", finding.rule(), "class", "rule").text(" " + finding.subject());
-        }
-        if (!finding.target().isEmpty()) {
-            page.leaf("span", " on " + finding.target(), "class", "rule");
-        }
-        page.close().leaf("p", finding.says());
+        page.text(finding.label()).close().leaf("p", finding.says());
         places(finding.places());
         page.close();
     }
 
     private void places(List<Place> places) {
         if (places.size() > FEW) {
-            page.open("details").leaf("summary", Units.count(places.size(), "run"));
+            page.open("details").leaf("summary", "Which runs");
         }
+        list(places);
+        if (places.size() > FEW) {
+            page.close();
+        }
+    }
+
+    private void list(List<Place> places) {
         if (!places.isEmpty()) {
             page.open("ul");
             for (Place place : places) {
@@ -157,9 +195,6 @@ final class GateHtml {
                 link(place.run());
                 page.text(place.says().isEmpty() ? "" : ": " + place.says()).close();
             }
-            page.close();
-        }
-        if (places.size() > FEW) {
             page.close();
         }
     }
@@ -223,7 +258,7 @@ final class GateHtml {
 
     private void cleanRuns(CandidateSummary summary) {
         Sensitivity clean = summary.clean();
-        page.open("section").leaf("h2", "What " + Units.count(clean.runs(), "clean run")
+        page.open("section").leaf("h2", "What " + Units.count(clean.runs(), "passing run")
                 + (clean.runs() == 1 ? " means" : " mean") + suffix(summary));
         page.open("table", "class", "narrow");
         TableHead.write(page, "A bug shows in one run of", ">It would have been seen",

@@ -6,6 +6,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Summary;
 import io.minos.reports.VerdictMark;
 import io.minos.reports.gate.Coverage.Row;
+import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Units;
 import java.util.List;
@@ -29,11 +30,14 @@ final class GateMarkdown {
         line("## " + VerdictMark.glyph(decision.verdict()) + " " + decision.headline());
         line("");
         line("**" + escaped(decision.sentence()) + "**");
-        if (!decision.triage().all().isEmpty()) {
-            line("\n" + TriageText.markdown(decision.triage()).strip());
-        }
+        bugs(decision, decision.blockingBugs(), "");
+        bugs(decision, decision.waivedBugs(), "Waived: ");
+        findings("Reasons", decision.otherReasons());
         decision.candidates().forEach(this::candidate);
-        findings("Reasons", decision.reasons().stream().filter(finding -> !finding.isViolation()).toList());
+        if (!decision.uncounted().isEmpty()) {
+            line("\n" + decision.uncounted());
+        }
+        decision.caveats().forEach(caveat -> line("\nNote: " + escaped(caveat.text())));
         waivers("Waivers without effect",
                 decision.waivers().stream().filter(use -> use.state() != WaiverUse.State.IN_FORCE).toList());
         List<Finding> violations = decision.findings().stream().filter(Finding::isViolation).toList();
@@ -46,8 +50,9 @@ final class GateMarkdown {
         decision.candidates().forEach(this::coverage);
         runs("Counted", decision.runs().stream().filter(ListedRun::counted).toList(), "Remarks");
         runs("Not counted", decision.runs().stream().filter(run -> !run.counted()).toList(), "Why not");
-        findings("Met", decision.findings().stream()
-                .filter(finding -> finding.verdict() == Verdict.VALID && !finding.isWaived()).toList());
+        findings("Demands that are met", decision.findings().stream()
+                .filter(finding -> finding.verdict() == Verdict.VALID && !finding.isWaived() && !finding.isCaveat())
+                .toList());
         line("");
         line(decision.clean().sentence());
         line("");
@@ -55,15 +60,22 @@ final class GateMarkdown {
         return out.toString();
     }
 
+    private void bugs(Decision decision, List<Triage.Item> bugs, String prefix) {
+        for (Triage.Item bug : bugs) {
+            line("\n- **" + escaped(prefix + bug.finding().title()) + ".** " + escaped(decision.describe(bug)
+                    + " Example: " + bug.runs().get(0) + ".") + " Name for a waiver: " + Summary.code(bug.id())
+                    + TriageText.link(bug.finding().knownBug()).map(url -> " <" + url + ">").orElse(""));
+        }
+    }
+
     private void candidate(CandidateSummary summary) {
         String sha256 = summary.candidate().sha256();
-        line("");
-        line("- Candidate: **" + escaped(summary.candidate().name()) + "**");
-        line("  - SHA-256 of " + (summary.files().isEmpty() ? "its program" : escaped(summary.files())) + ": "
+        line("\n### What was tested: " + escaped(summary.candidate().name()) + "\n");
+        summary.extent().forEach((label, text) -> line("- " + label + ": " + escaped(text)));
+        line("- SHA-256 of " + (summary.files().isEmpty() ? "its program" : escaped(summary.files())) + ": "
                 + (sha256.isEmpty() ? "not recorded" : Summary.code(sha256)));
-        line("  - Tested: " + summary.testedText());
-        line("  - Counted: " + summary.countedText());
-        summary.notes().forEach(note -> line("  - Note: " + escaped(note)));
+        line("- Tested: " + summary.testedText());
+        summary.notes().forEach(note -> line("- Note: " + escaped(note)));
     }
 
     /** Markdown cannot turn a heading upright, so the scenarios, which are fewer, are the columns. */
@@ -73,7 +85,7 @@ final class GateMarkdown {
         if (rows.isEmpty()) {
             return;
         }
-        table("What was tested: " + summary.candidate().id(),
+        table("Checks and faults by scenario: " + summary.candidate().id(),
                 Stream.concat(Stream.of("Scenario"), rows.stream().map(Row::scenario)).toArray(String[]::new));
         across("runs", rows, row -> Units.count(row.runs())
                 + (row.runs() < row.demanded() ? " of " + Units.count(row.demanded()) : ""));
@@ -107,7 +119,7 @@ final class GateMarkdown {
         if (!findings.isEmpty()) {
             table(title, "", "Demand", "Finding");
             findings.forEach(finding -> row(finding.isWaived() ? "!" : VerdictMark.glyph(finding.verdict()),
-                    finding.title(), finding.text()));
+                    finding.label(), finding.text()));
         }
     }
 

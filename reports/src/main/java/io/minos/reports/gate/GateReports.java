@@ -1,5 +1,7 @@
 package io.minos.reports.gate;
 
+import io.minos.reports.JunitXml;
+import io.minos.reports.JunitXml.Case;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.CommandSummary;
 import java.io.IOException;
@@ -7,10 +9,12 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes a decision for people, for build servers and for programs. */
 public final class GateReports {
@@ -40,7 +44,22 @@ public final class GateReports {
             Reports.replace(directory.resolve(Reports.SUMMARY), GateMarkdown.of(decision));
         }
         Reports.replace(directory.resolve(SARIF), GateSarif.of(decision, uri(fromHere(decision.policy())), line));
-        Reports.replace(directory.resolve(Reports.JUNIT), GateJunit.of(decision));
+        Reports.replace(directory.resolve(Reports.JUNIT), junit(decision));
+    }
+
+    /** Has one test case for each finding. A demand that is not met is an error, and a violation is a failure. */
+    private static String junit(Decision decision) {
+        Map<String, Object> properties = new LinkedHashMap<>();
+        properties.put("decision", decision.words());
+        properties.put("headline", decision.headline());
+        decision.candidates().forEach(summary ->
+                properties.put("candidate " + summary.candidate().id(), summary.candidate().sha256()));
+        properties.put("policy", decision.policy());
+        properties.put("day", decision.day());
+        decision.waivers().forEach(use -> properties.put("waiver " + use.waiver().subject(), use.says()));
+        return JunitXml.of("minos.gate", properties, decision.findings().stream()
+                .map(finding -> new Case(finding.rule(), finding.title(), 0, finding.verdict(), finding.says(),
+                        finding.text())).toList());
     }
 
     /** Deletes the reports of an earlier decision, so that a gate that fails does not leave an old SHIP behind. */
@@ -64,7 +83,8 @@ public final class GateReports {
 
     /** Where the reports of the runs lie, seen from the page, so that all can be moved together. */
     private static Map<String, String> links(Path directory, Decision decision) {
-        List<String> runs = decision.runs().stream().map(ListedRun::directory).distinct().toList();
+        List<String> runs = Stream.concat(decision.runs().stream().map(ListedRun::directory), decision.findings()
+                .stream().flatMap(finding -> finding.places().stream()).map(Finding.Place::run)).distinct().toList();
         return runs.stream().filter(run -> Files.exists(Path.of(run, Reports.HTML))).collect(Collectors.toMap(run -> run,
                 run -> uri("./" + absolute(directory).relativize(absolute(Path.of(run, Reports.HTML))))));
     }

@@ -72,12 +72,12 @@ public record HuntDemand(long runs, Duration load, OptionalDouble unknownPercent
         List<Finding> findings = new ArrayList<>();
         if (runs > 0) {
             findings.add(new Finding(RULE, "runs", verdict(counted.size() >= runs), "The gate counts "
-                    + Units.count(counted.size(), "drawn run") + "; the policy demands " + Units.count(runs) + "."
+                    + Units.count(counted.size(), "random run") + "; the policy demands " + Units.count(runs) + "."
                     + which));
         }
         if (!load.isZero()) {
             Duration done = loadOf(counted);
-            findings.add(new Finding(RULE, "load", verdict(done.compareTo(load) >= 0), "The drawn runs have "
+            findings.add(new Finding(RULE, "load", verdict(done.compareTo(load) >= 0), "The random runs have "
                     + (done.isZero() ? "no load" : Units.millis(done.toMillis()) + " of load") + "; the policy demands "
                     + Units.millis(load.toMillis()) + "." + which));
         }
@@ -85,8 +85,8 @@ public record HuntDemand(long runs, Duration load, OptionalDouble unknownPercent
             List<WeighedRun> undecided = candidate.undecided().stream().filter(HuntDemand::isDrawn).toList();
             int all = groups.values().stream().mapToInt(List::size).sum() + undecided.size();
             findings.add(new Finding(RULE, "unknown", verdict(undecided.size() * 100.0 <= percent * all),
-                    "Of " + Units.count(all, "drawn run") + ", " + Units.count(undecided.size())
-                            + (undecided.size() == 1 ? " is" : " are") + " UNKNOWN; the policy allows "
+                    "Of " + Units.count(all, "random run") + ", " + Units.count(undecided.size())
+                            + " gave no verdict; the policy allows "
                             + BigDecimal.valueOf(percent).stripTrailingZeros().toPlainString() + "%.",
                     undecided.stream().map(WeighedRun::undecided).toList()));
         });

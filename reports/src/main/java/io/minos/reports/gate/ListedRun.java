@@ -1,6 +1,7 @@
 package io.minos.reports.gate;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.SweepTally;
 import io.minos.reports.internal.Times;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
@@ -40,12 +41,14 @@ public record ListedRun(String directory, String build, String scenario, String 
             Optional<CandidateRuns> owner = candidates.stream().filter(each -> each.isOwn(run.provenance())).findAny();
             Optional<String> exclusion = owner.isPresent() ? owner.get().exclusion(run)
                     : Optional.of(foreign(run.provenance(), candidates));
-            String still = owner.isPresent() && run.verdict() == Verdict.INVALID
+            String still = owner.isPresent() && run.outcome() == Verdict.INVALID
                     ? " Its violation still counts." : "";
             listed.add(of(run.run(), names, outcome(run), exclusion.isEmpty(),
-                    exclusion.map(why -> why + still).orElseGet(() -> remarks(run.run(), names))));
+                    exclusion.map(why -> why + still).orElseGet(() -> remarks(run, names))));
         }
-        recorded.copied().forEach(copy -> listed.add(of(copy, names, Outcome.valueOf(copy.judgement().verdict().name()),
+        WeighedRun.all(recorded.copied(), Waivers.NONE, true).forEach(copy -> listed.add(of(copy.run(), names,
+                copy.outcome() == Verdict.INVALID ? Outcome.INVALID
+                        : Outcome.valueOf(copy.run().judgement().verdict().name()),
                 false, "It is a copy of another run in this list.")));
         for (Unusable run : recorded.unusable()) {
             Provenance begun = run.provenance();
@@ -66,7 +69,7 @@ public record ListedRun(String directory, String build, String scenario, String 
     }
 
     private static Outcome outcome(WeighedRun run) {
-        return run.verdict() == Verdict.VALID && !run.clean() ? Outcome.WAIVED : Outcome.valueOf(run.verdict().name());
+        return run.outcome() == Verdict.VALID && !run.clean() ? Outcome.WAIVED : Outcome.valueOf(run.outcome().name());
     }
 
     private static String foreign(Provenance run, List<CandidateRuns> candidates) {
@@ -86,10 +89,13 @@ public record ListedRun(String directory, String build, String scenario, String 
                 .strip();
     }
 
-    private static String remarks(RecordedRun run, ScenarioNames names) {
+    private static String remarks(WeighedRun weighed, ScenarioNames names) {
+        RecordedRun run = weighed.run();
+        long states = SweepTally.in(run.judgement()).states();
         Provenance provenance = new Provenance(run);
         return ((provenance.upgradedTo().isEmpty() ? "" : "It is an upgrade from " + provenance.initial().name() + ".")
-                + (names.isImpostor(run) ? " It is not the built-in scenario " + run.scenario() + "." : "")).strip();
+                + (names.isImpostor(run) ? " It is not the built-in scenario " + run.scenario() + "." : "")
+                + (states == 0 ? "" : " It stands for a sweep of " + Units.count(states, "crash state") + ".")).strip();
     }
 
     String startedText() {

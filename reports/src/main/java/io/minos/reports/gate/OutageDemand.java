@@ -35,24 +35,25 @@ record OutageDemand(Measure measure, Duration limit) {
     Finding judge(List<WeighedRun> own, List<WeighedRun> counted) {
         Optional<Seen> violation = worst(own, Verdict.INVALID, LongestOutage::nanosMin);
         if (violation.isPresent()) {
-            return finding(Verdict.INVALID, violation.get(), "The longest was " + millis(violation.get().outage().nanosMin()));
+            return finding(Verdict.INVALID, violation.get(),
+                    longest() + " was " + millis(violation.get().outage().nanosMin()));
         }
         Optional<Seen> doubt = worst(counted, Verdict.UNKNOWN, LongestOutage::nanosMax);
         if (doubt.isPresent()) {
             LongestOutage outage = doubt.get().outage();
-            return finding(Verdict.UNKNOWN, doubt.get(), outage.open() ? "A run ended during an outage"
-                    : "The longest was between " + millis(outage.nanosMin()) + " and " + millis(outage.nanosMax()));
+            return finding(Verdict.UNKNOWN, doubt.get(), outage.open() ? longest() + " had not ended when its run did"
+                    : longest() + " was between " + millis(outage.nanosMin()) + " and " + millis(outage.nanosMax()));
         }
         Optional<Seen> kept = worst(counted, Verdict.VALID, LongestOutage::nanosMax);
         if (kept.isPresent()) {
-            return finding(Verdict.VALID, kept.get(), "The longest was " + millis(kept.get().outage().nanosMax()));
+            return finding(Verdict.VALID, kept.get(), longest() + " was " + millis(kept.get().outage().nanosMax()));
         }
         // An older result lists every outage of a second or more, and no shorter one.
         boolean hasNone = measure == Measure.WITHOUT_SUCCESS && counted.stream()
                 .anyMatch(run -> run.measuresOutages() && run.run().judgement().availability().service() == null);
         return hasNone ? new Finding("limits", measure.text(), Verdict.VALID, "No counted run had an outage of a second" + allowed())
                 : new Finding("limits", measure.text(), Verdict.UNKNOWN,
-                        "No counted run measured it: that takes faults that disturb the service.");
+                        "No counted run measured the " + words() + ": that takes faults that disturb the service.");
     }
 
     private Optional<Seen> worst(List<WeighedRun> runs, Verdict verdict, ToLongFunction<LongestOutage> length) {
@@ -64,6 +65,20 @@ record OutageDemand(Measure measure, Duration limit) {
 
     private Finding finding(Verdict verdict, Seen seen, String measured) {
         return new Finding("limits", measure.text(), verdict, measured + allowed(), List.of(seen.run().place("")));
+    }
+
+    private String longest() {
+        return "The longest " + words();
+    }
+
+    private String words() {
+        return switch (measure) {
+            case WITHOUT_SUCCESS -> "outage of all requests";
+            case NEW_LEADER -> "time without a leader";
+            case WRITES_AGAIN -> "outage of writes";
+            case ELSEWHERE -> "outage of the nodes that no fault hit";
+            case EVERYWHERE_AFTER_HEAL -> "outage of a node after its fault had ended";
+        };
     }
 
     private String allowed() {

@@ -78,10 +78,10 @@ final class Selection {
         List<Candidate> picked = builds.stream().filter(pick::matches).toList();
         if (picked.isEmpty() && pick.hasDigest() && comparedFiles) {
             // Only a run shows all files of a build, so the candidate has no true digest yet.
-            missing(CANDIDATE, "", "No run is of " + (pick.name().isEmpty() ? "the candidate" : pick.name())
+            missing(CANDIDATE, "", "No run tested " + (pick.name().isEmpty() ? "the candidate" : pick.name())
                     + " as it is now." + objection.orElse(""));
         } else if (picked.isEmpty()) {
-            missing(CANDIDATE, "", "No run is of " + new CandidatePattern(pick.name(),
+            missing(CANDIDATE, "", "No run tested " + new CandidatePattern(pick.name(),
                     Candidate.abbreviated(pick.sha256())) + ". " + whatThereIs() + remedy(pick));
         } else if (picked.stream().noneMatch(build -> targets.stream().anyMatch(target -> target.matches(build)))) {
             missing(CANDIDATE, "", "--candidate " + pick + " is not among the policy's targets: "
@@ -95,7 +95,7 @@ final class Selection {
             if (target.equals(CandidatePattern.ANY)) {
                 missing(Finding.RUNS, "", whatThereIs() + objection.orElse(""));
             } else {
-                missing("targets", target.toString(), "No run is of this target. " + whatThereIs());
+                missing("targets", target.toString(), "No run tested this target. " + whatThereIs());
             }
             return;
         }
@@ -106,7 +106,7 @@ final class Selection {
             if (choice.size() == 1) {
                 chosen.putIfAbsent(first, picked.size() > 1 ? first.id() : target.toString());
             } else {
-                missing(CANDIDATE, target.toString(), "The runs are of " + Units.count(choice.size(), "build") + ": "
+                missing(CANDIDATE, target.toString(), "The runs tested " + Units.count(choice.size(), "build") + ": "
                         + ids(choice) + ". Pick one; the one tested last is --candidate "
                         + RunFacts.quoted(first.id()) + ".");
             }
@@ -131,7 +131,7 @@ final class Selection {
     }
 
     private String whatThereIs() {
-        return builds.isEmpty() ? "No run can count for a release." : "The runs are of " + ids(builds) + ".";
+        return builds.isEmpty() ? "No run can count for a release." : "The runs tested " + ids(builds) + ".";
     }
 
     private static String ids(List<Candidate> builds) {

@@ -41,11 +41,11 @@ public record Sensitivity(long runs) {
     /** What the runs are worth, and how many more would be worth more. */
     public String sentence() {
         if (runs == 0) {
-            return "No run was clean, which says nothing about rare bugs.";
+            return "No run passed, so no bug is ruled out.";
         }
         return String.format(Locale.ROOT, "%s can rule out only bugs that occur in at least %s of runs (at %s confidence)."
                 + " A 1-in-10 bug needs %,d more runs, and a 1-in-100 bug %,d more.",
-                Units.count(runs, "clean run"), percent(1 / rarest(CONFIDENCE)), percent(CONFIDENCE), missing(10, CONFIDENCE), missing(100, CONFIDENCE));
+                Units.count(runs, "passing run"), percent(1 / rarest(CONFIDENCE)), percent(CONFIDENCE), missing(10, CONFIDENCE), missing(100, CONFIDENCE));
     }
 
     /** {@code 95%}; only what is certain is 100%, and only what cannot be is 0%. */

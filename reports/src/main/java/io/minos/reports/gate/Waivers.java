@@ -64,10 +64,26 @@ record Waivers(List<Waiver> all, LocalDate today) {
         Triage byId = Triage.of(rest, baseline());
         Stream<Triage.Item> others = Triage.of(byFingerprint, Baseline.NONE).all().stream()
                 .filter(item -> byId.all().stream().noneMatch(listed -> listed.id().equals(item.id())))
-                .map(item -> new Triage.Item(item.finding(), item.runs(), "Its fingerprints are waived."));
+                .map(item -> new Triage.Item(item.finding(), item.runs(), "Waivers cover each of its violations."));
         // Each waiver's use is reported by itself, so the triage needs no notes on entries.
-        return new Triage(Baseline.NONE, byId.fresh(), Stream.concat(byId.known().stream(), others).toList(),
-                List.of());
+        return new Triage(Baseline.NONE, byId.fresh().stream().map(item -> withNearMiss(item, runs)).toList(),
+                Stream.concat(byId.known().stream(), others).toList(), List.of());
+    }
+
+    /** Adds why the waivers that have the finding's fingerprint and a text do not cover it. */
+    private Triage.Item withNearMiss(Triage.Item item, List<WeighedRun> runs) {
+        for (WeighedRun run : runs) {
+            for (Violation violation : run.violations()) {
+                if (item.runs().contains(run.run().directory().toString())
+                        && item.finding().fingerprints().contains(violation.fingerprint().toString())) {
+                    String why = uncovered(run.run().judgement(), violation).orElse(violation.summary());
+                    if (!why.equals(violation.summary())) {
+                        return new Triage.Item(item.finding(), item.runs(), (item.note() + " " + why).strip());
+                    }
+                }
+            }
+        }
+        return item;
     }
 
     /** Returns a sentence about what no waiver of its fingerprint covers of a violation; empty if they cover all. */

@@ -10,33 +10,70 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Finding.Place;
+import io.minos.reports.internal.SweepTally;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.Violation;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A run with the verdict that it has without what is waived: behind a known violation there may be an UNKNOWN.
  *
  * @param violations all of the run, waived or not
  * @param doubt why the run is no evidence even if it has no violation but waived ones
+ * @param states of a sweep's recorded run, the crash states that the sweep has kept; they are no runs of their own
  */
 record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, List<Fingerprint> unwaived,
-        Optional<String> doubt, List<RunFinding> findings) {
-    static WeighedRun of(RecordedRun run, Waivers waivers, boolean allowsLostWrites) {
+        Optional<String> doubt, List<RunFinding> findings, List<WeighedRun> states) {
+    /** Returns the runs in the same order, with the crash states of each sweep inside its recorded run. */
+    static List<WeighedRun> all(List<RecordedRun> runs, Waivers waivers, boolean allowsLostWrites) {
+        Map<Path, RecordedRun> byPlace = new HashMap<>();
+        runs.forEach(run -> byPlace.put(run.directory(), run));
+        Map<Path, List<WeighedRun>> states = new HashMap<>();
+        List<RecordedRun> whole = new ArrayList<>();
+        for (RecordedRun run : runs) {
+            RecordedRun recording = byPlace.get(recordingOf(run.directory()));
+            if (recording != null && recording != run && isSameBuild(new Provenance(recording), new Provenance(run))) {
+                states.computeIfAbsent(recording.directory(), first -> new ArrayList<>())
+                        .add(of(run, waivers, allowsLostWrites, List.of()));
+            } else {
+                whole.add(run);
+            }
+        }
+        return whole.stream().map(run ->
+                of(run, waivers, allowsLostWrites, states.getOrDefault(run.directory(), List.of()))).toList();
+    }
+
+    /** Returns where the recorded run lies if this is the directory of a crash state, and else the directory itself. */
+    static Path recordingOf(Path directory) {
+        Path parent = directory.getParent();
+        return parent != null && parent.endsWith("states") ? parent.resolveSibling("recording") : directory;
+    }
+
+    private static boolean isSameBuild(Provenance recording, Provenance state) {
+        return recording.candidate().equals(state.candidate()) && recording.isMixed() == state.isMixed();
+    }
+
+    private static WeighedRun of(RecordedRun run, Waivers waivers, boolean allowsLostWrites, List<WeighedRun> states) {
         List<Violation> violations = Violation.of(run.judgement());
         List<RunFinding> findings = RunFindings.of(run.judgement());
         List<Fingerprint> unwaived = waivers.unwaived(run.judgement(), violations, findings);
-        Optional<String> doubt = doubt(run).or(() -> allowsLostWrites ? Optional.empty() : loss(run));
+        Optional<String> doubt = doubt(run).or(() -> allowsLostWrites ? Optional.empty() : loss(run))
+                .or(() -> states.isEmpty() || run.judgement().run().containsKey(SweepTally.FACT) ? Optional.empty()
+                        : Optional.of("the sweep's sweep.json is missing"));
         Verdict otherwise = doubt.isPresent() ? Verdict.UNKNOWN : Verdict.VALID;
         return new WeighedRun(run, unwaived.isEmpty() ? otherwise : Verdict.INVALID, violations, unwaived, doubt,
-                findings);
+                findings, states);
     }
 
     private static Optional<String> loss(RecordedRun run) {
@@ -49,6 +86,9 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
         Judgement judgement = run.judgement();
         if (judgement.checks().isEmpty()) {
             return Optional.of("no check gave a verdict on it");
+        }
+        if (judgement.run().get(SweepTally.DOUBT) instanceof String why) {
+            return Optional.of(why);
         }
         if (judgement.run().containsKey(Judge.RECORDED_WITH)) {
             return Optional.of("it was checked against other guarantees than its scenario states");
@@ -90,13 +130,24 @@ record WeighedRun(RecordedRun run, Verdict verdict, List<Violation> violations, 
 
     /** A run with a waived violation is not clean. */
     boolean clean() {
-        return verdict == Verdict.VALID && violations.isEmpty();
+        return verdict == Verdict.VALID && withStates().allMatch(part -> part.violations.isEmpty());
+    }
+
+    /** Returns this run and its crash states, each of which has a directory and violations of its own. */
+    Stream<WeighedRun> withStates() {
+        return Stream.concat(Stream.of(this), states.stream());
+    }
+
+    /** Returns the verdict of the run together with its crash states. */
+    Verdict outcome() {
+        return states.stream().anyMatch(state -> state.verdict == Verdict.INVALID) ? Verdict.INVALID : verdict;
     }
 
     /** Those that came to a verdict. */
     List<String> checks() {
-        return run.judgement().checks().stream().filter(check -> !isUnknown(check) && !sawNoLog(check))
-                .map(CheckResult::check).toList();
+        boolean swept = run.judgement().run().containsKey(SweepTally.FACT);
+        return Stream.concat(run.judgement().checks().stream().filter(check -> !isUnknown(check) && !sawNoLog(check))
+                .map(CheckResult::check), swept ? Stream.of(SweepTally.CHECK) : Stream.empty()).toList();
     }
 
     boolean proved(String check) {

@@ -49,9 +49,10 @@ class GateReportsTest {
 
     @Test
     void the_page_begins_with_the_decision_and_leads_to_the_runs() throws Exception {
-        assertThat(text(GateReports.HTML)).containsSubsequence("NOT ENOUGH EVIDENCE</h1>", "0 new, 1 known",
-                "Missing", "The candidate has run only smoke.",
-                "<details>", "Waivers in force", "What was tested", "Counted: 2 runs", "Met")
+        assertThat(text(GateReports.HTML)).containsSubsequence("NOT ENOUGH EVIDENCE</h1>",
+                "a required scenario has too few runs",
+                "This build has run only smoke.", "Waived: ", "</header>", "What was tested",
+                "<details>", "Waivers in force", "Counted: 2 runs", "Demands that are met")
                 .contains("href=\"./../a%20run%20%231/report.html\"").doesNotContain("<script");
     }
 
@@ -73,7 +74,7 @@ class GateReportsTest {
         JsonNode run = new ObjectMapper().readTree(text(GateReports.SARIF)).path("runs").path(0);
 
         assertThat(run.path("results")).hasSize(1);
-        assertThat(run.path("results").path(0).path("message").path("text").asText()).startsWith("scenarios <script>x</script> | \\[a\\](b) {{0}}: 0 counted runs");
+        assertThat(run.path("results").path(0).path("message").path("text").asText()).startsWith("scenarios <script>x</script> | \\[a\\](b) {{0}}: It was tested in 0 runs");
         assertThat(run.path("results").path(0).at("/locations/0/physicalLocation/artifactLocation/uri").asText()).isEqualTo("ci/my%20policy.yaml");
         assertThat(List.of("/tool/driver/rules/0/shortDescription/text", "/tool/driver/rules/0/fullDescription/text",
                 "/tool/driver/rules/0/help/text", "/results/0/partialFingerprints/primaryLocationLineHash",

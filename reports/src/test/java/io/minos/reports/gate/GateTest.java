@@ -239,7 +239,8 @@ class GateTest {
         assertThat(decide(policy, clean("c")).waivers()).extracting(WaiverUse::state)
                 .containsExactly(WaiverUse.State.IDLE);
         assertThat(decide(policy, known, both)).satisfies(decision -> {
-            assertThat(decision.sentence()).startsWith("1 finding speaks against");
+            assertThat(decision.sentence()).startsWith("etcd 3.5.36 failed its tests: ");
+            assertThat(decision.blockingBugs()).hasSize(1);
             assertThat(decision.triage().sentence()).startsWith("1 new, 1 known. New: crash: nil pointer.");
         });
     }

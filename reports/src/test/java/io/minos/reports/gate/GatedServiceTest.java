@@ -44,12 +44,12 @@ class GatedServiceTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            VALID,   WRITES_AGAIN,    900,  1000, false, The longest was 1 s
-            INVALID, WRITES_AGAIN,    1001, 1100, false, The longest was
-            INVALID, WRITES_AGAIN,    9000, 9000, true,  The longest was 9 s
-            UNKNOWN, WRITES_AGAIN,    900,  1100, false, The longest was between 900 ms and
-            UNKNOWN, WRITES_AGAIN,    500,  500,  true,  A run ended during an outage
-            UNKNOWN, WITHOUT_SUCCESS, 10,   10,   false, No counted run measured it
+            VALID,   WRITES_AGAIN,    900,  1000, false, The longest outage of writes was 1 s
+            INVALID, WRITES_AGAIN,    1001, 1100, false, The longest outage of writes was
+            INVALID, WRITES_AGAIN,    9000, 9000, true,  The longest outage of writes was 9 s
+            UNKNOWN, WRITES_AGAIN,    900,  1100, false, The longest outage of writes was between 900 ms and
+            UNKNOWN, WRITES_AGAIN,    500,  500,  true,  had not ended when its run did
+            UNKNOWN, WITHOUT_SUCCESS, 10,   10,   false, No counted run measured the outage of writes
             """)
     void a_limit_of_one_second_is_met_only_by_an_upper_bound(Verdict expected, Measure measured, long least, long most,
             boolean open, String says) {

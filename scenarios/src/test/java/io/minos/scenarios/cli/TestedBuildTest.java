@@ -150,7 +150,7 @@ class TestedBuildTest {
         write("job.log", printed);
         write("policy.yaml", "{faults: 0, maxAge: 1d}");
         assertThat(gate()).as(printed).isZero();
-        assertThat(printed).contains("The build includes the files in " + directory);
+        assertThat(printed).contains("recognizes this build by the files in " + directory);
 
         write("memory.pl", "system 'echo loses >mode'; 1");
 

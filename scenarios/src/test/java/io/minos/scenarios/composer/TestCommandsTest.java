@@ -102,7 +102,7 @@ class TestCommandsTest {
         assertThat(AvailabilityReckoning.of(history).availability().windows()).isEmpty();
         Path policy = Files.writeString(directory.resolve("policy.yaml"), "limits: {withoutSuccess: 5s}");
         assertThat(minos("gate", policy.toString(), out().toString(), "--out", directory + "/gate")).isEqualTo(2);
-        assertThat(printed).contains("No counted run measured it");
+        assertThat(printed).contains("No counted run measured the");
     }
 
     @Test

@@ -36,10 +36,10 @@ class GateCandidateTest extends GateFixture {
                 """, "runs", "--candidate=@aaaaaaaa")).isEqualTo(SHIP);
 
         assertThat(printed).contains("is complete, with 4 runs").doesNotContain("note:");
-        assertThat(report("gate.html")).containsSubsequence("SHIP</h1>", "etcd 3.6.17", BUILD, "Tested", " UTC",
-                "1 not counted (1 INVALID)",
-                "What was tested", ">watch<", ">kill<", ">kills<", ">42 s<", ">8<", "Counted: 4 runs",
-                "Not counted: 1 run", "It tested etcd 3.4.23@bbbbbbbbbbbb, another build.", "Met");
+        assertThat(report("gate.html")).containsSubsequence("SHIP</h1>", "etcd 3.6.17", "What was tested",
+                " UTC", BUILD, "1 further run does not count, of which 1 failed.",
+                ">watch<", ">kill<", ">kills<", ">42 s<", ">8<", "Counted: 4 runs",
+                "Not counted: 1 run", "It tested etcd 3.4.23@bbbbbbbbbbbb, another build.", "are met");
         assertThat(report("gate.md")).containsSubsequence("## ✓ SHIP\n", "etcd 3.6.17", BUILD, "Tested: ",
                 "| Scenario | kills | smoke |", "| fault kill | 8 | · |", "| check watch | 2 | 2 |", "Counted: 4 runs",
                 "last-year | INVALID | etcd 3.4.23@");
@@ -55,7 +55,7 @@ class GateCandidateTest extends GateFixture {
         run("smoke", 1).in("runs/c");
 
         assertThat(gate("{targets: [etcd 3.6], scenarios: {kills: 2}, faults: 8}", "runs")).isEqualTo(NOT_ENOUGH);
-        assertThat(printed).contains("kills: 0 counted runs", "0 faults with evidence; the policy demands 8");
+        assertThat(printed).contains("kills: It was tested in 0 runs", "0 faults took effect; the policy demands 8");
         assertThat(gate("{targets: [etcd 3.4], scenarios: {kills: 2}, faults: 8}", "runs")).isEqualTo(SHIP);
     }
 
@@ -81,7 +81,8 @@ class GateCandidateTest extends GateFixture {
         run("smoke", 1).in("runs/b");
 
         assertThat(gate(policy, "runs")).isEqualTo(NOT_ENOUGH);
-        assertThat(printed).contains("kills on etcd 3.6: 0 counted runs", "kills on etcd 3.4: 1 counted run");
+        assertThat(printed).contains("kills on etcd 3.6: It was tested in 0 runs",
+                "kills on etcd 3.4: It was tested in 1 run");
         assertThat(gate(policy, "runs", "--candidate=etcd 3.4")).isEqualTo(NOT_ENOUGH);
         run("kills", 1).in("runs/c");
         assertThat(gate(policy, "runs")).isEqualTo(SHIP);
@@ -129,7 +130,8 @@ class GateCandidateTest extends GateFixture {
         run("kills", 7).in("runs/d").in("runs/copy-of-d");
 
         assertThat(gate("bugs: {oneRunIn: 2, confidence: 90%}", "runs")).isEqualTo(NOT_ENOUGH);
-        assertThat(printed).contains("1 clean run would", "of 50%", "It repeats the scenario and seed of", "a copy");
+        assertThat(printed).contains("1 run without a violation would", "of 50%",
+                "It repeats the scenario and seed of", "a copy");
         assertThat(json("gate.json").path("runs")).hasSize(5);
         assertThat(gate("scenarios: {kills: 2}", "runs")).isEqualTo(NOT_ENOUGH);
         assertThat(gate("faults: 5", "runs")).isEqualTo(NOT_ENOUGH);
@@ -142,7 +144,7 @@ class GateCandidateTest extends GateFixture {
         run(TWO_SECONDS, 3).without("scenarioSha256").in("runs/of-an-older-minos");
 
         assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(NOT_ENOUGH);
-        assertThat(printed).contains("Another content has this name in 3 runs");
+        assertThat(printed).contains("A changed scenario had this name in 3 runs");
     }
 
     @Test
@@ -172,7 +174,7 @@ class GateCandidateTest extends GateFixture {
         run("smoke", 1).withCheckFact("boundsOnly", 0).in("runs/b");
 
         assertThat(gate("scenarios: [kills]", "runs")).isEqualTo(SHIP);
-        assertThat(printed).contains("In kills, the check watch gave up its search").doesNotContain("In smoke");
+        assertThat(printed).contains("In kills, the check watch could not finish").doesNotContain("In smoke");
     }
 
     @Test
@@ -283,7 +285,7 @@ class GateCandidateTest extends GateFixture {
         run("kills", 2).verdict(Verdict.INVALID).in("runs/b");
 
         assertThat(gate(WAIVER, "runs")).isEqualTo(SHIP);
-        assertThat(printed).contains("\nSHIP WITH 1 WAIVER: ", "2 runs (1 clean)");
+        assertThat(printed).contains("\nSHIP WITH 1 WAIVER: ", "1 passed, 1 had only waived bugs");
         assertThat(report("gate.html")).contains("SHIP WITH 1 WAIVER</h1>", ">WAIVED<");
         assertThat(report("gate.md")).startsWith("## ✓ SHIP WITH 1 WAIVER\n").contains("1 held, 1 waived");
         assertThat(json("gate.json").path("decision").asText()).isEqualTo("ship");
@@ -318,11 +320,11 @@ class GateCandidateTest extends GateFixture {
 
         assertThat(gate(policy.replace("YYYY-MM-DD", "9999-12-31"), "runs")).as(printed).isEqualTo(SHIP);
         assertThat(gate(policy.replace("YYYY-MM-DD", "2020-12-31"), "runs")).isEqualTo(DO_NOT_SHIP);
-        assertThat(printed).startsWith("Findings: 1 new, 0 known").contains("It expired on 2020-12-31");
+        assertThat(printed).startsWith("  AGAINST  bug ").contains("It expired on 2020-12-31");
         assertThat(gate(policy.replace("until", "matching"), "runs")).isEqualTo(Main.USAGE);
         assertThat(minos("accept", "runs", baseline, "--reason=reported")).as(printed).isZero();
         assertThat(gate("{}", "runs", baseline)).isEqualTo(SHIP);
-        assertThat(report("gate.md")).containsSubsequence("SHIP WITH 1 WAIVER", "0 new, 1 known", "<details>");
+        assertThat(report("gate.md")).containsSubsequence("SHIP WITH 1 WAIVER", "Waived: ", "<details>");
         assertThat(json("gate.json").at("/triage/known")).hasSize(1);
     }
 }

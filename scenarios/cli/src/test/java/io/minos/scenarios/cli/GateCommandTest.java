@@ -65,7 +65,7 @@ class GateCommandTest {
         Files.writeString(Files.createDirectories(directory.resolve("new/torn")).resolve("result.json"), "{\"formatVersion\": 1, \"verd");
 
         assertThat(gate("unknown: 1", "new")).isEqualTo(2);
-        assertThat(out.toString()).contains("2 runs are UNKNOWN or unusable; the policy allows 1. Runs: ", "new/open (watch: a reason)", "new/torn (");
+        assertThat(out.toString()).contains("2 runs gave no verdict or cannot be read; the policy allows 1. Runs: ", "new/open (watch: a reason)", "new/torn (");
     }
 
     @Test

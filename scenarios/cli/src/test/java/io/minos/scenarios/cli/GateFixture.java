@@ -34,6 +34,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +68,7 @@ abstract class GateFixture {
         private ApiCoverage coverage = ApiCoverage.NONE;
         private List<SkippedCheck> skipped = List.of();
         private Map<String, Object> checkFacts = Map.of();
+        private final List<CheckResult> furtherChecks = new ArrayList<>();
         private long operations = 1000;
         private long outageSeconds = 2;
 
@@ -117,6 +119,11 @@ abstract class GateFixture {
             return this;
         }
 
+        FakeRun passing(String check, Map<String, Object> itsFacts) {
+            furtherChecks.add(new CheckResult(check, "", Verdict.VALID, "a reason", List.of(), 0, itsFacts, 1));
+            return this;
+        }
+
         FakeRun aborted() {
             experiment = new Experiment(null, new Experiment.Abort(SECOND, "too many errors"), null, null);
             return this;
@@ -137,8 +144,9 @@ abstract class GateFixture {
                     new FaultRecord("f", fault.kind().text(), List.of("n1"), Map.of(), 0, SECOND, true, List.of()))
                     .toList();
             List<Window> outages = faults.isEmpty() ? List.of() : List.of(new Window(0, outageSeconds * SECOND));
-            var judgement = new Judgement(Judgement.FORMAT_VERSION, verdict, "a reason", facts,
-                    List.of(new CheckResult("watch", "In order.", verdict, "a reason", List.of(), 0, checkFacts, 1)),
+            List<CheckResult> checks = new ArrayList<>(furtherChecks);
+            checks.add(0, new CheckResult("watch", "In order.", verdict, "a reason", List.of(), 0, checkFacts, 1));
+            var judgement = new Judgement(Judgement.FORMAT_VERSION, verdict, "a reason", facts, checks,
                     faults, new Availability(outages, List.of(), List.of()),
                     new Counts(operations, operations, 0, 0, Map.of()),
                     List.of(new Performance("write", 200, 200, 0, 0, 50, 1000, 2000, 3000)), experiment, skipped,
@@ -158,8 +166,36 @@ abstract class GateFixture {
 
     /** Writes a shard of the suite of smoke and kills with seeds 1 and 2, whose runs {@code change} may alter. */
     void campaign(String place, Shard shard, UnaryOperator<FakeRun> change) {
-        Suite suite = SuiteFile.read(
-                write(directory.resolve("suite.yaml"), "{scenarios: [smoke, kills], targets: [etcd], seeds: 1..2}"));
+        campaign(place, "{scenarios: [smoke, kills], targets: [etcd], seeds: 1..2}", shard, change);
+    }
+
+    /** Writes a campaign with two runs of the regression old-bug, which had failed at this rate. */
+    void regressions(String place, String rate, Verdict verdict) {
+        write(directory.resolve("regressions/old-bug.yaml"), "{name: old-bug, repeat: 2, repeatRate: " + rate
+                + ", cluster: {target: etcd}, workloads: [{kind: register}]}");
+        campaign(place, "{scenarios: [kills], targets: [etcd], seeds: 1, regressions: regressions}", Shard.WHOLE,
+                run -> run.verdict(verdict));
+    }
+
+    /** Writes a finished sweep whose states are power cuts with these verdicts. It keeps those that are not VALID. */
+    void sweep(String place, Verdict... states) {
+        run("smoke", 1).in(place + "/recording");
+        List<String> records = new ArrayList<>();
+        for (Verdict state : states) {
+            String kept = "states/" + (records.size() + 1);
+            records.add("{\"fault\": \"power cut of n1 (nothing)\", \"verdict\": \""
+                    + state.name().toLowerCase(Locale.ROOT)
+                    + (state == Verdict.VALID ? "" : "\", \"directory\": \"" + kept) + "\"}");
+            if (state != Verdict.VALID) {
+                run("smoke", 1).with("crashState", true).verdict(state).in(place + "/" + kept);
+            }
+        }
+        write(directory.resolve(place).resolve("sweep.json"), "{\"finished\": true, \"states\": " + records
+                + ", \"verdict\": \"" + (List.of(states).contains(Verdict.INVALID) ? "invalid" : "valid") + "\"}");
+    }
+
+    private void campaign(String place, String yaml, Shard shard, UnaryOperator<FakeRun> change) {
+        Suite suite = SuiteFile.read(write(directory.resolve("suite.yaml"), yaml));
         try (var campaign = CampaignDirectory.open(directory.resolve(place), suite.campaign(shard))) {
             for (SuiteRun run : suite.runs()) {
                 if (campaign.left().contains(run.name())) {

@@ -45,7 +45,7 @@ class GateHuntTest extends GateFixture {
         assertThat(gate("hunt: {runs: 2, load: 20s}", "hunt", "more")).isEqualTo(SHIP);
         assertThat(report("gate.md")).contains("| Scenario | hunt | kills |");
         assertThat(gate("hunt: {runs: 3}", "hunt", "more")).isEqualTo(NOT_ENOUGH);
-        assertThat(printed).contains("The gate counts 2 drawn runs; the policy demands 3.");
+        assertThat(printed).contains("The gate counts 2 random runs; the policy demands 3.");
         assertThat(gate("hunt: {load: 21s}", "hunt", "more")).isEqualTo(NOT_ENOUGH);
     }
 
@@ -120,6 +120,6 @@ class GateHuntTest extends GateFixture {
         write(directory.resolve("first/hunt.json"), "{\"subject\": {\"set\": \"sync=off\"}}");
 
         assertThat(gate("hunt: {runs: 3}", "first", "second")).isEqualTo(NOT_ENOUGH);
-        assertThat(printed).contains("counts 2 drawn runs", "They have --set sync=off.");
+        assertThat(printed).contains("counts 2 random runs", "They have --set sync=off.");
     }
 }

@@ -406,7 +406,7 @@ class GateOversightsTest extends GateFixture {
                 Map.of("files", List.of(Map.of("path", script.toString(), "sha256", BUILD)))).in("runs/a");
 
         assertThat(gate("{}", "runs", "--candidate=" + file)).isEqualTo(NOT_ENOUGH);
-        assertThat(printed).contains("No run is of mine as it is now.").doesNotContain("No run is of mine@");
+        assertThat(printed).contains("No run tested mine as it is now.").doesNotContain("No run tested mine@");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.minos.scenarios.policy;
 
+import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.gate.Evidence;
 import io.minos.reports.gate.Evidence.BuiltInScenario;
@@ -11,6 +12,7 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
 import io.minos.scenarios.suite.CampaignPlans;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,12 +29,22 @@ public final class GateEvidence {
 
     /** @param found the runs in the directories */
     public static Evidence of(RecordedRuns found, List<Path> directories, List<RecordedRun> baseline) {
-        RecordedRuns runs = Sweeps.addedTo(Reverification.of(found), directories);
+        RecordedRuns runs = Regressions.markedIn(Sweeps.addedTo(Reverification.of(found), directories));
         Set<String> named = runs.runs().stream().map(run -> run.scenario().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
         Map<String, BuiltInScenario> builtIn = Catalogue.names().stream().filter(named::contains)
                 .collect(Collectors.toMap(name -> name, name -> builtIn(Catalogue.scenario(name))));
         return new Evidence(runs, CampaignPlans.of(directories, runs), baseline, builtIn);
+    }
+
+    /** Returns the run with a fact that its result does not have. */
+    static RecordedRun with(RecordedRun run, String fact, Object value) {
+        Judgement stored = run.judgement();
+        Map<String, Object> facts = new LinkedHashMap<>(stored.run());
+        facts.put(fact, value);
+        return new RecordedRun(run.directory(), new Judgement(stored.formatVersion(), stored.verdict(), stored.reason(),
+                facts, stored.checks(), stored.faults(), stored.availability(), stored.counts(), stored.performance(),
+                stored.experiment(), stored.skipped(), stored.coverage()));
     }
 
     private static BuiltInScenario builtIn(Scenario scenario) {

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads policies, as strictly as scenarios are read. */
@@ -77,10 +78,17 @@ public final class PolicyFile {
 
     /** @param file how complaints and reports name it */
     public static Policy parse(String file, String yaml) {
-        return ScenarioException.located(yaml, () -> policy(file, ScenarioFile.fields(file, yaml, TOP)));
+        return parse(file, yaml, check -> false);
     }
 
-    private static Policy policy(String file, Fields top) {
+    /** @param hasRun whether a run has a check that is not built in, so that every drafted policy can be read */
+    public static Policy parse(String file, String yaml, Predicate<String> hasRun) {
+        Predicate<String> isCheck = name -> name.startsWith(PlannedWorkloads.CHECK_PREFIX)
+                || checkNames().contains(name) || hasRun.test(name);
+        return ScenarioException.located(yaml, () -> policy(file, ScenarioFile.fields(file, yaml, TOP), isCheck));
+    }
+
+    private static Policy policy(String file, Fields top, Predicate<String> isCheck) {
         Map<Amount, Long> least = new EnumMap<>(Amount.class);
         for (Amount amount : Amount.values()) {
             requireValue(top, amount.text());
@@ -90,15 +98,16 @@ public final class PolicyFile {
                     .ifPresent(count -> least.put(amount, count));
         }
         Map<String, Integer> scenarios = pinned(top, SCENARIOS);
-        return new Policy(file, scenarios, pinned(top, TARGETS), checks(top, CHECKS), least,
+        return new Policy(file, scenarios, pinned(top, TARGETS), checks(top, CHECKS, isCheck), least,
                 top.optional("unknown", "a whole number such as 2", Integer::parseUnsignedInt).orElse(0),
                 limits(top.section(LIMITS, Measure.texts())),
                 top.has(PERFORMANCE) ? performance(top.mapping(PERFORMANCE, Stream.concat(Stream.of(BASELINE), Speed.texts().stream()).toList())) : null,
                 top.has(BUGS) ? bugs(top.mapping(BUGS, List.of(ONE_RUN_IN, CONFIDENCE))) : null,
-                top.list(WAIVERS, element -> waiver(Fields.of(element.file(), element.path(), element.node(), WAIVER))),
+                top.list(WAIVERS, element ->
+                        waiver(Fields.of(element.file(), element.path(), element.node(), WAIVER), isCheck)),
                 runLimits(top, scenarios.keySet()), CoverageDemands.read(top),
                 top.has(HuntDemand.RULE) ? hunt(top.mapping(HuntDemand.RULE, HUNT)) : HuntDemand.NONE,
-                proved(top), allowsLostWrites(top), assertions(top));
+                proved(top, isCheck), allowsLostWrites(top), assertions(top));
     }
 
     private static List<String> assertions(Fields top) {
@@ -111,11 +120,11 @@ public final class PolicyFile {
         return List.of("all");
     }
 
-    private static List<String> proved(Fields top) {
+    private static List<String> proved(Fields top, Predicate<String> isCheck) {
         if (top.has(PROVED) && !top.isList(PROVED)) {
             throw top.complaint(PROVED, "must be a list of checks, as in [linearizable-register]");
         }
-        return List.copyOf(checks(top, PROVED).keySet());
+        return List.copyOf(checks(top, PROVED, isCheck).keySet());
     }
 
     private static boolean allowsLostWrites(Fields top) {
@@ -200,18 +209,17 @@ public final class PolicyFile {
         return runs;
     }
 
-    /** The check of a Maelstrom run is called after its workload's model. */
-    /** The registry lacks the checks that come after all others: of a certificate, a long run and a sweep. */
+    /** The registry lacks the checks of models, of a certificate, of a long run and of a sweep. */
     private static List<String> checkNames() {
         return Stream.of(CheckRegistry.names(), ModelSpec.names(),
                         List.of(Certification.NAME, SegmentEnd.SEGMENTS, SweepCheck.NAME))
                 .flatMap(List::stream).distinct().sorted().toList();
     }
 
-    private static Map<String, Integer> checks(Fields top, String field) {
+    private static Map<String, Integer> checks(Fields top, String field, Predicate<String> isCheck) {
         Map<String, Integer> checks = runs(top, field);
         checks.keySet().forEach(check -> {
-            if (!check.startsWith(PlannedWorkloads.CHECK_PREFIX) && checkNames().stream().noneMatch(check::equalsIgnoreCase)) {
+            if (checkNames().stream().noneMatch(check::equalsIgnoreCase) && !isCheck.test(check)) {
                 throw top.unknown(field, check, checkNames());
             }
         });
@@ -254,7 +262,7 @@ public final class PolicyFile {
         return new Bugs(oneRunIn, confidence);
     }
 
-    private static Waiver waiver(Fields fields) {
+    private static Waiver waiver(Fields fields, Predicate<String> isCheck) {
         boolean byId = fields.has("finding");
         for (String name : byId ? List.of("fingerprint", "matching") : List.of("with")) {
             if (fields.has(name)) {
@@ -262,7 +270,7 @@ public final class PolicyFile {
                         : "lists the consequences of a finding, so the waiver needs the field finding");
             }
         }
-        Optional<Fingerprint> fingerprint = byId ? Optional.empty() : Optional.of(fingerprint(fields));
+        Optional<Fingerprint> fingerprint = byId ? Optional.empty() : Optional.of(fingerprint(fields, isCheck));
         String reason = said(fields, "reason");
         String owner = said(fields, "owner");
         if (reason.equals("WHY") || owner.equals("WHO")) {
@@ -276,10 +284,10 @@ public final class PolicyFile {
                         fields.list("with", Fields.Element::text), reason, until.toString()), owner));
     }
 
-    private static Fingerprint fingerprint(Fields fields) {
+    private static Fingerprint fingerprint(Fields fields, Predicate<String> isCheck) {
         Fingerprint fingerprint = fields.optional("fingerprint", "check/operation/what, as reports have it",
                 Fingerprint::of).orElseThrow(() -> missing(fields, "finding"));
-        if (!fingerprint.promise().startsWith(PlannedWorkloads.CHECK_PREFIX) && !checkNames().contains(fingerprint.promise())) {
+        if (!isCheck.test(fingerprint.promise())) {
             throw fields.unknown("fingerprint", fingerprint.promise(), checkNames());
         }
         return fingerprint;

@@ -8,6 +8,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.internal.workload.PlannedWorkloads;
+import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
@@ -18,6 +19,7 @@ import io.minos.reports.internal.RunBacking;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.runner.Run;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +76,12 @@ final class Reverification {
             return;
         }
         try {
-            requireSameRun(history, isWholeRun);
+            JsonNode header = HistoryReader.run(history).orElse(MissingNode.getInstance());
+            requireSameRun(header, isWholeRun);
+            if (header.has(Recording.RECORDED_AS) && !MaelstromHistory.isDescribedBy(header)) {
+                backing = RunBacking.IMPORTED;
+                return;
+            }
             if (stored.verdict() != Verdict.INVALID && StoredCertificate.provesAllOf(history, directory)) return;
             if (backing == RunBacking.CERTIFICATE) backing = RunBacking.HISTORY;
             var judge = new Judge(ForkJoinPool.commonPool(), TIME_PER_CHECK).growing();
@@ -87,8 +94,7 @@ final class Reverification {
     }
 
     /** Each segment of a long run has a seed and a start of its own. */
-    private void requireSameRun(Path history, boolean isWholeRun) {
-        JsonNode header = HistoryReader.run(history).orElse(MissingNode.getInstance());
+    private void requireSameRun(JsonNode header, boolean isWholeRun) {
         for (String field : isWholeRun ? List.of("scenarioSha256", "seed", "started") : List.of("scenarioSha256")) {
             if (!header.path(field).asText().equals(String.valueOf(stored.run().getOrDefault(field, "")))) {
                 throw new HarnessFailure("its result and its history are of different runs, because they differ in "

@@ -119,7 +119,7 @@ public final class RecoverySweep {
         cluster.killAll();
         if (recorded.verdict() == Verdict.INVALID && !RunFindings.of(recorded).stream()
                 .allMatch(finding -> baseline.accepts(finding) || isKnown.test(finding.id()))) {
-            Judgement unswept = baseline.recordIn(SweepCheck.add(recorded, Verdict.UNKNOWN, NOT_SWEPT, 0));
+            Judgement unswept = baseline.recordIn(SweepCheck.add(recorded, Verdict.UNKNOWN, NOT_SWEPT));
             Run.report(options.directory(), unswept, RunLogs.in(options.directory()));
             int exitCode = baseline.verdict(unswept).exitCode();
             new CommandSummary(SweepCheck.NAME).findings(Triage.of(unswept))

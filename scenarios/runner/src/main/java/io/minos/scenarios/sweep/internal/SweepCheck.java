@@ -10,18 +10,18 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.SweepTally;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What a sweep adds to the result of the run that stands for it. The run's history does not show any of it. */
 public final class SweepCheck {
-    public static final String NAME = "sweep";
+    public static final String NAME = SweepTally.CHECK;
     /** The name of a whole sweep in {@code junit.xml}. */
     static final String TEST = "recovery from crash states";
 
@@ -41,7 +41,7 @@ public final class SweepCheck {
         } catch (HarnessFailure missingOrDamaged) {
             Path scenario = run.resolve(ScenarioCopy.FILE);
             boolean sweeps = Files.exists(scenario) && Files.readString(scenario).contains("\n" + NAME + ": ");
-            return sweeps ? add(rechecked, Verdict.UNKNOWN, "the sweep's result is lost; repeat the run", 0)
+            return sweeps ? add(rechecked, Verdict.UNKNOWN, "the sweep's result is lost; repeat the run")
                     : rechecked;
         }
         Judgement judgement = stored.skipped().stream().anyMatch(check -> OF_LOAD.contains(check.check())
@@ -65,13 +65,13 @@ public final class SweepCheck {
                 state.checks().stream().filter(check -> !lacksLoad(check)).toList(), skipped);
     }
 
-    static Judgement add(Judgement run, Verdict verdict, String reason, int states) {
-        return add(run, verdict, reason, states, List.of());
+    static Judgement add(Judgement run, Verdict verdict, String reason) {
+        return add(run, verdict, reason, SweepTally.NONE, List.of());
     }
 
     /** @param toConfirm the exits and hangs of its states that may be bugs */
-    static Judgement add(Judgement run, Verdict verdict, String reason, int states, List<String> toConfirm) {
-        Map<String, Object> facts = new TreeMap<>(Map.of("states", states));
+    static Judgement add(Judgement run, Verdict verdict, String reason, SweepTally states, List<String> toConfirm) {
+        Map<String, Object> facts = states.facts();
         if (!toConfirm.isEmpty()) facts.put(CheckResult.TO_CONFIRM, List.copyOf(toConfirm));
         return add(run, new CheckResult(NAME, "The cluster recovers from every state that a crash can leave.", verdict,
                 reason, List.of(), 0, facts, 0));

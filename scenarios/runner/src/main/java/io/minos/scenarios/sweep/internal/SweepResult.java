@@ -13,6 +13,7 @@ import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.reports.internal.CommandSummary;
 import io.minos.reports.internal.CrashFiles;
+import io.minos.reports.internal.SweepTally;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.internal.finding.RunFindings;
@@ -72,6 +73,7 @@ final class SweepResult {
     /** The numbers of the undecided states, by the check that could not decide. */
     private final Map<String, List<Integer>> undecided = new LinkedHashMap<>();
     private final long startNanos = System.nanoTime();
+    private SweepTally tally = SweepTally.NONE;
     private boolean isInexact;
     private boolean allowsLosses;
     private Verdict ofRecording = Verdict.VALID;
@@ -152,6 +154,7 @@ final class SweepResult {
             alike.add(size() + 1);
             kept |= alike.size() <= KEPT_PER_FINDING;
         }
+        tally = tally.plus(SweepTally.of(verdict, !crash.powerless().isEmpty()));
         states.add(new State(size() + 1, crash.kind().point(), crash.moment(), crash.fault(), verdict, reason,
                 kept ? directory : ""));
         return states.get(size() - 1);
@@ -234,12 +237,12 @@ final class SweepResult {
      */
     Judgement addedTo(Judgement run) {
         if (findings.isEmpty()) {
-            return SweepCheck.add(run, verdict(), sentence(), size(), toConfirm);
+            return SweepCheck.add(run, verdict(), sentence(), tally, toConfirm);
         }
         boolean showsAll = baseline.given() || triage().all().size() == RunFindings.of(run).size();
         return showsAll && triage().fresh().isEmpty() && !isInDoubt() ? run : SweepCheck.add(run, Verdict.UNKNOWN,
                 "This is one state of a sweep. " + sentence(),
-                size(), toConfirm);
+                tally, toConfirm);
     }
 
     List<String> lines(Path directory) {

@@ -87,9 +87,10 @@ public final class GateCommand extends StoreCommand {
             throw new ScenarioException(files.get(0) + " is a directory; give the policy first, and then the runs");
         }
         String yaml = ScenarioFile.text(files.get(0));
-        Policy policy = PolicyFile.parse(files.get(0).toString(), yaml).accepting(accepted.read());
-        CandidateOption given = CandidateOption.parse(candidates, !classpath.isEmpty());
         List<Path> directories = files.subList(1, files.size());
+        Policy policy = PolicyFile.parse(files.get(0).toString(), yaml, check -> hasRun(check, directories))
+                .accepting(accepted.read());
+        CandidateOption given = CandidateOption.parse(candidates, !classpath.isEmpty());
         directories.forEach(GateCommand::check);
         List<RecordedRun> baseline = baseline(policy.performance(), directories);
         if (out != null) {
@@ -114,6 +115,11 @@ public final class GateCommand extends StoreCommand {
         }
     }
 
+    private static boolean hasRun(String check, List<Path> directories) {
+        return RecordedRuns.asFound(directories.stream().filter(Files::isDirectory).toList()).runs().stream()
+                .flatMap(run -> run.judgement().checks().stream()).anyMatch(result -> result.check().equals(check));
+    }
+
     private record Attributed(Evidence evidence, List<CandidatePattern> picks) {}
 
     /** Reads the runs, and compares their builds with the candidates' files. */
@@ -134,7 +140,8 @@ public final class GateCommand extends StoreCommand {
         Draft draft = Draft.of(runs.evidence(), runs.picks());
         if (draft.candidates().isEmpty()) {
             throw new ScenarioException("--init found no run that counts" + (candidates.isEmpty() ? "" : " for "
-                    + String.join(", ", candidates)) + ": give it VALID or INVALID runs of a real, clean build");
+                    + String.join(", ", candidates)) + ": give it VALID or INVALID runs without a planted bug, and for "
+                    + "simulations --candidate simulator");
         }
         if (draft.candidates().size() > 1 && draft.policy().scenarios().isEmpty()
                 && draft.policy().hunt().runs() == 0) {

@@ -6,7 +6,7 @@ import io.minos.reports.gate.Decision;
 import io.minos.reports.gate.Finding;
 import io.minos.reports.gate.ListedRun;
 import io.minos.reports.gate.WaiverUse;
-import io.minos.reports.internal.finding.TriageText;
+import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.plot.Units;
 import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.logs.internal.PlainText;
@@ -14,24 +14,20 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints a gate's decision on the terminal. Its last line is the decision. */
 final class GateText {
     private static final int RUNS_MAX = 20;
-    /** These rules demand nothing. They say why a SHIP is worth less, so even a brief screen shows them. */
-    private static final Set<String> CAVEATS = Set.of("plan", "promises", "lostWrites", "degraded");
 
     private GateText() {}
 
     static void print(PrintWriter out, Decision decision) {
-        TriageText.console(decision.triage()).forEach(line -> Screen.row(out, "", line));
-        if (!decision.triage().all().isEmpty()) {
-            out.println();
-        }
-        Map<Boolean, List<Finding>> byRoutine = shown(decision).stream()
-                .collect(Collectors.partitioningBy(finding -> Screen.brief(out).isPresent() && isRoutine(finding)));
+        decision.blockingBugs().forEach(bug -> row(out, "AGAINST", "bug", text(decision, bug)));
+        decision.waivedBugs().forEach(bug -> row(out, "waived", "bug", text(decision, bug)));
+        Map<Boolean, List<Finding>> byRoutine = shown(decision).stream().collect(Collectors.partitioningBy(
+                finding -> Screen.brief(out).isPresent() && finding.verdict() == Verdict.VALID));
         for (Finding finding : byRoutine.get(false)) {
             String mark = switch (finding.verdict()) {
                 case VALID -> "ok";
@@ -52,6 +48,11 @@ final class GateText {
             }
         }
         out.println();
+        runs(out, decision);
+        Screen.verdict(out, decision.headline(), decision.sentence());
+    }
+
+    private static void runs(PrintWriter out, Decision decision) {
         List<ListedRun> uncounted = decision.runs().stream().filter(run -> !run.counted()).toList();
         uncounted.stream().limit(RUNS_MAX)
                 .forEach(run -> Screen.row(out, "not counted: ", run.directory() + ": " + run.why()
@@ -61,26 +62,29 @@ final class GateText {
         }
         for (CandidateSummary summary : decision.candidates()) {
             Screen.row(out, "candidate ", summary.candidate().id()
-                    + (summary.files().isEmpty() ? "" : " (" + summary.files() + ")") + ": " + summary.countedText()
-                    + "; tested: " + summary.testedText());
+                    + (summary.files().isEmpty() ? "" : " (" + summary.files() + ")")
+                    + (summary.tested().isEmpty() ? "" : ", tested " + summary.testedText()));
+            summary.extent().forEach((label, text) ->
+                    Screen.row(out, String.format(Locale.ROOT, "  %-10s ", label.toLowerCase(Locale.ROOT)), text));
             summary.notes().forEach(note -> Screen.row(out, "note: ", note));
         }
+        decision.caveats().forEach(caveat ->
+                Screen.row(out, "note: ", (caveat.target().isEmpty() ? "" : caveat.target() + ": ") + caveat.text()));
         if (!decision.candidates().isEmpty()) {
             Screen.row(out, "", decision.clean().sentence());
         }
-        Screen.verdict(out, decision.headline(), decision.sentence());
     }
 
-    /** Of the violations, only the gravest symptom of each new bug is printed. The reports have all. */
+    private static String text(Decision decision, Triage.Item bug) {
+        return bug.finding().title() + ". " + decision.describe(bug) + " Example: " + bug.runs().get(0)
+                + ". Name for a waiver: " + bug.id();
+    }
+
+    /** The bugs stand for their violations, which the reports list. */
     private static List<Finding> shown(Decision decision) {
-        List<String> examples = decision.triage().fresh().stream().map(item -> item.finding().fingerprints().get(0))
-                .toList();
-        return decision.findings().stream()
-                .filter(finding -> !finding.isViolation() || examples.contains(finding.subject())).toList();
-    }
-
-    private static boolean isRoutine(Finding finding) {
-        return finding.verdict() == Verdict.VALID && !finding.isViolation() && !CAVEATS.contains(finding.rule());
+        List<Finding> caveats = decision.caveats();
+        return Stream.concat(decision.otherReasons().stream(), decision.findings().stream().filter(finding ->
+                finding.verdict() == Verdict.VALID && !finding.isViolation() && !caveats.contains(finding))).toList();
     }
 
     private static void row(PrintWriter out, String mark, String rule, String text) {
