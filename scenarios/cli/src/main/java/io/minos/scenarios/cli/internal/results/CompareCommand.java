@@ -8,7 +8,7 @@ import io.minos.reports.compare.ComparisonPage;
 import io.minos.reports.compare.ComparisonText;
 import io.minos.reports.compare.Finding.News;
 import io.minos.reports.gate.CampaignPlan;
-import io.minos.reports.internal.CommandSummary;
+import io.minos.reports.internal.summary.CommandSummary;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.cli.internal.VerboseOption;

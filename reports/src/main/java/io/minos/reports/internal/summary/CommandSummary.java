@@ -1,4 +1,4 @@
-package io.minos.reports.internal;
+package io.minos.reports.internal.summary;
 
 import static io.minos.reports.internal.MarkdownText.escaped;
 
