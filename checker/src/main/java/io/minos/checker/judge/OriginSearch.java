@@ -1,6 +1,7 @@
 package io.minos.checker.judge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Effects;
 import io.minos.checker.history.F;
@@ -60,14 +61,23 @@ final class OriginSearch {
         if (!isOfNodes) return ofResponse(anomaly, nodes, seenNanos);
         long failed = operations.stream().mapToLong(Operation::completedNanos).min().orElse(seenNanos);
         long right = nodes.stream().flatMap(node -> byNode.getOrDefault(node, List.of()).stream())
-                .filter(one -> one.completedNanos() <= failed && operations.stream()
-                        .allMatch(refused -> refused.action().readOnly() || !one.action().readOnly()))
+                .filter(one -> one.completedNanos() <= failed
+                        && operations.stream().allMatch(refused -> wouldHaveFailed(one, refused, anomaly)))
                 .mapToLong(Operation::invokedNanos).max().orElse(0);
         // Later faults only find a node that has died already.
         long wrong = nodes.stream().flatMap(node -> EventIndex.of(history).exits(node).stream())
                 .filter(exit -> anomaly.crash() != null && !operations.isEmpty() && exit.isUnexpected())
                 .mapToLong(NodeExit::nanos).filter(nanos -> nanos >= right).reduce(failed, Math::min);
         return new Origin(right, wrong, "", List.of(), nodes, Suspects.between(right, wrong, nodes, history), false);
+    }
+
+    /** A success shows that a node was well only if the damage would have prevented it. */
+    private static boolean wouldHaveFailed(Operation served, Operation refused, Anomaly anomaly) {
+        if (anomaly.kind().equals("unreadable-data")) {
+            return served.action() instanceof Action.Range read && refused.action() instanceof Action.Range lost
+                    && lost.prefix().startsWith(read.prefix());
+        }
+        return refused.action().readOnly() || !served.action().readOnly();
     }
 
     private Origin ofResponse(Anomaly anomaly, List<String> nodes, long seenNanos) {

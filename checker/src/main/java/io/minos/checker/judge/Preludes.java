@@ -6,6 +6,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Sorted;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.logs.LogSearch;
+import io.minos.checker.internal.logs.NodeCrash;
 import io.minos.checker.internal.profile.LineKind;
 import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.profile.LogPattern;
@@ -67,7 +68,8 @@ final class Preludes {
         Preludes preludes = new Preludes(history, logs);
         var origins = new OriginSearch(history, results.stream().flatMap(result -> result.anomalies().stream()).toList());
         return results.stream().map(result -> result.with(result.anomalies().stream()
-                .map(anomaly -> preludes.addedTo(anomaly, origins)).toList())).toList();
+                .map(anomaly -> preludes.addedTo(anomaly, origins))
+                .map(anomaly -> NodeCrash.titled(result.check(), anomaly, history)).toList())).toList();
     }
 
     private void note(Event note, Set<String> started) {
@@ -128,18 +130,21 @@ final class Preludes {
     }
 
     private List<Prelude.Entry> faults(long firstNanos, long seenNanos) {
-        List<FaultRecord> before = faults.stream().filter(fault -> fault.effectNanos() <= seenNanos).toList();
+        List<FaultRecord> before = faults.stream()
+                .filter(fault -> fault.effectNanos() <= seenNanos && !wasIdle(fault)).toList();
         List<FaultRecord> latest = last(before, FAULTS_SHOWN);
         List<FaultRecord> shown = before.stream()
                 .filter(fault -> latest.contains(fault) || fault.healedNanos() == null || fault.healedNanos() >= firstNanos).toList();
         return last(shown, FAULTS_SHOWN_MAX).stream().map(fault -> {
             boolean healed = fault.healedNanos() != null && fault.healedNanos() <= seenNanos;
             String end = healed ? String.format(Locale.ROOT, "healed at %,.3f s", fault.healedNanos() / 1e9) : "still in force";
-            // The nemesis decides at the heal whether a fault had an effect.
-            boolean idle = !fault.effective() && fault.healedNanos() != null && !endedProcess(fault);
-            return new Prelude.Entry(fault.effectNanos(),
-                    "fault " + fault.describe() + ", " + end + (idle ? ", without evidence of an effect" : ""));
+            return new Prelude.Entry(fault.effectNanos(), "fault " + fault.describe() + ", " + end);
         }).toList();
+    }
+
+    /** The nemesis decides at the heal whether a fault had an effect. */
+    private boolean wasIdle(FaultRecord fault) {
+        return !fault.effective() && fault.healedNanos() != null && !endedProcess(fault);
     }
 
     /** A fault that misses its aim may still have killed a node on the way. */

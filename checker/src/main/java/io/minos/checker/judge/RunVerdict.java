@@ -10,6 +10,7 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.logs.RunClues;
 import io.minos.checker.internal.plan.ArrivalAccount;
 import io.minos.checker.internal.plan.PlanAccounting;
 import io.minos.checker.internal.profile.StoreProfile;
@@ -87,6 +88,7 @@ final class RunVerdict {
         Map<String, Object> facts = new LinkedHashMap<>(run(history, checked.excused()));
         if (checked.excusedCount() > 0) facts.put(ExcusingCheck.EXCUSED_COUNT, checked.excusedCount());
         if (!logs.isEmpty() && history.run().has("started")) facts.put(StateReach.FACT, StateReach.fact(history, logs));
+        RunClues.addTo(facts, results, history, logs);
         PlayedEpisode.addFacts(history, facts);
         PlayedRound.describeStorm(history).ifPresent(storm -> facts.put(PlayedRound.FACT, storm));
         PlanAccounting.of(main, results.stream().anyMatch(result -> result.check().equals(RecoveryCheck.NAME)))

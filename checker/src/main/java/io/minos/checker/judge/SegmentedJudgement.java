@@ -9,6 +9,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.logs.RunClues;
 import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.verdict.ApiCoverage;
@@ -189,6 +190,7 @@ public final class SegmentedJudgement {
         }
         PlanAccount.in(judgement.run()).ifPresent(account ->
                 PlanAccount.in(run).map(earlier -> earlier.plus(account)).orElse(account).addTo(run));
+        Optional.ofNullable(judgement.run().get(RunClues.FACT)).ifPresent(clues -> run.putIfAbsent(RunClues.FACT, clues));
         Optional.ofNullable(judgement.run().get(Judge.WEAKER_PROMISES)).ifPresent(weaker -> run.put(Judge.WEAKER_PROMISES, weaker));
         Optional.ofNullable(judgement.run().get(Judge.FAIL_FAST))
                 .ifPresent(sentence -> run.put(Judge.FAIL_FAST, "In segment " + number + ", " + sentence));

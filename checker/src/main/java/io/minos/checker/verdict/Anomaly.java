@@ -152,6 +152,12 @@ public record Anomaly(String kind, String summary, @Nullable String key, List<Lo
                 nodes, excerpt, crash, variant);
     }
 
+    /** Returns the same under another title. Its kind, and so its fingerprint, stay. */
+    public Anomaly worded(AnomalyKind wording) {
+        return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization, wording,
+                nodes, excerpt, crash, variant);
+    }
+
     /** Returns the same with what happened before it. */
     public Anomaly after(Prelude prelude) {
         return new Anomaly(kind, summary, key, operations, steps, impasse, calls, shape, looksLike, impossible, cycle, prelude, linearization, wording,

@@ -32,15 +32,15 @@ class MissedFaultTest {
                 .judge(History.of(events), CheckRegistry.named(List.of("linearizable-register"), Map.of()));
     }
 
-    private static String faultBefore(Judgement judgement) {
+    private static List<String> eventsBefore(Judgement judgement) {
         Prelude prelude = judgement.checks().get(0).anomalies().get(0).prelude();
-        return prelude.events().get(0).what();
+        return prelude.events().stream().map(Prelude.Entry::what).toList();
     }
 
     @Test
-    void a_fault_that_killed_a_node_is_not_said_to_have_had_no_effect() {
-        assertThat(faultBefore(judged(false))).endsWith("without evidence of an effect");
-        assertThat(faultBefore(judged(true))).startsWith("fault f1").doesNotContain("without evidence");
+    void a_fault_without_effect_is_listed_before_a_violation_only_if_it_killed_a_node() {
+        assertThat(eventsBefore(judged(false))).isEmpty();
+        assertThat(eventsBefore(judged(true))).singleElement().asString().startsWith("fault f1");
     }
 
     @Test

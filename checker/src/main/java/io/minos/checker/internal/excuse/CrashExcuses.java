@@ -56,7 +56,13 @@ public final class CrashExcuses {
         }
         Decision byHint = decide(line, hinted, stamp, previous, clockIsOurs);
         return byHint.excuse().isEmpty() ? byHint : new Decision(Outcome.UNDECIDED, "that is no known error for "
-                + hinted.all().get(0).fault().describe() + UnloggedExits.HOW_TO_EXCUSE, byHint.nanos(), Optional.empty());
+                + hinted.all().get(0).fault().describe(), byHint.nanos(), Optional.empty());
+    }
+
+    /** Returns how to excuse an undecided crash with this line; empty if its words are not the obstacle. */
+    public String advice(String line) {
+        return mayExplain(line) ? "" : engine.forHint(node, line).all().stream().findFirst()
+                .map(period -> engine.howToExcuse(node, line, period.fault())).orElse("");
     }
 
     private Decision decide(String line, ExcusePeriods periods, OptionalLong stamp, OptionalLong previous,

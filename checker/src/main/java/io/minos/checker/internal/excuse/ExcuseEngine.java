@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Decides which faults can excuse what, and for how long. Each rule names its causes by their traits, and gives each
@@ -129,13 +130,14 @@ public final class ExcuseEngine {
                 .toList());
     }
 
-    /** Returns whether the process lived through a fault of its server, which an idle client notices only later. */
-    boolean mayHaveLostServer(NodeExit exit) {
+    /** Returns a fault of its server that the process lived through, which an idle client notices only later. */
+    Optional<FaultRecord> lostServer(NodeExit exit) {
         boolean mayRelyOnRestart =
                 !isCrash(exit) && (!isUncaught(exit) || StopReasons.hintsAtLostServer(exit.logged()));
-        return restartPeriods(exit, Subject.EXIT, any -> mayRelyOnRestart).all().stream().anyMatch(period ->
+        return restartPeriods(exit, Subject.EXIT, any -> mayRelyOnRestart).all().stream().filter(period ->
                 period.fromNanos() <= exit.nanos()
-                && (exit.nanos() <= period.toNanos() || exit.startNanos() < period.toNanos() - GRACE_NANOS));
+                && (exit.nanos() <= period.toNanos() || exit.startNanos() < period.toNanos() - GRACE_NANOS))
+                .map(Period::fault).reduce((earlier, later) -> later);
     }
 
     /**
@@ -149,6 +151,35 @@ public final class ExcuseEngine {
             return hints || ((!isAbort(exit) || hadAny(fault, exit.node(), BREAKING_DISK))
                     && (mayBeExplained || !isUncaught(exit) || fault.hadOn(exit.node(), DAMAGES_FILES)));
         }).map(Period::fault);
+    }
+
+    /** Returns the last fault to which the node may have responded by this exit, had it said so. */
+    public Optional<RecordedFault> stoppingFault(NodeExit exit) {
+        return exitPeriod(exit, fault -> hadAny(fault, exit.node(), STOPPING))
+                .flatMap(period -> events.fault(period.fault().id()));
+    }
+
+    /** Returns the lines of a profile that would excuse the exit, as one line of YAML; nothing if none can. */
+    public Optional<String> entryToExcuse(NodeExit exit) {
+        return stoppingFault(exit).filter(fault -> !isCrash(exit) || (isAbort(exit)
+                        && hadAny(fault, exit.node(), BREAKING_DISK)))
+                .flatMap(fault -> StopReasons.entry(exit.logged(), stoppingTraits(fault, exit.node())));
+    }
+
+    /** Returns advice, which begins with a semicolon, for a node that has stopped with this line under a fault. */
+    String howToExcuse(String node, String line, FaultRecord suspect) {
+        return events.fault(suspect.id()).flatMap(fault -> StopReasons.entry(line, stoppingTraits(fault, node)))
+                .map(entry -> "; if it is right to stop, add this to the store's profile: " + entry)
+                .orElse("; if it is right to stop, have it log why, and list that message under logs.excused in the"
+                        + " store's profile");
+    }
+
+    /** A fault of another service has none of the traits that stop a node, so all its own count. */
+    private static List<FaultTrait> stoppingTraits(RecordedFault fault, String node) {
+        boolean stops = hadAny(fault, node, STOPPING);
+        return Stream.of(FaultTrait.values())
+                .filter(trait -> stops ? STOPPING.contains(trait) && fault.hadOn(node, trait) : fault.has(trait))
+                .toList();
     }
 
     private Optional<Period> exitPeriod(NodeExit exit, Predicate<RecordedFault> isCause) {

@@ -14,10 +14,12 @@ import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.profile.LogPattern;
 import io.minos.checker.internal.profile.StoreProfile;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -29,6 +31,7 @@ final class StopReasons {
     /** @param because a clause that follows "because" */
     private record Reason(Set<FaultTrait> traits, Predicate<String> isIn, String because) {}
 
+    private static final Pattern WORDS = Pattern.compile("\\b[A-Za-z]{2,40}(?:[:,]? [A-Za-z]{1,40}\\b){1,12}");
     private static final String FULL_DISK = "it could not write to its full disk";
 
     /** A runtime raises these for a mistake in the program, and quotes the program's identifiers in them. */
@@ -121,6 +124,18 @@ final class StopReasons {
      */
     boolean reportsLostServer(String line, Predicate<FaultTrait> had) {
         return OF_LOST_SERVER.test(line) || first(declared, line, had).isPresent();
+    }
+
+    /**
+     * Returns an entry of a profile that excuses this line, as one line of YAML. Its pattern is the longest run of
+     * plain words, which is the same in every run and needs no quoting. A programming error gets none.
+     */
+    static Optional<String> entry(String line, List<FaultTrait> traits) {
+        if (traits.isEmpty() || PROGRAMMING_ERROR.matcher(line).find()) return Optional.empty();
+        return WORDS.matcher(line).results().map(MatchResult::group).max(Comparator.comparingInt(String::length))
+                .map(words -> "logs: {excused: [{message: '" + words + "', under: ["
+                        + String.join(", ", traits.stream().map(FaultTrait::text).toList())
+                        + "], why: it cannot go on safely}]}");
     }
 
     static boolean hintsAtLostServer(String line) {

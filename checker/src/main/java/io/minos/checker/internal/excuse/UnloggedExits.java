@@ -10,6 +10,7 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Prelude;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +22,6 @@ import java.util.regex.Pattern;
 /** Checks the exits of nodes that Minos did not ask for, since a process can die without a word in its log. */
 public final class UnloggedExits {
 
-    static final String HOW_TO_EXCUSE = "; if it is right to stop, list its message under logs.excused in a profile,"
-            + " as docs/reference/checks.md shows";
     /** A success, a command that a shell cannot run, and SIGHUP, SIGINT, SIGQUIT, SIGKILL and SIGTERM from outside. */
     private static final Set<Integer> NO_FAILURE = Set.of(0, 126, 127, 129, 130, 131, 137, 143);
     private static final Pattern OF_MACHINE = Pattern.compile(
@@ -43,9 +42,30 @@ public final class UnloggedExits {
          * @param quoted what the anomaly's summary gives as the cause
          */
         Anomaly addTo(Anomaly anomaly, NodeExit exit, String quoted);
+
+        /** Returns what tells the crash of such an anomaly from others, and is the same in its repetitions. */
+        String identity(Anomaly anomaly);
     }
 
-    private UnloggedExits() {}
+    private final History history;
+    private final ExcuseEngine engine;
+    private final Ruling ruling;
+    private final RepeatedCrashes repeats;
+    private final Function<String, ? extends NodeLog> logs;
+    private final Set<List<String>> reportedCrashes = new HashSet<>();
+
+    /**
+     * @param repeats receives the exits that stay undecided
+     * @param logs returns a node's log
+     */
+    public UnloggedExits(History history, Ruling ruling, RepeatedCrashes repeats,
+            Function<String, ? extends NodeLog> logs) {
+        this.history = history;
+        this.engine = new ExcuseEngine(history);
+        this.ruling = ruling;
+        this.repeats = repeats;
+        this.logs = logs;
+    }
 
     /**
      * Reports the exits that no fault excuses, and returns the excuses of the others.
@@ -53,19 +73,15 @@ public final class UnloggedExits {
      * @param reported the nodes whose logs already show a crash that no fault excuses
      * @param undecided those whose logs may hold an excuse, in a part that was not read or could not be dated
      * @param loggedNanos by node, when its log shows the crashes that are excused already
-     * @param logs returns a node's log
      */
-    public static List<Excuse> check(History history, Set<String> reported, Set<String> undecided,
-            Map<String, List<Long>> loggedNanos, Ruling ruling, Function<String, ? extends NodeLog> logs) {
+    public List<Excuse> check(Set<String> reported, Set<String> undecided, Map<String, List<Long>> loggedNanos) {
         List<Excuse> excuses = new ArrayList<>();
-        var engine = new ExcuseEngine(history);
         for (NodeExit exit : EventIndex.of(history).exits()) {
             boolean crashed = ExcuseEngine.isCrash(exit);
             if (reported.contains(exit.node()) || !(crashed || exit.isUnexpected())) continue;
-            int status = exit.facts().orElseThrow().status();
             Supplier<List<String>> lastWords = () -> lastWords(exit, logs.apply(exit.node()).lastLines(exit));
             Optional<Excuse> excuse =
-                    engine.forExit(exit, crashed ? exit.signal() : "exit status " + status, lastWords);
+                    engine.forExit(exit, crashed ? exit.signal() : "exit status " + status(exit), lastWords);
             boolean isLogged = loggedNanos.getOrDefault(exit.node(), List.of()).stream().anyMatch(at -> isOf(exit, at));
             if (excuse.isPresent()) {
                 if (!isLogged) excuses.add(excuse.get());
@@ -76,17 +92,15 @@ public final class UnloggedExits {
                     engine.suspectFor(exit, lastWords, mayBeExplained || OF_SHUTDOWN.matcher(exit.logged()).find());
             // The crash is excused, and this is how it ended the process.
             if (isLogged && (suspect.isPresent() || ExcuseEngine.isAbort(exit))) continue;
+            Optional<FaultRecord> ofServer = engine.lostServer(exit).filter(any -> !hasOutsideCause(exit));
             if (suspect.isPresent()) {
-                ruling.suspect(summary(exit, status, " under " + suspect.get().describe()
-                        + ", which may not be the cause") + HOW_TO_EXCUSE);
-            } else if (engine.mayHaveLostServer(exit) && !hasOutsideCause(exit, history)) {
-                if (!isLogged) {
-                    ruling.suspect(summary(exit, status, ", perhaps because of a fault of a service on which it depends")
-                            + HOW_TO_EXCUSE);
-                }
+                doubt(exit, " under the fault " + suspect.get().describe() + ", which may not be the cause", suspect);
+            } else if (ofServer.isPresent()) {
+                if (!isLogged) doubt(exit, ", perhaps because of a fault of a service on which it depends", ofServer);
+            } else if (crashed || (!mayBeExplained && isFailureOfStore(exit))) {
+                report(exit);
             } else {
-                report(exit, status, !mayBeExplained && isFailureOfStore(exit, status, history, engine), history,
-                        ruling, logs);
+                doubt(exit, circumstance(exit), Optional.empty());
             }
         }
         return excuses;
@@ -107,52 +121,67 @@ public final class UnloggedExits {
     }
 
     /** A failing status is a crash in any language, unless something other than a bug can be behind it. */
-    private static boolean isFailureOfStore(NodeExit exit, int status, History history, ExcuseEngine engine) {
-        if (NO_FAILURE.contains(status) || hasOutsideCause(exit, history)) return false;
+    private boolean isFailureOfStore(NodeExit exit) {
+        if (NO_FAILURE.contains(status(exit)) || hasOutsideCause(exit)) return false;
         // On another host, the status may be that of ssh or kubectl.
         return ExcuseEngine.isUncaught(exit)
                 || !(EventIndex.of(history).header().remote() || engine.mayHaveGivenUp(exit));
     }
 
     /** Returns whether the machine or Minos is known to be behind the exit. */
-    private static boolean hasOutsideCause(NodeExit exit, History history) {
+    private boolean hasOutsideCause(NodeExit exit) {
         return OF_MACHINE.matcher(exit.logged()).find()
                 || exit.index() > history.phaseIndex("done").orElse(Long.MAX_VALUE)
                 || history.notes(F.HARNESS_FAILURE).stream().anyMatch(note -> note.index() < exit.index())
                 || EmptiedNodes.of(history).getOrDefault(exit.node(), Long.MAX_VALUE) < exit.nanos();
     }
 
-    private static void report(NodeExit exit, int status, boolean isFailureOfStore, History history, Ruling ruling,
-            Function<String, ? extends NodeLog> logs) {
-        String cause = ", under no fault that can end it" + exit.restart().map(restart -> " (its restart policy "
-                + restart.policy() + " excuses only the loss of a service on which it depends)").orElse("");
-        String logged = exit.logged();
-        if (ExcuseEngine.isCrash(exit)) {
-            List<String> steps = logged.isEmpty() ? List.of() : List.of("Logged before it: " + logged);
-            Anomaly crash = crash(exit, ending(exit, status) + cause + ".", steps);
-            ruling.anomaly(logs.apply(exit.node()).addTo(crash, exit, exit.signal()));
-        } else if (isFailureOfStore) {
-            Anomaly crash = crash(exit, summary(exit, status, cause), List.of());
-            ruling.anomaly(logs.apply(exit.node()).addTo(crash, exit, logged));
-        } else if (hasOutsideCause(exit, history)) {
-            ruling.doubt(summary(exit, status, cause));
-        } else {
-            ruling.suspect(summary(exit, status, cause));
-        }
+    private String circumstance(NodeExit exit) {
+        return engine.stoppingFault(exit).map(fault -> " under the fault " + fault.record().describe())
+                .orElse(exit.isRequested() ? " while it shut down" : "")
+                + exit.restart().map(restart -> " (its restart policy " + restart.policy()
+                        + " excuses only the loss of a service on which it depends)").orElse("");
     }
 
-    private static String ending(NodeExit exit, int status) {
-        String how = ExcuseEngine.isCrash(exit) ? " died of " + exit.signal() : " exited with status " + status;
+    private void report(NodeExit exit) {
+        Anomaly crash = anomaly(exit, circumstance(exit));
+        String identity = identity(exit, crash);
+        repeats.violation(identity);
+        if (reportedCrashes.add(List.of(exit.node(), identity))) ruling.anomaly(crash);
+    }
+
+    /** @param suspect the fault that a profile could let excuse the exit */
+    private void doubt(NodeExit exit, String circumstance, Optional<FaultRecord> suspect) {
+        repeats.doubt(exit.node(), identity(exit, anomaly(exit, circumstance)), summary(exit, circumstance),
+                suspect.map(fault -> engine.howToExcuse(exit.node(), exit.logged(), fault)).orElse(""),
+                suspect.isPresent() || !hasOutsideCause(exit));
+    }
+
+    /** A process that is killed from outside has the same last words as one that fails, but another status. */
+    private String identity(NodeExit exit, Anomaly crash) {
+        return logs.apply(exit.node()).identity(crash) + " " + status(exit);
+    }
+
+    private Anomaly anomaly(NodeExit exit, String circumstance) {
+        boolean bySignal = ExcuseEngine.isCrash(exit);
+        Anomaly crash = new Anomaly("crash", bySignal ? ending(exit) + circumstance + "." : summary(exit, circumstance),
+                null, List.of(),
+                bySignal && !exit.logged().isEmpty() ? List.of("Logged before it: " + exit.logged()) : List.of())
+                .at(List.of(exit.node())).after(new Prelude(exit.nanos(), List.of()));
+        return logs.apply(exit.node()).addTo(crash, exit, bySignal ? exit.signal() : exit.logged());
+    }
+
+    private static int status(NodeExit exit) {
+        return exit.facts().orElseThrow().status();
+    }
+
+    private static String ending(NodeExit exit) {
+        String how = ExcuseEngine.isCrash(exit) ? " died of " + exit.signal() : " exited with status " + status(exit);
         return exit.node() + how + " at " + Excuse.seconds(exit.nanos());
     }
 
-    private static String summary(NodeExit exit, int status, String cause) {
-        return ending(exit, status) + cause
+    private static String summary(NodeExit exit, String circumstance) {
+        return ending(exit) + circumstance
                 + (exit.logged().isEmpty() ? ", and its log does not say why" : ", after it logged: " + exit.logged());
-    }
-
-    private static Anomaly crash(NodeExit exit, String summary, List<String> steps) {
-        return new Anomaly("crash", summary, null, List.of(), steps).at(List.of(exit.node()))
-                .after(new Prelude(exit.nanos(), List.of()));
     }
 }

@@ -28,7 +28,11 @@ public final class ServiceErrors {
     }
 
     public static boolean isTimeout(Operation operation) {
-        return operation.error() != null && TIMEOUTS.contains(operation.error());
+        return isTimeout(operation.error());
+    }
+
+    public static boolean isTimeout(@Nullable String error) {
+        return error != null && TIMEOUTS.contains(error);
     }
 
     /** Returns whether the request timed out, or the node said that it cannot serve now. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.logs.ThreadDump;
 import java.util.List;
 
 /** The names of the runner's events about liveness and resources. docs/reference/history.md has their fields. */
@@ -16,7 +17,7 @@ public final class LivenessNotes {
     public static final String STUCK_MEMBER = "stuck-member";
     /** How short of processor time the machine was during an outage. */
     public static final String PROCESSORS = "processors";
-    public static final String STACK_DUMP = "stack-dump";
+    public static final String STACK_DUMP = ThreadDump.EVENT;
     public static final String RESOURCES = "resources";
 
     private LivenessNotes() {}

@@ -18,6 +18,7 @@ import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.facts.RunOrigin;
+import io.minos.checker.internal.facts.ServiceErrors;
 import io.minos.checker.internal.facts.Told;
 import io.minos.checker.internal.logs.CrashLog;
 import io.minos.checker.internal.logs.RepeatedLines;
@@ -194,7 +195,7 @@ public final class RecoveryCheck implements Check {
                         .flatMap(other -> lastCause(events, other));
                 Anomaly anomaly = outage.anomaly(node.isEmpty() ? "no-writes" : "node-down", what + ", and did not recover"
                         + cause + outage.ending() + quoted.map(RecoveryCheck::quotation).orElse(""));
-                ruling.anomaly(withCrash(anomaly.at(blamed), quoted, history, crashLogs));
+                ruling.anomaly(titled(withCrash(anomaly.at(blamed), quoted, history, crashLogs), outage, history));
             } else if (requests.stream().noneMatch(Operation::ok) || outage.nanos() >= BOUND.toNanos()) {
                 ruling.doubt(unhealed.orElse("no request to " + node + " succeeded " + when
                         + ", and the history ends too soon to call that permanent"));
@@ -253,6 +254,18 @@ public final class RecoveryCheck implements Check {
         return quoted.or(() -> outage.nodes().stream().flatMap(node -> finalCrash(history, node).stream()).findFirst())
                 .map(exit -> logs.apply(exit.node()).addTo(outage, exit, quoted.map(NodeExit::logged).orElse("")))
                 .orElseGet(() -> outage.nodes().size() == 1 ? logs.apply(outage.nodes().get(0)).addTo(outage) : outage);
+    }
+
+    /** A process that is dead refuses connections, so a node whose requests time out is still there. */
+    private static Anomaly titled(Anomaly anomaly, Outage outage, History history) {
+        String node = String.valueOf(outage.last().node());
+        boolean hangs = anomaly.kind().equals("node-down") && anomaly.nodes().equals(List.of(node))
+                && anomaly.crash() == null && ServiceErrors.isTimeout(outage.last())
+                && history.notes(F.NODE_STATE).stream().map(LivenessNotes::value)
+                        .filter(state -> state.path("node").asText().equals(node)).reduce((earlier, later) -> later)
+                        .filter(state -> state.path("state").asText().equals("started")).isPresent();
+        return !hangs ? anomaly : anomaly.worded(new AnomalyKind(anomaly.kind(), "Hung node",
+                node + " runs, but no longer answers", "Once every fault is healed, every node must answer again."));
     }
 
     private static String passWithoutFaults(EventIndex events) {

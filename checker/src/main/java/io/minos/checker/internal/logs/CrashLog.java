@@ -148,6 +148,12 @@ public final class CrashLog implements UnloggedExits.NodeLog {
         return report.isPresent() ? typed : typed.showing(new NodeExcerpt(node, quoted, tail(life)), typed.crash());
     }
 
+    @Override
+    public String identity(Anomaly anomaly) {
+        Crash crash = anomaly.crash();
+        return crash == null ? "" : NodeLogs.withoutNumbers(crash.message()) + " " + crash.frame();
+    }
+
     private Anomaly with(Anomaly anomaly, Optional<CrashReport> report, String message, String quoted) {
         var excerpt = new NodeExcerpt(node, quoted, report.map(CrashReport::lines).orElse(List.of()));
         return anomaly.showing(excerpt,

@@ -6,6 +6,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.excuse.CrashExcuses;
 import io.minos.checker.internal.excuse.Excuse;
+import io.minos.checker.internal.excuse.RepeatedCrashes;
 import io.minos.checker.internal.excuse.UnloggedExits;
 import io.minos.checker.internal.profile.LineKind;
 import io.minos.checker.internal.profile.LogFormat;
@@ -108,10 +109,11 @@ public final class NodeLogs implements Check {
         Set<String> crashed = new HashSet<>();
         Set<String> undecided = new HashSet<>();
         Map<String, List<Long>> excusedNanos = new HashMap<>();
+        var repeats = new RepeatedCrashes();
         long handled = 0;
         String firstHandled = "";
         for (Map.Entry<String, Supplier<Stream<String>>> log : logs.entrySet()) {
-            Reader reader = new Reader(log.getKey(), history, () -> crashLogs.apply(log.getKey()), granted, ruling);
+            Reader reader = new Reader(log.getKey(), history, () -> crashLogs.apply(log.getKey()), granted, ruling, repeats);
             try (Stream<String> all = reader.clock.lines(log.getValue())) {
                 Iterator<String> rest = all.iterator();
                 for (; rest.hasNext() && budget.spend(0); lines++) reader.judge(rest.next());
@@ -128,9 +130,11 @@ public final class NodeLogs implements Check {
             if (handled == 0) firstHandled = reader.firstHandled;
             handled += reader.handled;
         }
-        granted.addAll(UnloggedExits.check(history, crashed, undecided, excusedNanos, ruling, crashLogs));
+        granted.addAll(new UnloggedExits(history, ruling, repeats, crashLogs).check(crashed, undecided, excusedNanos));
+        repeats.addTo(ruling);
         List<String> excused = granted.stream().map(Excuse::clause).toList();
-        if (handled > 0) {
+        // If a node has died, one of these traces may be its last words.
+        if (handled > 0 && !ruling.hasAnomalies() && !repeats.hasDoubts()) {
             ruling.fact(HANDLED_TRACES, "The logs have " + Quantity.of(handled, "stack trace") + " without a crash, which is no violation. "
                     + firstHandled);
         }
@@ -167,6 +171,7 @@ public final class NodeLogs implements Check {
         private final CrashExcuses excuses;
         private final List<Excuse> excused;
         private final Ruling ruling;
+        private final RepeatedCrashes repeats;
         private final boolean routineTraces;
         private OptionalLong previous = OptionalLong.empty();
         private final Deque<String> lastEntries = new ArrayDeque<>();
@@ -194,7 +199,9 @@ public final class NodeLogs implements Check {
         /** The first line of a panic whose message is yet to come. */
         private @Nullable String rustPanic;
 
-        Reader(String node, History history, Supplier<CrashLog> crashLog, List<Excuse> excused, Ruling ruling) {
+        Reader(String node, History history, Supplier<CrashLog> crashLog, List<Excuse> excused, Ruling ruling,
+                RepeatedCrashes repeats) {
+            this.repeats = repeats;
             this.crashLog = crashLog;
             this.node = node;
             this.format = StoreProfile.of(history).logs();
@@ -252,6 +259,10 @@ public final class NodeLogs implements Check {
         /** Two crashes with the same words, as of a nil pointer, differ in this. */
         private String frame() {
             return crashLog.get().frameAt(number);
+        }
+
+        private String identity(String line) {
+            return withoutNumbers(shortened(line)) + " " + frame();
         }
 
         private List<String> steps(String line, CrashExcuses.Decision decision) {
@@ -316,13 +327,14 @@ public final class NodeLogs implements Check {
                 foundCrash = true;
                 inAnomaly = true;
                 inPythonTrace = line.startsWith(PYTHON_TRACE);
+                repeats.violation(identity(line));
                 if (isRepetition(line, sign)) return;
                 Anomaly anomaly = anomaly(sign.kind(), line, steps(line, decision));
                 ruling.anomaly(decision.nanos().isEmpty() ? anomaly : anomaly.after(new Prelude(decision.nanos().getAsLong(), List.of())));
                 return;
             }
             if (decision.excuse().isPresent()) excused.add(decision.excuse().get());
-            else ruling.suspect(node + " logged \"" + shown.strip() + "\", and " + decision.why());
+            else repeats.doubt(node, identity(line), node + " logged \"" + shown.strip() + "\", and " + decision.why(), excuses.advice(line), true);
             isUndecided |= decision.excuse().isEmpty();
             decision.nanos().ifPresent(excusedNanos::add);
             crash = new Crash(line);

@@ -67,10 +67,14 @@ final class StackFrames {
         previous = line;
     }
 
+    /** Returns whether a function is in the store's own code. */
+    static boolean isOwn(String qualified, LogFormat format) {
+        return format.patterns(LineKind.OWN_CODE).isEmpty() ? !LIBRARY.matcher(qualified).find()
+                : format.patterns(LineKind.OWN_CODE).stream().anyMatch(own -> own.isSurelyIn(qualified));
+    }
+
     private void offer(String qualified, String name) {
-        boolean isOwn = format.patterns(LineKind.OWN_CODE).isEmpty() ? !LIBRARY.matcher(qualified).find()
-                : format.is(LineKind.OWN_CODE, qualified);
-        if (seeks && !isSettled && isOwn && !HELPER.matcher(name).find()) {
+        if (seeks && !isSettled && isOwn(qualified, format) && !HELPER.matcher(name).find()) {
             frame = name;
             seeks = false;
         }

@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.minos.checker.check.CrashLoop;
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -200,7 +204,7 @@ class UnloggedExitsTest {
         CheckResult result = check("disk-error n1, unexpected 1");
 
         assertThat(result.verdict()).isEqualTo(expected);
-        assertThat(result.reason().contains("logs.excused")).isEqualTo(expected == Verdict.UNKNOWN);
+        assertThat(result.reason().contains("logs: {excused: [")).isEqualTo(expected == Verdict.UNKNOWN);
     }
 
     @Test
@@ -318,7 +322,42 @@ class UnloggedExitsTest {
     @Test
     void the_reason_quotes_the_last_error() {
         assertThat(check("kill n1, wanted 137, started, unexpected 3").reason()).isEqualTo(
-                "n1 exited with status 3 at 50.0 s, under no fault that can end it, after it logged: cannot recover");
+                "n1 exited with status 3 at 50.0 s, after it logged: cannot recover");
+    }
+
+    @Test
+    void a_crash_that_returns_under_other_faults_is_one_violation_and_no_doubt() {
+        CheckResult result = check("kill n1, wanted 137, started, unexpected 1, started, unexpected 1, partition n2,"
+                + " started, unexpected 1, disk-full n1, started, unexpected 1");
+
+        assertThat(result.anomalyCount()).isOne();
+        assertThat(result.facts()).doesNotContainKeys(CheckResult.TO_CONFIRM, Ruling.ALSO_UNKNOWN);
+    }
+
+    @Test
+    void another_exit_beside_a_violation_stays_in_doubt() {
+        assertThat(check("unexpected 1, started, unexpected 137").facts()).containsKey(CheckResult.TO_CONFIRM);
+    }
+
+    @Test
+    void the_repetitions_of_an_undecided_exit_are_a_count() {
+        CheckResult result = check("partition n2, unexpected 1, started, unexpected 1, started, unexpected 1");
+
+        assertThat(result.facts().get(CheckResult.TO_CONFIRM)).isEqualTo(List.of(
+                "n1 exited with status 1 at 30.0 s, after it logged: cannot recover (3 times in all)"));
+    }
+
+    @Test
+    void the_entry_that_a_doubt_prints_excuses_the_exit() throws IOException {
+        lastError = "10:00:07 E wal[3]: giving up, segment 12 (it's /d/n1) is not writable";
+        String reason = check("disk-error n1, unexpected 1", lastError).reason();
+        String entry = reason.substring(reason.indexOf("logs: {"));
+
+        run.set(StoreProfile.FIELD, new YAMLMapper().readTree(entry));
+
+        assertThat(entry).contains("message: 'giving up, segment', under: [fails-disk]");
+        assertThat(new NodeLogs(Map.of("n1", lastError::lines)).check(History.of(events), Budget.unlimited()).verdict())
+                .isEqualTo(Verdict.VALID);
     }
 
     private CheckResult check(String happened) {

@@ -8,9 +8,12 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
+import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -98,6 +101,17 @@ class MemberRecoveryTest {
         assertThat(result.verdict()).isEqualTo(expected);
         assertThat(result.reason()).contains("n3 has not recovered", "no write for 60 s while n2 was paused");
         assertThat(result.anomalies()).allSatisfy(anomaly -> assertThat(anomaly.nodes()).containsExactly("n3"));
+    }
+
+    @Test
+    void unreadable_data_is_not_dated_by_the_requests_that_the_node_still_serves() {
+        History history = Notation.history(FACTS + " | " + FAULT + " | +9000" + SERVED + " | phase final"
+                + " | 2:n2! final a #crash | +61000 | 2:n2! final a #crash | 2:n2 final x x=1");
+
+        Judgement judgement = new Judge(Runnable::run, Duration.ofMinutes(1)).judge(history, List.of(new RecoveryCheck()));
+
+        assertThat(judgement.checks().get(0).anomalies().get(0).prelude().origin().suspects())
+                .extracting(Origin.Suspect::fault).containsExactly("f1");
     }
 
     @ParameterizedTest(name = "{0}")

@@ -127,7 +127,7 @@ class CrashLogTest {
             n2 logged: panic: nil map;                                       panic: nil map
             n2 exited with status 1 at 2.0 s, after it logged: KeyError: 1;  KeyError: 1
             The cluster accepted no write for 9 s. n2 logged: bad header.;   bad header.
-            n2 died of SIGSEGV at 2.0 s, under no fault that can end it.;    SIGSEGV
+            n2 died of SIGSEGV at 2.0 s.;                                    SIGSEGV
             """)
     void a_stored_anomaly_gets_its_facts_from_its_sentence(String summary, String message) {
         Anomaly typed = OlderAnomalies.typed(new Anomaly("crash", summary, null, List.of(), List.of()));
