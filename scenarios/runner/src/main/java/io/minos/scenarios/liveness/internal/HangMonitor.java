@@ -12,13 +12,14 @@ import io.minos.checker.internal.events.RecordedFault;
 import io.minos.checker.internal.facts.ServiceErrors;
 import io.minos.checker.internal.liveness.LivenessNotes;
 import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.logs.ThreadDump;
+import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.internal.members.StuckMembers;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.cluster.internal.NodeInspection;
-import io.minos.scenarios.cluster.internal.RunningNode;
 import io.minos.scenarios.cluster.internal.StackDump;
 import io.minos.scenarios.store.internal.Diagnostics;
 import java.io.IOException;
@@ -27,8 +28,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,6 +49,7 @@ public final class HangMonitor implements AutoCloseable {
     private static final String DIRECTORY = "stacks";
     /** This is less than any check allows, since the next fault may end the hang. */
     private static final Duration SUSPECT_AFTER = Duration.ofSeconds(2);
+    private static final Duration UNREADABLE_AFTER = Duration.ofSeconds(15);
     private static final Duration SAMPLE_AFTER = Duration.ofSeconds(1);
     private static final int EARLY_DUMPS_PER_NODE = 2;
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(10);
@@ -58,6 +63,7 @@ public final class HangMonitor implements AutoCloseable {
     private final HistoryWriter recorder;
     private final Path directory;
     private final Diagnostics profile;
+    private final LogFormat logFormat;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(Daemons.named("stack-dumps"));
     private final Map<String, Integer> dumps = new ConcurrentHashMap<>();
     private final ProcessorPressure pressure = new ProcessorPressure(Path.of("/proc"));
@@ -67,6 +73,8 @@ public final class HangMonitor implements AutoCloseable {
     private final EventIndex events = new EventIndex();
     private final Map<Requests, Long> failingSinceNanos = new HashMap<>();
     private final Map<String, Integer> earlyDumps = new HashMap<>();
+    /** The requests that have failed for long without a fault, and have not succeeded on that process since. */
+    private final Set<Requests> hung = new LinkedHashSet<>();
     private final Set<String> suspects = new HashSet<>();
     private long successNanos;
     private long sampledNanos;
@@ -78,7 +86,9 @@ public final class HangMonitor implements AutoCloseable {
         this.cluster = cluster;
         this.recorder = recorder;
         this.directory = directory;
-        profile = Diagnostics.of(cluster.profile().map(StoreProfile::ofCopy).orElse(StoreProfile.EMPTY));
+        StoreProfile store = cluster.profile().map(StoreProfile::ofCopy).orElse(StoreProfile.EMPTY);
+        profile = Diagnostics.of(store);
+        logFormat = store.logs();
         recorder.tell(this::observe);
         cluster.capabilities().get(StuckMembers.class).diagnoseBy(this::isStuck);
     }
@@ -104,10 +114,12 @@ public final class HangMonitor implements AutoCloseable {
         }
     }
 
-    private void observe(Event event) {
+    void observe(Event event) {
         String node = event.node();
         if (event.process().equals(Event.NEMESIS) || event.f().equals(F.NODE_STATE)) {
             events.observe(event);
+            JsonNode state = event.f().equals(F.NODE_STATE) ? event.value() : null;
+            if (state != null) hung.removeIf(requests -> requests.node().equals(state.path("node").asText()));
             hasFault = events.allHealedNanos() == Long.MAX_VALUE;
             failingSinceNanos.clear();
             suspects.clear();
@@ -116,14 +128,25 @@ public final class HangMonitor implements AutoCloseable {
             if (event.type() != Event.Type.OK && event.timeNanos() - sampledNanos > SAMPLE_AFTER.toNanos()) {
                 sampleProcessors(event.timeNanos());
             }
-            if (!ServiceErrors.isOutage(event.error())) {
+            if (event.f().equals(F.FINAL_READ) && event.type() != Event.Type.OK) {
+                long since = failingSinceNanos.computeIfAbsent(requests, first -> event.timeNanos());
+                if (event.timeNanos() - since > UNREADABLE_AFTER.toNanos()) dumpAtEnd(node + " did not read its data");
+            } else if (!ServiceErrors.isOutage(event.error())) {
                 // A node answers these by itself, so they do not show that the others of their name work.
-                if (!failingSinceNanos.isEmpty() && !isSerializable(event)) failingSinceNanos.remove(requests);
+                if (!(failingSinceNanos.isEmpty() && hung.isEmpty()) && !isSerializable(event)) {
+                    failingSinceNanos.remove(requests);
+                    hung.remove(requests);
+                }
                 if (event.type() == Event.Type.OK) successNanos = event.timeNanos();
             } else {
                 long since = failingSinceNanos.computeIfAbsent(requests, first -> event.timeNanos());
                 // If nothing succeeds, the machine may be overloaded, and a dump would add to that.
                 if (successNanos - since > SUSPECT_AFTER.toNanos()) suspect(requests);
+                // A follower may refuse requests for ever, so a refusal counts only if no other node serves.
+                if (event.timeNanos() - since > SUSPECT_AFTER.toNanos()
+                        && (ServiceErrors.isTimeout(event.error()) || successNanos < since)) {
+                    hung.add(requests);
+                }
             }
         }
     }
@@ -181,24 +204,33 @@ public final class HangMonitor implements AutoCloseable {
         if (reasonAtEnd == null) reasonAtEnd = reason;
     }
 
-    /** Takes the dumps that had to wait until no request is left. */
+    /** Takes the dumps that had to wait until no request is left. Go shows its stacks only as it exits. */
     public void beforeStop() {
+        synchronized (recorder) {
+            hung.stream().findFirst().ifPresent(failing ->
+                    dumpAtEnd("the " + failing.f() + " requests of " + failing.node() + " failed until the end"));
+        }
         String reason = reasonAtEnd;
         if (reason != null) dump(node -> true, reason, true);
     }
 
     /** Dumps the nodes side by side, so that none has reacted to the end of another. */
     void dump(Predicate<String> nodes, String reason, boolean mayDisturb) {
-        cluster.runningNodes().stream().filter(node -> nodes.test(node.name()))
-                .map(node -> CompletableFuture.runAsync(() -> write(node, reason, mayDisturb),
-                        task -> Daemons.start("stack-dump-" + node.name(), task)))
-                .toList().forEach(CompletableFuture::join);
+        Map<String, CompletableFuture<String>> texts = new LinkedHashMap<>();
+        cluster.runningNodes().stream().filter(node -> nodes.test(node.name())).forEach(node -> texts.put(node.name(),
+                CompletableFuture.supplyAsync(() -> StackDump.of(node, profile.stacks(), mayDisturb),
+                        task -> Daemons.start("stack-dump-" + node.name(), task))));
+        Map<String, ThreadDump> threads = new LinkedHashMap<>();
+        texts.forEach((node, text) -> threads.put(node, new ThreadDump(text.join(), logFormat)));
+        threads.forEach((node, own) -> {
+            ObjectNode note = JsonNodeFactory.instance.objectNode().put("node", node).put("reason", reason);
+            own.summarizeIn(note, threads.values().stream().filter(other -> !other.equals(own)).toList());
+            write(node, Objects.requireNonNull(texts.get(node)).join(), note);
+        });
     }
 
-    private void write(RunningNode node, String reason, boolean mayDisturb) {
-        String file = DIRECTORY + "/" + node.name() + "-" + dumps.merge(node.name(), 1, Integer::sum) + ".txt";
-        ObjectNode note = JsonNodeFactory.instance.objectNode().put("node", node.name()).put("reason", reason);
-        String stacks = StackDump.of(node, profile.stacks(), mayDisturb);
+    private void write(String node, String stacks, ObjectNode note) {
+        String file = DIRECTORY + "/" + node + "-" + dumps.merge(node, 1, Integer::sum) + ".txt";
         try {
             Files.createDirectories(directory.resolve(DIRECTORY));
             Files.writeString(directory.resolve(file), stacks);

@@ -3,6 +3,10 @@ package io.minos.scenarios.cluster.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.internal.logs.ThreadDump;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.nemesis.process.DefaultSignals;
 import io.minos.nemesis.process.Host;
@@ -74,6 +78,40 @@ class StackDumpTest {
             assertThat(jvm.isAlive()).isTrue();
         } finally {
             jvm.destroyForcibly();
+        }
+    }
+
+    @Test
+    void the_summary_of_a_jvm_names_the_thread_that_waits_for_a_lock_and_the_one_that_holds_it() throws IOException {
+        Process jvm = start(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:-UsePerfData",
+                "-cp", Waiter.class.getProtectionDomain().getCodeSource().getLocation().getPath(),
+                LockHolder.class.getName());
+        try {
+            ObjectNode note = JsonNodeFactory.instance.objectNode();
+            new ThreadDump(dump(jvm.pid(), false), StoreProfile.EMPTY.logs()).summarizeIn(note, List.of());
+
+            assertThat(note.path("threads").toString()).containsSubsequence("holding a lock that others wait for",
+                    "LockHolder.main (StackDumpTest.java:", "1 thread, waiting for a lock", "LockHolder.serve");
+        } finally {
+            jvm.destroyForcibly();
+        }
+    }
+
+    /** Stands for a node that waits for input while it holds a lock. */
+    static final class LockHolder {
+        private LockHolder() {}
+
+        static synchronized void serve() {
+            System.out.println("served");
+        }
+
+        public static synchronized void main(String[] arguments) throws IOException {
+            var victim = new Thread(LockHolder::serve);
+            victim.start();
+            while (victim.getState() != Thread.State.BLOCKED) {
+                Thread.onSpinWait();
+            }
+            Waiter.main(arguments);
         }
     }
 
