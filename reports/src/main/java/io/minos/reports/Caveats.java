@@ -67,11 +67,9 @@ public final class Caveats {
             if (judgement.verdict() != Verdict.VALID) text.shortfalls().forEach(one -> caveats.add(new Caveat("plan", one)));
             text.details().forEach(sentence -> caveats.add(new Caveat("plan", sentence)));
         });
-        Optional.ofNullable(judgement.run().get(SKIPPED_SHAPES)).filter(any -> judgement.verdict() == Verdict.VALID)
-                .ifPresent(shapes -> caveats.add(new Caveat("shapes", "The run drew none of these shapes: " + RunFacts.text(shapes) + ".")));
         judgement.checks().stream().map(check -> check.facts().get(ShapeEvidence.UNREACHED))
                 .filter(shapes -> shapes != null && judgement.verdict() == Verdict.VALID)
-                .forEach(shapes -> caveats.add(new Caveat("shapes", "No acknowledged write had these shapes: " + shapes + ".")));
+                .forEach(shapes -> caveats.add(new Caveat("shapes", "The store acknowledged no write with these kinds of key or value: " + shapes + ".")));
         if (judgement.run().containsKey(Judge.RECORDED_WITH)) {
             caveats.add(new Caveat(PROMISES, "The command line replaced the guarantees that the run stated, "
                     + "so this is not the run's own result."));

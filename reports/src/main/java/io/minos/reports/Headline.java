@@ -6,6 +6,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.internal.PassLimit;
 import io.minos.reports.internal.ViolationHeadline;
+import io.minos.reports.internal.finding.CrashText;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -85,14 +86,28 @@ public record Headline(Verdict verdict, String sentence) {
                     + Exhibit.first(judgement).filter(first -> !isLastingDamage(first.check()))
                             .map(first -> " " + ended(first.anomaly().summary())).orElse("")
                     + broken.stream().filter(Headline::isLastingDamage).findFirst()
-                            .map(check -> " " + ended(reason(judgement, check))).orElse("");
+                            .map(check -> " " + ended(lastingDamage(judgement, check))).orElse("");
         };
+    }
+
+    /** An outage quotes the crash behind it, which the headline may have quoted already. */
+    private static String lastingDamage(Judgement judgement, CheckResult check) {
+        Optional<String> quoted = Exhibit.first(judgement).filter(first -> !first.check().equals(check))
+                .map(first -> CrashText.message(first.anomaly())).filter(message -> !message.isEmpty());
+        return check.anomalies().stream().limit(1)
+                .filter(outage -> quoted.equals(Optional.of(CrashText.message(outage))))
+                .findFirst().map(outage -> (outage.kind().equals("no-writes") ? "The cluster"
+                        : String.join(" and ", outage.nodes())) + " stayed down until the end of the run")
+                .orElseGet(() -> reason(judgement, check));
     }
 
     /** A check's reason tells of its first anomaly, and the headline may be of another. */
     private static String reason(Judgement judgement, CheckResult check) {
         return Exhibit.first(judgement).filter(first -> first.check().equals(check))
-                .map(first -> check.reason().replace(check.anomalies().get(0).summary(), first.anomaly().summary()))
+                // The other anomalies of a crash or an outage are the same event again.
+                .map(first -> first.anomaly().crash() != null || check.check().equals(RecoveryCheck.NAME)
+                        ? first.anomaly().summary()
+                        : check.reason().replace(check.anomalies().get(0).summary(), first.anomaly().summary()))
                 .orElse(check.reason());
     }
 

@@ -10,6 +10,7 @@ import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.StretchedTime;
 import io.minos.reports.plot.Units;
+import io.minos.reports.text.Sighting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -56,7 +57,7 @@ final class Intervals {
         long first = shown.stream().mapToLong(this::startNanos).min().orElse(Math.max(0, seen - BEFORE_NANOS));
         this.toNanos = Math.max(first, shown.stream().mapToLong(this::endNanos).max().orElse(seen));
         this.faults = report.judgement().faults().stream()
-                .filter(fault -> !fault.neverInjected() && fault.effectNanos() <= toNanos && (fault.healedNanos() == null || fault.healedNanos() >= first)).toList();
+                .filter(fault -> Sighting.mayMatter(fault) && fault.effectNanos() <= toNanos && (fault.healedNanos() == null || fault.healedNanos() >= first)).toList();
         this.fromNanos = faults.stream().mapToLong(FaultRecord::effectNanos).filter(nanos -> nanos > first - BEFORE_NANOS).reduce(first, Math::min);
         this.time = new StretchedTime(moments(), 0, FULL);
     }

@@ -8,6 +8,7 @@ import io.minos.checker.internal.events.EmptiedNodes;
 import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.logs.RunClues;
 import io.minos.checker.internal.plan.ArrivalAccount;
 import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.internal.revision.RevisionMonotonic;
@@ -46,7 +47,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
             RunHeader.CRASH_STATE, RunHeader.CRASH_POINT, StateReach.FACT, PlayedEpisode.FACT, PlayedRound.FACT, PlanAccount.FACT,
             RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, Judge.FAIL_FAST, SegmentedJudgement.GROWTH,
             ExcusingCheck.EXCUSED_COUNT, ArrivalAccount.FACT, "targetBuild", "finalTargetBuild",
-            Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS, Baseline.FACT, "skipReasons");
+            Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS, Baseline.FACT, RunClues.FACT, "skipReasons");
     private static final String FORMAT = "historyVersion";
     private static final String SCENARIO = "scenario";
 

@@ -2,6 +2,7 @@ package io.minos.reports;
 
 import io.minos.checker.certificate.internal.Certification;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.logs.Clue;
 import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.CheckResult;
@@ -12,6 +13,7 @@ import io.minos.reports.Caveats.Caveat;
 import io.minos.reports.internal.Abridgement;
 import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.internal.finding.CauseText;
+import io.minos.reports.internal.finding.ClueText;
 import io.minos.reports.internal.finding.CrashText;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.internal.finding.Triage;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -60,7 +63,7 @@ record VerdictHeader(Markup page, RunReport report) {
     /** A reader must see the caveats before trusting a pass. */
     private void findingsAndCaveats(Triage triage) {
         TriageText.html(page, triage, run -> "");
-        caveats(caveat -> caveat.topic().equals(Caveats.SETTINGS));
+        caveats(caveat -> Set.of(Caveats.SETTINGS, "shapes", "storm").contains(caveat.topic()));
     }
 
     /** An error that a node keeps logging is never folded, whatever the verdict. */
@@ -103,6 +106,8 @@ record VerdictHeader(Markup page, RunReport report) {
             page.text(" " + Sighting.faults(report.judgement(), first, nanos));
         }
         page.close();
+        ClueText.of(report.judgement(), exhibit.check(), exhibit.anomaly())
+                .about(Clue.Topic.CRASH, Clue.Topic.FILES, Clue.Topic.PROFILE).write(page);
         cause.filter(any -> knowsFaults).ifPresent(known -> known.writeOrigin(page));
         page.leaf("p", "Expected: " + Demand.of(exhibit.check(), exhibit.anomaly()), "class", "meaning");
         if (!seen.equals(whole)) {

@@ -1,13 +1,16 @@
 package io.minos.reports;
 
 import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.logs.Clue;
 import io.minos.checker.internal.logs.InnerPromises;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.NodeExcerpt;
+import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Prelude;
 import io.minos.reports.internal.Abridgement;
 import io.minos.reports.internal.ViolationHeadline;
+import io.minos.reports.internal.finding.ClueText;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.finding.TriageText;
@@ -16,6 +19,7 @@ import io.minos.reports.plot.Units;
 import io.minos.reports.text.AnomalyText;
 import io.minos.reports.text.Sighting;
 import java.util.List;
+import java.util.Optional;
 
 /** What was broken: a card for each new finding. Consequences and known findings are folded away. */
 record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
@@ -65,13 +69,22 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
             RunFindings.cause(report.judgement(), anomaly).filter(any -> isLeading)
                     .ifPresent(cause -> cause.sentences().forEach(sentence -> page.leaf("p", sentence)));
         }
+        ClueText clues = ClueText.of(report.judgement(), exhibit.check(), anomaly);
+        if (!isFirst && isLeading) clues.about(Clue.Topic.CRASH, Clue.Topic.FILES, Clue.Topic.PROFILE).write(page);
+        // The operations of an outage are only probes that failed, and say less than the logs.
+        boolean isOfNode = anomaly.calls().isEmpty() || exhibit.check().check().equals(RecoveryCheck.NAME);
+        ClueText onset = isLeading ? clues.about(Clue.Topic.ONSET, Clue.Topic.STACKS) : clues.about();
+        if (isOfNode) {
+            onset.write(page);
+            lastWords(anomaly);
+        }
         if (!anomaly.cycle().isEmpty()) {
             new Cycle(page, anomaly).write();
         }
         if (!anomaly.calls().isEmpty() || report.momentNanos(exhibit) >= 0) {
             new Intervals(page, report, exhibit).write();
         }
-        if (hasTimeline) {
+        if (hasTimeline && !anomaly.calls().isEmpty()) {
             String view = TimelineViolations.link(report.exhibits().indexOf(exhibit));
             page.open("p").leaf("a", "Open this violation in the timeline →", "href", view, "class", "explore").close();
         }
@@ -80,9 +93,10 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
             TriageText.link(anomaly.looksLike()).ifPresent(url -> page.leaf("a", url, "href", url));
             page.close();
         }
+        if (!isOfNode) onset.write(page);
         prelude(exhibit, isFirst);
         steps(exhibit);
-        logged(exhibit);
+        logged(exhibit, clues);
         page.open("p", "class", "muted").text((exhibit.count() == 1 ? "The check reports this one example" : "The smallest of " + Units.count(exhibit.count())) + "; fingerprint ")
                 .leaf("code", exhibit.fingerprint()).close();
         page.close();
@@ -121,18 +135,30 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         }
     }
 
-    private void logged(Exhibit exhibit) {
-        NodeExcerpt own = exhibit.anomaly().excerpt();
-        if (own != null && !own.lines().isEmpty()) {
-            page.leaf("p", "What " + own.node() + (exhibit.anomaly().crash() == null ? " logged since its last start:" : " logged as it failed:"));
-            page.leaf("pre", String.join("\n", own.lines()), "class", "scroll");
-            if (exhibit.check().check().equals(RecoveryCheck.NAME)) return; // The other nodes only miss it.
+    /** The end of the log of a node that hangs is long after the onset, so only a crash is quoted. */
+    private void lastWords(Anomaly anomaly) {
+        NodeExcerpt own = anomaly.excerpt();
+        if (own != null && !own.lines().isEmpty() && (anomaly.crash() != null || anomaly.calls().isEmpty())) {
+            page.leaf("p", "What " + own.node() + " logged as it failed:");
+            page.leaf("pre", String.join("\n", own.lines()), "class", "clue");
         }
-        long nanos = report.momentNanos(exhibit);
+    }
+
+    /** Returns when a node began to fail, which an outage shows only a minute later. */
+    private long onsetNanos(Exhibit exhibit, ClueText clues) {
+        long seen = report.momentNanos(exhibit);
+        if (!exhibit.check().check().equals(RecoveryCheck.NAME)) return seen;
+        return clues.firstNanos().orElseGet(() -> Optional.ofNullable(exhibit.anomaly().prelude()).map(Prelude::origin)
+                .map(Origin::wrongNanos).orElse(seen));
+    }
+
+    private void logged(Exhibit exhibit, ClueText clues) {
+        long nanos = onsetNanos(exhibit, clues);
         if (report.words().isEmpty() || nanos < 0) {
             return;
         }
-        long first = exhibit.anomaly().calls().stream().mapToLong(Call::invokedNanos).min().orElse(nanos);
+        long first = exhibit.check().check().equals(RecoveryCheck.NAME) ? 0
+                : exhibit.anomaly().calls().stream().mapToLong(Call::invokedNanos).min().orElse(nanos);
         long from = Math.max(first, nanos - LOGGED_BEFORE_NANOS) - LOGGED_AFTER_NANOS;
         NodeWords.Excerpt excerpt = report.words().get().between(from, nanos + LOGGED_AFTER_NANOS);
         List<NodeWords.Line> lines = excerpt.lines();

@@ -33,7 +33,7 @@ class JudgedTest {
         Reports.Files files = Reports.write(kept, judgement);
 
         Document page = Xml.parse(Files.readString(files.html()));
-        assertThat(page.getDocumentElement().getTextContent()).contains("A read must show every change that was acknowledged before it began.", "none of them tested as the cause", "n1, the leader, was cut off from the others", "links to n1 blackholed");
+        assertThat(page.getDocumentElement().getTextContent()).contains("A read must show every change that was acknowledged before it began.", "which need not be the cause", "n1, the leader, was cut off from the others", "links to n1 blackholed");
         Element impossible = Xml.all(page, "details").stream().filter(each -> each.getAttribute("class").equals("row impossible")).findFirst().orElseThrow();
         assertThat(impossible.getTextContent()).contains("read x → x=1", "possible was: revision 3 or later", "\"f\":\"read\"");
         assertThat(Integer.parseInt(Xml.parse(Files.readString(files.junit())).getDocumentElement().getAttribute("failures"))).isPositive();

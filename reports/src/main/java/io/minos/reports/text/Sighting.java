@@ -73,7 +73,7 @@ public final class Sighting {
     /** The latest fault by then, as "3.2 s after n2, the leader, was killed"; empty: none was in force or had just ended. */
     public static Optional<String> fault(Judgement judgement, long nanos) {
         return judgement.faults().stream()
-                .filter(fault -> !fault.neverInjected() && fault.effectNanos() <= nanos && (fault.healedNanos() == null || fault.healedNanos() > nanos - LATELY_NANOS))
+                .filter(fault -> mayMatter(fault) && fault.effectNanos() <= nanos && (fault.healedNanos() == null || fault.healedNanos() > nanos - LATELY_NANOS))
                 .max(Comparator.comparingLong(FaultRecord::effectNanos))
                 .map(fault -> Units.duration(nanos - fault.effectNanos()) + " after " + hit(fault, judgement.availability().leaderChanges()));
     }
@@ -86,10 +86,11 @@ public final class Sighting {
      * @param nanos when it was seen
      */
     public static String faults(Judgement judgement, long firstNanos, long nanos) {
-        List<FaultRecord> before = judgement.faults().stream().filter(fault -> !fault.neverInjected() && fault.effectNanos() <= nanos)
+        List<FaultRecord> before = judgement.faults().stream().filter(fault -> mayMatter(fault) && fault.effectNanos() <= nanos)
                 .sorted(Comparator.comparingLong(FaultRecord::effectNanos)).toList();
         if (before.isEmpty()) {
-            return "No fault had been injected by then.";
+            return judgement.injectedFaults().stream().anyMatch(fault -> fault.effectNanos() <= nanos)
+                    ? "No fault had shown an effect by then." : "No fault had been injected by then.";
         }
         FaultRecord latest = before.get(before.size() - 1);
         String sentence = "This was " + Units.duration(nanos - latest.effectNanos()) + " after " + hit(latest, judgement.availability().leaderChanges()) + ".";
@@ -115,15 +116,45 @@ public final class Sighting {
         if (!fault.effective() && "start".equals(fault.parameters().get("during"))) {
             return verb + "the target of " + fault.kind() + ", which kills a node to trace its start";
         } else if (!fault.effective()) {
-            return verb + "the target of " + fault.kind() + (fault.healedNanos() == null ? "" : ", without evidence of an effect"); // decided at the heal
+            return verb + "the target of " + fault.kind();
         }
         return verb + switch (fault.kind()) {
             case "kill" -> "killed";
             case "pause" -> "paused";
             case "partition" -> fault.parameters().containsKey("groups") || fault.parameters().containsKey("links") ? "hit by a partition" : "cut off from the others";
+            case "partition-one-way" -> "cut off in one direction";
+            case "client-partition" -> "cut off from clients";
             case "power-cut" -> "cut off from power";
             case "wipe" -> "wiped";
-            default -> "hit by " + fault.kind();
+            case "rolling-restart" -> "shut down and restarted";
+            case "latency" -> "slowed by network latency";
+            case "clog" -> "stalled by held-back traffic";
+            case "flapping" -> "cut off again and again";
+            case "reset", "client-reset" -> "hit by connection resets";
+            case "disk-full" -> "left without disk space";
+            case "disk-error" -> "hit by disk errors";
+            case "io-point" -> atCall(fault);
+            default -> "hit by the fault " + fault.kind();
         };
+    }
+
+    private static String atCall(FaultRecord fault) {
+        String call = " at a call of " + fault.parameters().getOrDefault("call", "the file system");
+        return switch (String.valueOf(fault.parameters().getOrDefault("action", "kill"))) {
+            case "kill" -> "killed" + call;
+            case "power-cut", "torn-write" -> "cut off from power" + call;
+            case "record" -> "traced";
+            default -> "hit by the fault io-point" + call;
+        };
+    }
+
+    /**
+     * Returns false for a fault that was healed without evidence of an effect, which only distracts from a violation.
+     * One that traces a start has killed its node all the same.
+     */
+    public static boolean mayMatter(FaultRecord fault) {
+        return !fault.neverInjected()
+                && (fault.effective() || fault.healedNanos() == null
+                        || "start".equals(fault.parameters().get("during")));
     }
 }

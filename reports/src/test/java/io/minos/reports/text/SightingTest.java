@@ -34,7 +34,7 @@ class SightingTest {
         assertThat(Sighting.fault(judgement, 4 * SECOND)).isEmpty();
         assertThat(Sighting.fault(judgement, 9 * SECOND)).contains("4 s after n2, the leader, was killed");
         assertThat(Sighting.fault(judgement, 25 * SECOND)).isEmpty();
-        assertThat(Sighting.fault(judgement, 99 * SECOND)).contains("69 s after n1, n3 were hit by latency");
+        assertThat(Sighting.fault(judgement, 99 * SECOND)).contains("69 s after n1, n3 were slowed by network latency");
     }
 
     @Test
@@ -44,8 +44,7 @@ class SightingTest {
 
         assertThat(Sighting.faults(judgement(cut, missed), SECOND, 4 * SECOND)).isEqualTo("No fault had been injected by then.");
         assertThat(Sighting.faults(judgement(cut, missed), SECOND, 25 * SECOND)).isEqualTo("This was 20 s after n1, n3 were cut off from power.");
-        assertThat(Sighting.faults(judgement(cut, missed), SECOND, 50 * SECOND)).isEqualTo("This was 20 s after n1 was the target of kill, without evidence of an effect."
-                + " Other faults were in force between the first and the last operation involved: power-cut.");
+        assertThat(Sighting.faults(judgement(cut, missed), SECOND, 50 * SECOND)).isEqualTo("This was 45 s after n1, n3 were cut off from power.");
     }
 
     @Test

@@ -124,7 +124,7 @@ class HuntCommandTest {
         int exit = minos("hunt", oneNode, "--runs", 1, "--seed", seed, "--shrink", "0s", "--out", out);
 
         assertThat(exit).as(printed).isZero();
-        assertThat(printed).contains("seed " + seed + "  ", "never reached").doesNotContain("node-logs  ");
+        assertThat(printed).contains("seed " + seed + "  ", "Not tested: ").doesNotContain("node-logs  ");
         assertThat(scenario.resolveSibling(DrawnRuns.TRANSCRIPT)).content().contains("node-logs  ");
         if (FaultKind.IO_POINT.missing().isEmpty()) {
             assertThat(IoPoints.read(out.resolve(IoPointLearning.FILE)).points()).extracting(IoPoints.Point::activity)

@@ -1,5 +1,6 @@
 package io.minos.reports.internal.finding;
 
+import io.minos.checker.internal.logs.Clue;
 import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
@@ -8,6 +9,7 @@ import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.Sighting;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -57,30 +59,39 @@ public final class CauseText {
                 ? "The finding first showed at " + Units.moment(onset.wrongNanos()) + ". " : "")
                 + "This violation arose " + (origin.rightNanos() == 0 ? "before "
                         : "between " + Units.moment(origin.rightNanos()) + " and ") + Units.moment(origin.wrongNanos())
-                + (origin.suspects().isEmpty() ? ", with no fault in force."
-                        : ". Its circumstances, none of them tested as the cause:");
+                + (origin.suspects().isEmpty() ? ", with no fault in force." + lastFault()
+                        : effective().isEmpty() ? "." : ". The faults in that time, which need not be the cause:");
     }
 
-    /** Returns a clause for each of the last faults of the span, and one for the time without any. */
+    /** Damage may show long after its cause. */
+    private String lastFault() {
+        return judgement.injectedFaults().stream()
+                .filter(fault -> fault.effective() && fault.effectNanos() <= origin.wrongNanos())
+                .max(Comparator.comparingLong(FaultRecord::effectNanos))
+                .map(fault -> " Before that, " + words(fault) + ".")
+                .orElse("");
+    }
+
+    private List<Origin.Suspect> effective() {
+        return origin.suspects().stream().filter(one -> fault(one.fault()).map(Sighting::mayMatter).orElse(true))
+                .toList();
+    }
+
+    /** Returns a clause for each of the last faults of the span. */
     private List<String> suspects() {
         if (!span().endsWith(":")) return List.of();
+        // The clues of a crash list the files of its own node.
+        boolean listsFiles = ClueText.of(judgement, finding.head().check(), finding.head().anomaly())
+                .about(Clue.Topic.FILES).clues().isEmpty();
         List<String> clauses = new ArrayList<>();
-        long coveredNanos = origin.rightNanos();
-        for (Origin.Suspect one : origin.suspects()) {
-            Optional<FaultRecord> fault = fault(one.fault());
-            clauses.add(fault.map(this::words).orElse(one.fault())
-                    + (one.dropped().isEmpty() ? "" : ", which dropped " + String.join(", ", one.dropped())));
-            if (fault.isPresent() && fault.get().injectedNanos() <= coveredNanos) {
-                coveredNanos = Math.max(coveredNanos, fault.map(FaultRecord::healedNanos).orElse(Long.MAX_VALUE));
-            }
+        for (Origin.Suspect one : effective()) {
+            clauses.add(fault(one.fault()).map(this::words).orElse(one.fault()) + (one.dropped().isEmpty()
+                    || !listsFiles ? "" : ", which dropped " + String.join(", ", one.dropped())));
         }
         int earlier = clauses.size() - FAULTS_MAX;
         if (earlier > 0) {
             clauses.subList(0, earlier).clear();
             clauses.add(0, Units.count(earlier, "earlier fault"));
-        }
-        if (coveredNanos < origin.wrongNanos()) {
-            clauses.add("no fault was in force" + (clauses.isEmpty() ? "" : " for the rest of that time"));
         }
         return clauses;
     }

@@ -124,6 +124,13 @@ public final class TriageText {
         page.close();
     }
 
+    /** Returns the title as a sentence. The name of a node keeps its case. */
+    public static String sentence(RunFinding finding) {
+        String title = finding.title();
+        boolean keepsCase = title.isEmpty() || title.matches("(?s)\\S*\\d.*");
+        return (keepsCase ? title : Character.toUpperCase(title.charAt(0)) + title.substring(1)) + ".";
+    }
+
     /** Returns what the finding is, in sentences. */
     public static String description(Triage.Item item) {
         KnownBug bug = item.finding().knownBug();

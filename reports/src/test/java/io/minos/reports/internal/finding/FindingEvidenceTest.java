@@ -58,10 +58,10 @@ class FindingEvidenceTest {
                 .fault(20, "kill").members("n1", 60);
 
         assertThat(cause(run)).startsWith("35 of 95 acknowledged additions were lost; n2 acknowledged 33 of them while"
-                + " n2 was cut off from the others.").contains("none of them tested as the cause",
-                        "at 10.000 s, n2 was cut off", "; at 20.000 s, n1 was killed; no fault");
+                + " n2 was cut off from the others.").contains("which need not be the cause",
+                        "at 10.000 s, n2 was cut off", "; at 20.000 s, n1 was killed.");
         assertThat(Files.readString(Reports.write(directory, run.judged(directory)).html()))
-                .contains("<b>35 of 95 acknowledged", "<li>no fault");
+                .contains("<b>35 of 95 acknowledged", "<li>at 20.000 s");
     }
 
     @Test
@@ -69,7 +69,7 @@ class FindingEvidenceTest {
         for (String node : List.of("n1", "n2")) {
             assertThat(cause(new ScriptedRun().write("x", 1).fault(10, "pause").read(node, "x", 1).fault(20, "kill")
                     .read("n1", "x", null).fault(30, "partition"))).contains(node.equals("n1")
-                            ? "cause: at 20.000 s, n1 was killed; no fault"
+                            ? "cause: at 20.000 s, n1 was killed."
                             : "cause: at 10.000 s, n1 was paused; at 20.000 s");
         }
     }
@@ -77,7 +77,7 @@ class FindingEvidenceTest {
     @Test
     void a_full_disk_stays_a_suspect_until_the_next_restart() throws IOException {
         assertThat(cause(new ScriptedRun().write("x", 1).fault(10, "disk-full").read("n1", "x", 1).fault(20, "kill")
-                .read("n1", "x", null))).contains("killed", "disk-full");
+                .read("n1", "x", null))).contains("killed", "left without disk space");
     }
 
     @Test

@@ -3,8 +3,8 @@ package io.minos.scenarios.hunt;
 import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.ClueText;
 import io.minos.reports.internal.finding.RunFindings;
-import io.minos.reports.plot.Units;
 import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.logs.internal.Brief;
 import io.minos.scenarios.logs.internal.Brief.Limit;
@@ -27,11 +27,12 @@ final class BriefHunt {
         List<HuntFinding> findings = HuntText.newFindings(run, after);
         for (HuntFinding finding : findings) {
             brief.gap().alert("finding", finding.title() + ", with seed " + run.seed());
-            brief.row("", finding.summary() + " " + finding.item().note());
+            brief.row("", finding.sentence() + " " + finding.summary() + " " + finding.item().note());
             finding.otherCrashes().forEach(summary -> brief.row("", "and " + summary));
             judgement.filter(any -> finding.equals(findings.get(0)))
                     .flatMap(judged -> RunFindings.examples(judged, finding.item().finding()).stream().findFirst())
-                    .ifPresent(example -> brief.counterexample(example.anomaly()));
+                    .ifPresent(example -> brief.counterexample(example.check(), example.anomaly()));
+            judgement.ifPresent(judged -> brief.clues(ClueText.of(judged, finding.item().finding())));
         }
         if (!findings.isEmpty()) {
             brief.file("report", directory.resolve(run.path()).resolve(Reports.HTML));
@@ -75,11 +76,11 @@ final class BriefHunt {
         hunt.campaign().unusable().forEach(each -> limits.add(Limit.whole("Not counted: " + each + ".")));
         hunt.triage().notes().forEach(note -> limits.add(Limit.whole(note)));
         hunt.unknownByCause().forEach((cause, runs) -> limits.add(
-                new Limit("Undecided: " + cause + ", in " + Units.count(runs.size(), "run") + ".", "undecided runs")));
+                new Limit(HuntText.undecided(cause, runs) + ".", "undecided runs")));
         FeatureCoverage coverage = hunt.coverage();
         if (!coverage.neverReached().isEmpty()) {
-            limits.add(Limit.whole(coverage.neverReached().size() + " of " + coverage.possible().size()
-                    + " features were never reached" + basicFaultsAmong(coverage.neverReached()) + "."));
+            limits.add(Limit.whole("Not tested: " + coverage.neverReached().size() + " of " + coverage.possible().size()
+                    + " faults, workloads and settings" + basicFaultsAmong(coverage.neverReached()) + "."));
         }
         hunt.untested().sentences()
                 .forEach(sentence -> limits.add(new Limit(sentence, "untested faults")));

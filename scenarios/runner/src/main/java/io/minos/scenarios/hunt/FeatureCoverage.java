@@ -65,7 +65,7 @@ final class FeatureCoverage {
                 .map(Map.Entry::getKey).toList();
         int awaited = states.values().stream().mapToInt(StateReach::awaited).sum();
         return Optional.of("The nodes reached " + (states.size() - never.size()) + " of "
-                + Units.count(states.size(), "known state")
+                + Units.count(states.size(), "state") + " that the store's profile describes"
                 + (never.isEmpty() ? "." : ", and never these: " + String.join(", ", never) + ".")
                 + (awaited == 0 ? "" : " Of " + Units.count(awaited, "episode") + " that aimed at a state, "
                         + states.values().stream().mapToInt(StateReach::shown).sum() + " showed its sign."))

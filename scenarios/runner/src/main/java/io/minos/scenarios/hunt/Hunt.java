@@ -1,5 +1,6 @@
 package io.minos.scenarios.hunt;
 
+import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
@@ -269,7 +270,9 @@ public final class Hunt implements AutoCloseable {
 
     private void tell(HuntedRun run, Duration took) {
         HuntState after = directory.state();
-        tell(HuntText.ofRun(run, took, after, directory.path()),
+        Optional<Judgement> withNews = HuntText.newFindings(run, after).isEmpty() ? Optional.empty()
+                : directory.judgement(run.seed());
+        tell(HuntText.ofRun(run, withNews, took, after, directory.path()),
                 brief -> BriefHunt.ofRun(brief, run, directory.judgement(run.seed()), after, directory.path()));
     }
 

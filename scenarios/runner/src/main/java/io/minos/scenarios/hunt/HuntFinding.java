@@ -3,6 +3,7 @@ package io.minos.scenarios.hunt;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.internal.finding.Triage;
+import io.minos.reports.internal.finding.TriageText;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.shrink.Symptom;
 import java.util.List;
@@ -58,8 +59,7 @@ record HuntFinding(Triage.Item item, List<HuntedRun> runs, List<String> without)
 
     /** Returns the one sentence with which the page, the summary and the console present it. */
     String sentence() {
-        String title = item.finding().title();
-        return (title.isEmpty() ? "" : Character.toUpperCase(title.charAt(0)) + title.substring(1)) + ".";
+        return TriageText.sentence(item.finding());
     }
 
     /** Leaves out the dots with which large values are padded. */

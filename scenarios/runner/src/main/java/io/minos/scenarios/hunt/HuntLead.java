@@ -94,8 +94,9 @@ record HuntLead(HuntState hunt, Path directory, boolean running, String command,
 
     private Point pointToConfirm(CampaignRun run) {
         String place = CampaignDirectory.RUNS + "/" + run.name() + "/";
-        return new Point("To confirm: seed " + run.seed(), String.join("; ", run.toConfirm()) + ".", place + Reports.HTML,
-                "Read the logs, and run it again", Launcher.command("run ") + path(place + HuntDirectory.SCENARIO)
+        return new Point("A possible bug, with seed " + run.seed(), String.join("; ", run.toConfirm()) + ".",
+                place + Reports.HTML, "Read the logs, and run it again",
+                Launcher.command("run ") + path(place + HuntDirectory.SCENARIO)
                         + " --seed " + run.seed() + NextCommands.withClassPath(classPath).classPathOption());
     }
 
@@ -115,8 +116,9 @@ record HuntLead(HuntState hunt, Path directory, boolean running, String command,
         Stream<List<HuntedRun>> groups = outcome == Ending.UNKNOWN ? hunt.unknownByCause().values().stream()
                 : Stream.of(hunt.runs(Ending.FAILED)).filter(runs -> outcome == Ending.FAILED && !runs.isEmpty());
         return groups.max(Comparator.comparingInt(List::size)).stream().map(runs -> new Point(
-                (outcome == Ending.UNKNOWN ? "Undecided: " + runs.get(0).cause() : "Minos failed") + ", in "
-                        + Units.count(runs.size(), "run"), "The first of these runs says: " + runs.get(0).reason(),
+                outcome == Ending.UNKNOWN ? HuntText.undecided(runs.get(0).cause(), runs)
+                        : "Minos failed, in " + Units.count(runs.size(), "run"),
+                "The first of these runs says: " + runs.get(0).reason(),
                 runs.get(0).path() + "/" + (outcome == Ending.UNKNOWN ? Reports.HTML : CampaignDirectory.FAILURE),
                 "", ""));
     }

@@ -4,7 +4,9 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
+import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.ClueText;
 import io.minos.reports.plot.Units;
 import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
@@ -17,12 +19,17 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What a hunt says on the console. The page and {@code hunt.json} use the same sentences. */
 final class HuntText {
     private static final int COLUMN_WIDTH = 34;
+    /** The nouns for those dimensions of a feature whose names say too little. */
+    private static final Map<String, String> DIMENSIONS = Map.of(Feature.NODES, "cluster size", Feature.PROFILE,
+            "test style", Feature.MOMENT, "fault trigger", Feature.CONNECTION, "connection type");
     static final String INDENT = "    ";
 
     private HuntText() {}
@@ -67,7 +74,8 @@ final class HuntText {
     }
 
     /** Returns the run's own line, followed by what is new in it. */
-    static List<String> ofRun(HuntedRun run, Duration took, HuntState after, Path directory) {
+    static List<String> ofRun(HuntedRun run, Optional<Judgement> judgement, Duration took, HuntState after,
+            Path directory) {
         // Of a run with a verdict, only the faults that took effect are listed.
         List<Feature> features = run.features().met().isEmpty() ? run.features().drawn() : run.features().met();
         List<String> lines = new ArrayList<>();
@@ -78,8 +86,10 @@ final class HuntText {
                 column(RunFeatures.values(features, Feature.FAULT), withoutFaults(run)), remark(run, after)).strip());
         for (HuntFinding finding : newFindings(run, after)) {
             lines.add(INDENT + "NEW FINDING " + finding.title());
-            lines.add(INDENT + (finding.summary() + " " + finding.item().note()).strip());
+            lines.add(INDENT + (finding.sentence() + " " + finding.summary() + " " + finding.item().note()).strip());
             finding.otherCrashes().forEach(summary -> lines.add(INDENT + "and " + summary));
+            judgement.ifPresent(judged -> ClueText.of(judged, finding.item().finding()).console()
+                    .forEach(line -> lines.add(INDENT + line)));
             lines.add(INDENT + "report " + directory.resolve(run.path()).resolve(Reports.HTML));
         }
         if (run.ending() == Ending.FAILED) {
@@ -131,8 +141,7 @@ final class HuntText {
         List<String> lines = new ArrayList<>(List.of("", whyOver + " " + effort(hunt)));
         hunt.campaign().unusable().forEach(each -> lines.add("not counted: " + each));
         lines.addAll(hunt.triage().notes());
-        hunt.unknownByCause().forEach((cause, runs) ->
-                lines.add("Undecided: " + cause + ", in " + Units.count(runs.size(), "run")));
+        hunt.unknownByCause().forEach((cause, runs) -> lines.add(undecided(cause, runs) + "."));
         lines.add(notShown(hunt.coverage()));
         hunt.coverage().statesInWords().ifPresent(lines::add);
         lines.addAll(hunt.untested().sentences());
@@ -144,6 +153,12 @@ final class HuntText {
         lines.addAll(lead.console());
         lines.add("page " + lead.directory().resolve(HuntDirectory.PAGE));
         return lines;
+    }
+
+    /** @param cause the check that could not decide, or {@link HuntedRun#NO_CHECK} */
+    static String undecided(String cause, List<HuntedRun> runs) {
+        return "No verdict in " + Units.count(runs.size(), "run") + (cause.isEmpty() || cause.equals(HuntedRun.NO_CHECK)
+                ? "" : ", because the check " + cause + " could not decide");
     }
 
     static String headline(HuntState hunt) {
@@ -164,13 +179,13 @@ final class HuntText {
     private static String notShown(FeatureCoverage coverage) {
         List<Feature> never = coverage.neverReached();
         if (never.isEmpty()) {
-            return "All " + coverage.possible().size() + " features were reached, though not in every combination.";
+            return "All " + coverage.possible().size()
+                    + " faults, workloads and settings were tested, though not in every combination.";
         }
         String counts = never.stream().collect(groupingBy(Feature::dimension, TreeMap::new, counting())).entrySet()
-                .stream().map(each -> each.getKey() + " " + each.getValue() + "/"
-                        + coverage.possible(each.getKey()).size()).collect(joining(", "));
-        return "Not tested: " + never.size() + " of " + coverage.possible().size() + " features were never reached ("
-                + counts + ").";
+                .stream().map(each -> each.getValue() + " of " + Units.count(coverage.possible(each.getKey()).size(),
+                        DIMENSIONS.getOrDefault(each.getKey(), each.getKey()))).collect(joining(", "));
+        return "Not tested: " + counts + ".";
     }
 
     /** Returns what the hunt has shown, without the name of its ending. */
@@ -214,12 +229,12 @@ final class HuntText {
                     : "No run showed a violation, but " + hunt.runs(Ending.UNKNOWN).size() + " of " + runs
                             + " had no verdict, which is more than a fifth.";
             case VALID -> "No violation was found in " + Units.count(valid, "checked run")
-                    + ". A rarer bug, or one in what was never reached, may still be there." + untested(hunt);
+                    + ". A rarer bug, or one in what was not tested, may still be there." + untested(hunt);
         };
     }
 
     private static String untested(HuntState hunt) {
         List<String> kinds = hunt.untested().inAllRuns();
-        return kinds.isEmpty() ? "" : " The machine did not allow " + String.join(", ", kinds) + ".";
+        return kinds.isEmpty() ? "" : " This machine could not inject " + String.join(", ", kinds) + ".";
     }
 }

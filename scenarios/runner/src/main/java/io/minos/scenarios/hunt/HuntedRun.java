@@ -24,12 +24,14 @@ import java.util.Optional;
  */
 record HuntedRun(long seed, Ending ending, Ending outcome, String cause, String reason, Triage triage,
         RunFeatures features, String weakerGuarantees, boolean excused, boolean needsConfirmation) {
+    /** The cause of an UNKNOWN run in which every check has decided. */
+    static final String NO_CHECK = "no check";
 
     static HuntedRun judged(CampaignRun run, Triage triage, Judgement judgement, RunFeatures features) {
         Optional<CheckResult> undecided = judgement.checks().stream()
                 .filter(check -> check.verdict() == Verdict.UNKNOWN).findFirst();
         return new HuntedRun(run.seed(), run.ending(), run.outcome(),
-                undecided.map(CheckResult::check).orElse("no check"),
+                undecided.map(CheckResult::check).orElse(NO_CHECK),
                 undecided.filter(check -> !judgement.failed()).map(CheckResult::reason)
                         .orElse(run.doubt().isEmpty() ? judgement.reason() : run.doubt()), triage, features,
                 String.valueOf(judgement.run().getOrDefault(Judge.WEAKER_PROMISES, "")),

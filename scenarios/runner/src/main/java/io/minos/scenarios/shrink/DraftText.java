@@ -13,6 +13,8 @@ final class DraftText {
     private static final Pattern ACTIVE =
             Pattern.compile("[@&$]|#\\d|://|www\\.|:\\w+:|GH-\\d|^\\s*(?:[-+=]|\\d+[.)](?!\\d))");
 
+    private static final int LINE_MAX = 400;
+
     private DraftText() {}
 
     static String code(String text) {
@@ -37,6 +39,11 @@ final class DraftText {
     static String cut(String text, int length) {
         String safe = ScenarioCopy.masked(text); // first, since a cut may remove what marks a password
         return safe.length() <= length ? safe : safe.substring(0, length - 1) + "…";
+    }
+
+    /** Returns the lines of a log, each cut to a length that a tracker can show. */
+    static String lines(String text) {
+        return text.lines().map(line -> cut(line, LINE_MAX)).collect(Collectors.joining("\n"));
     }
 
     static String list(List<String> items) {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.events.NodeExit;
+import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.profile.StoreTerms;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
@@ -13,6 +15,7 @@ import io.minos.reports.internal.finding.RunFindings.Example;
 import io.minos.reports.text.Sighting;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -168,7 +171,8 @@ final class EventSequence {
     }
 
     private void addFaults() {
-        List<FaultRecord> before = run.injected().stream().filter(fault -> fault.effectNanos() <= seenNanos).toList();
+        List<FaultRecord> before = run.injected().stream().filter(fault -> fault.effectNanos() <= seenNanos)
+                .filter(fault -> Sighting.mayMatter(fault) || FaultWords.onlyRecords(fault)).toList();
         if (before.size() > FAULTS_MAX) {
             omissions.add("The list omits " + Quantity.of(before.size() - FAULTS_MAX, "earlier fault") + ".");
         }
@@ -180,8 +184,7 @@ final class EventSequence {
                     ? " (the " + terms.leader() + ")" : "";
             boolean traces = words.hit(fault).isPresent();
             steps.add(new Step(traces ? fault.injectedNanos() : fault.effectNanos(), -1, words.injected(fault, who + role)
-                    + words.details(fault)
-                    + (fault.effective() || FaultWords.onlyRecords(fault) ? "" : " There is no evidence that this had an effect.")));
+                    + words.details(fault)));
             if (words.crashedAtCall(fault)) {
                 fault.target().forEach(node -> addCrash(fault, node));
             } else if (fault.tookEffectNanos() != null) {
@@ -190,7 +193,9 @@ final class EventSequence {
             run.events().faultNanos(F.FAULT_HEAL, fault.id()).stream().filter(nanos -> nanos <= seenNanos)
                     .forEach(nanos -> steps.add(new Step(nanos, -1, words.healed(fault, who))));
         }
-        listed.stream().findFirst().ifPresent(first -> addRestarts(first.injectedNanos()));
+        // A fault that had no effect of its own may still have restarted a node.
+        (listed.size() < before.size() ? listed : run.injected()).stream().findFirst()
+                .ifPresent(first -> addRestarts(first.injectedNanos()));
     }
 
     /** Many faults restart a node on the way, which may be all that a bug needs. */
@@ -200,8 +205,15 @@ final class EventSequence {
                 .filter(note -> told.stream().noneMatch(fault -> fault.target().contains(RunEvents.text(note, "node"))
                         && (words.crashedAtCall(fault) ? fault.effectNanos() : fault.injectedNanos()) <= note.timeNanos()
                         && note.timeNanos() <= Objects.requireNonNullElse(fault.healedNanos(), Long.MAX_VALUE)))
+                .filter(note -> !followsCrash(RunEvents.text(note, "node"), note.index()))
                 .flatMap(note -> words.restart(note).map(text -> new Step(note.timeNanos(), -1, text)).stream())
                 .limit(CALLS_MAX).forEach(steps::add);
+    }
+
+    /** Returns whether the node's last process before this event had ended by itself. */
+    private boolean followsCrash(String node, long index) {
+        List<NodeExit> before = run.events().index().exits(node).stream().filter(exit -> exit.index() < index).toList();
+        return !before.isEmpty() && before.get(before.size() - 1).isUnexpected();
     }
 
     /** The node runs on after the injection of an {@code io-point}, until it makes the call. */
@@ -231,9 +243,11 @@ final class EventSequence {
                 .filter(change -> between.test(change.timeNanos()))
                 .forEach(change -> steps.add(new Step(change.timeNanos(), -1,
                         DraftText.prose(change.node()) + " is first seen as the new " + terms.leader() + ".")));
+        Set<List<String>> said = new HashSet<>(); // The draft counts the repetitions of a crash.
         run.events().index().exits().stream()
                 .filter(exit -> exit.isUnexpected() && exit.nanos() >= fromNanos
                         && (exit.nanos() <= seenNanos || run.example().calls().isEmpty()))
+                .filter(exit -> said.add(List.of(exit.node(), NodeLogs.withoutNumbers(exit.logged()))))
                 .limit(FAULTS_MAX).forEach(exit -> steps.add(new Step(exit.nanos(), -1, DraftText.prose(exit.node()
                         + " exits by itself (exit status " + exit.facts().orElseThrow().status() + ")."))));
         Stream.ofNullable(run.example().prelude()).flatMap(prelude -> prelude.events().stream())

@@ -6,6 +6,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.events.RunHeader;
+import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.liveness.StuckKeys;
 import io.minos.checker.internal.liveness.VanishingWorkload;
 import io.minos.checker.internal.profile.StoreProfile;
@@ -22,6 +23,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.ClueText;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.internal.finding.RunFindings.Example;
@@ -125,8 +127,15 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
         return RunFindings.examples(judgement, finding);
     }
 
+    ClueText clues() {
+        return ClueText.of(judgement, check, example);
+    }
+
     /** Returns the node that gave the wrong response, or that crashed. */
     Optional<String> culprit() {
+        if (example.nodes().size() == 1 && (example.calls().isEmpty() || check.check().equals(RecoveryCheck.NAME))) {
+            return Optional.of(example.nodes().get(0));
+        }
         Impossible wrong = example.impossible();
         return example.calls().isEmpty() ? Optional.of(example.summary().split(" ", 2)[0]) : example.calls().stream()
                 .filter(call -> wrong == null || call.index() == wrong.operation()).map(Call::node)

@@ -4,10 +4,12 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.logs.Clue;
 import io.minos.checker.internal.profile.LineKind;
 import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.profile.StoreTerms;
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Violations;
@@ -15,6 +17,8 @@ import io.minos.reports.Caveats;
 import io.minos.reports.RunFacts;
 import io.minos.reports.internal.NextCommands;
 import io.minos.reports.internal.ViolationHeadline;
+import io.minos.reports.internal.finding.ClueText;
+import io.minos.reports.internal.finding.CrashText;
 import io.minos.reports.internal.finding.RunFindings.Example;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
@@ -29,8 +33,11 @@ import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +52,8 @@ final class IssueDraft {
     private static final int EXPLANATIONS_MAX = 6;
     private static final int CONSEQUENCES_MAX = 4;
     private static final int CRASH_LINES_MAX = 20;
+    private static final int LINES_BEFORE_CRASH = 3;
+    private static final String START_COMMAND = "+ ";
     private static final int DESCRIPTION_MAX = 4_000;
 
     /**
@@ -80,6 +89,8 @@ final class IssueDraft {
         draft.verdict();
         draft.consequences();
         draft.crash();
+        draft.clues("## The onset in the logs", Clue.Topic.ONSET);
+        draft.clues("## Where the nodes hang", Clue.Topic.STACKS);
         draft.logs();
         draft.reproduction();
         return String.join("\n\n", draft.paragraphs) + "\n";
@@ -101,7 +112,7 @@ final class IssueDraft {
         List<String> faults = each.size() == 1 ? each : context.needed().stream().map(FaultWords::noun).toList();
         String circumstances = faultsBefore().findAny().isEmpty() ? ", without any fault"
                 : faults.isEmpty() ? "" : " after " + DraftText.list(faults);
-        add("# " + DraftText.prose(store() + ": " + symptom() + circumstances));
+        add("# " + DraftText.prose(store() + ": " + crashTitle().orElseGet(() -> symptom() + circumstances)));
         run.beyond(context.documented()).ifPresentOrElse(
                 why -> add("**Do not file this as it is.** With these settings,"
                 + " the store documents that " + DraftText.prose(why) + ". The run demanded more. State the store's"
@@ -122,10 +133,20 @@ final class IssueDraft {
         return run.injected().stream().filter(fault -> fault.effectNanos() <= sequence.seenNanos());
     }
 
+    /** The history itself shows after which fault a node fails to start. A tracker's reader knows no node by name. */
+    private Optional<String> crashTitle() {
+        Anomaly crash = run.example();
+        if (crash.wording() == null || crash.crash() == null || crash.excerpt() == null) return Optional.empty();
+        String message = CrashText.message(crash);
+        return Optional.of(DraftText.cut(crash.wording().clause().replace(crash.excerpt().node() + " ", "a node ")
+                + (message.isEmpty() ? "" : ": " + message), TITLE_MAX));
+    }
+
     /** Returns the finding's worst consequence, which need not be the violation that the steps show. */
     private String symptom() {
         // Where no request shows it, the summary quotes the log, and that is what people search for.
-        if (run.example().calls().isEmpty() || !run.symptom().message().isEmpty()) {
+        if ((run.example().calls().isEmpty() && !run.check().check().equals(RecoveryCheck.NAME))
+                || !run.symptom().message().isEmpty()) {
             String message = Symptom.of(run.fingerprint(), run.example().summary()).message();
             boolean staysDown = run.symptoms().stream()
                     .anyMatch(each -> each.check().check().equals(RecoveryCheck.NAME));
@@ -209,7 +230,7 @@ final class IssueDraft {
                 .filter(command -> !command.isEmpty()).findFirst();
         return recorded.or(() -> LogExcerpt.logsIn(run.directory()).values().stream().findFirst().flatMap(log -> {
             try (Stream<String> lines = log.get()) {
-                return lines.findFirst().filter(line -> line.startsWith("+ ")).map(line -> line.substring(2));
+                return lines.findFirst().filter(line -> line.startsWith(START_COMMAND)).map(line -> line.substring(2));
             }
         }));
     }
@@ -232,7 +253,10 @@ final class IssueDraft {
     private void verdict() {
         Anomaly anomaly = run.example();
         add("## Expected", DraftText.prose(Demand.of(run.check(), anomaly)));
-        add("## Observed", DraftText.prose(sequence.withSteps(anomaly.summary())));
+        // The time of an exit counts from the start of the run, and the steps have it by the draft's own clock.
+        String summary = anomaly.summary()
+                .replaceFirst("^(\\S+ (?:exited with status|died of) \\w+) at [\\d.,]+ s", "$1");
+        add("## Observed", DraftText.prose(sequence.withSteps(summary)));
         // Many checks repeat their operations as steps of the explanation, and those stand above.
         List<String> explanation = anomaly.steps().stream()
                 .filter(step -> !step.matches("(?s)(Known by |Response )?#\\d+ (process|at) .*"))
@@ -241,37 +265,71 @@ final class IssueDraft {
             add(anomaly.calls().isEmpty() ? DraftText.block("text", String.join("\n", explanation))
                     : explanation.stream().map(step -> "- " + DraftText.prose(step)).collect(Collectors.joining("\n")));
         }
+        clues("", Clue.Topic.CRASH, Clue.Topic.FILES);
         long count = run.check().violations().stream().filter(each -> each.fingerprint().equals(run.fingerprint()))
                 .mapToLong(Violations::count).sum();
         add(count > 1 && run.symptom().message().isEmpty() ? "This run has " + Units.count(count, "violation") + " of this kind." : "");
     }
 
     private void consequences() {
-        Set<String> names = new HashSet<>(Set.of(ViolationHeadline.of(run.check(), run.example()).name()));
+        Set<String> names = new HashSet<>(Set.of(name(run.check(), run.example())));
         String others = run.symptoms().stream().filter(each -> !Symptom.isStackTrace(each.fingerprint()))
-                .filter(each -> names.add(ViolationHeadline.of(each.check(), each.anomaly()).name()))
+                .filter(each -> names.add(name(each.check(), each.anomaly())))
                 .limit(CONSEQUENCES_MAX)
                 .map(each -> "- " + DraftText.prose(DraftText.cut(Sighting.of(each.anomaly()), 400)))
                 .collect(Collectors.joining("\n"));
         add(others.isEmpty() ? "" : "The same run also shows this, probably from the same cause:", others);
     }
 
+    /** A failed start has one title for the crash and for the outage, which are two symptoms. */
+    private static String name(CheckResult check, Anomaly anomaly) {
+        return ViolationHeadline.of(check, anomaly).name() + (anomaly.crash() == null ? "" : check.check());
+    }
+
     /** Quotes the report of this crash or, if no report begins with its message, the node's first. */
     private void crash() {
         Supplier<Stream<String>> log = LogExcerpt.logsIn(run.directory()).get(run.culprit().orElse(""));
         Symptom symptom = Symptom.of(run.fingerprint(), run.example().summary());
-        if (log == null || (symptom.message().isEmpty() && !run.example().calls().isEmpty())) {
+        if (log == null || (symptom.message().isEmpty() && run.example().crash() == null
+                && (!run.example().calls().isEmpty() || run.check().check().equals(RecoveryCheck.NAME)))) {
             return;
         }
         LogFormat format = run.profile().logs();
         Stream.<Predicate<String>>of(symptom::isLoggedIn,
                 line -> format.is(LineKind.CRASH_REPORT, line)).map(begins -> {
             try (Stream<String> lines = log.get()) {
-                return lines.dropWhile(begins.negate()).limit(CRASH_LINES_MAX)
-                        .map(line -> DraftText.cut(line, LogEntry.LINE_MAX)).collect(Collectors.joining("\n"));
+                return crashLines(lines.iterator(), begins);
             }
         }).filter(report -> !report.isEmpty()).findFirst()
                 .ifPresent(report -> add("## The crash", DraftText.block("text", report)));
+    }
+
+    /** Returns the lines of one process from just before its crash on. The next process only repeats them. */
+    private static String crashLines(Iterator<String> log, Predicate<String> begins) {
+        Deque<String> quoted = new ArrayDeque<>();
+        int sinceCrash = 0;
+        while (log.hasNext() && sinceCrash < CRASH_LINES_MAX) {
+            String line = log.next();
+            if (line.startsWith(START_COMMAND)) {
+                if (sinceCrash > 0) break;
+                quoted.clear();
+                continue;
+            }
+            quoted.addLast(line);
+            if (sinceCrash > 0 || begins.test(line)) sinceCrash++;
+            else if (quoted.size() > LINES_BEFORE_CRASH) quoted.removeFirst();
+        }
+        return sinceCrash == 0 ? "" : DraftText.lines(String.join("\n", quoted));
+    }
+
+    /** Adds a section, if the violation has clues on these topics. */
+    private void clues(String heading, Clue.Topic... topics) {
+        List<Clue> clues = run.clues().about(topics).clues();
+        add(clues.isEmpty() ? "" : heading);
+        for (Clue clue : clues) {
+            String lines = DraftText.lines(String.join("\n", ClueText.lines(clue, sequence::time)));
+            add(DraftText.prose(clue.sentence()), lines.isEmpty() ? "" : DraftText.block("text", lines));
+        }
     }
 
     private void logs() {

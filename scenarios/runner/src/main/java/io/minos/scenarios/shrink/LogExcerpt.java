@@ -2,7 +2,11 @@ package io.minos.scenarios.shrink;
 
 import io.minos.checker.history.F;
 import io.minos.checker.internal.events.NodeExit;
+import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.logs.DatedEntry;
 import io.minos.checker.verdict.Judgement.FaultRecord;
+import io.minos.checker.verdict.Origin;
+import io.minos.checker.verdict.Prelude;
 import io.minos.scenarios.logs.RunLogs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,12 +19,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,14 +48,11 @@ final class LogExcerpt {
     private static final long BEFORE_NANOS = 500_000_000;
     /** The clocks of a log and of the history agree only to some tenths of a second. */
     private static final long AFTER_NANOS = 300_000_000;
-    /** The first such word of an entry is its level. */
-    private static final Pattern LEVEL = Pattern.compile("(?i)\\b(?:(?<error>err|error|fatal|panic|severe|[EC](?= \\|))"
-            + "|(?<warning>wrn|warn|warning|W(?= \\|))|(?<debug>dbg|debug|trace)|inf|info|I(?= \\|))\\b");
 
     /** @param fromNanos when the period begins on this node */
     private record Period(String node, long fromNanos) {}
 
-    private record Candidate(Period period, String template, LogEntry entry) {}
+    private record Candidate(Period period, String template, DatedEntry entry) {}
 
     private final FailingRun run;
     private final long fromNanos;
@@ -68,8 +68,15 @@ final class LogExcerpt {
         var sequence = new EventSequence(run);
         this.run = run;
         this.fromNanos = Math.max(run.events().loadNanos(), sequence.firstNanos() - BEFORE_NANOS);
-        this.untilNanos = sequence.seenNanos() + AFTER_NANOS;
+        this.untilNanos = onsetNanos(run).orElse(sequence.seenNanos()) + AFTER_NANOS;
         logsIn(run.directory()).forEach(this::read);
+    }
+
+    /** An outage is seen a minute after it began, and what the nodes log meanwhile is only its echo. */
+    private static Optional<Long> onsetNanos(FailingRun run) {
+        if (!run.check().check().equals(RecoveryCheck.NAME)) return Optional.empty();
+        return Optional.ofNullable(run.example().prelude()).map(Prelude::origin).map(Origin::wrongNanos)
+                .or(() -> run.events().phaseNanos("done").stream().boxed().findFirst());
     }
 
     static Map<String, Supplier<Stream<String>>> logsIn(Path directory) {
@@ -81,16 +88,16 @@ final class LogExcerpt {
     }
 
     private void read(String node, Supplier<Stream<String>> log) {
-        TreeSet<Long> periods = new TreeSet<>(Set.of(LogEntry.NO_TIME));
+        TreeSet<Long> periods = new TreeSet<>(Set.of(DatedEntry.NO_TIME));
         faultsOf(node).forEach(fault -> {
             periods.add(fault.injectedNanos());
             run.events().faultNanos(F.FAULT_HEAL, fault.id()).ifPresent(periods::add);
         });
         Map<String, Integer> own = counts.computeIfAbsent(node, absent -> new HashMap<>());
         Map<String, Candidate> latest = new HashMap<>();
-        LogEntry.read(log, run.events().clock(node), entry -> {
+        DatedEntry.read(log, run.events().clock(node), entry -> {
             String template = entry.template();
-            boolean isNear = entry.nanos() == LogEntry.NO_TIME
+            boolean isNear = entry.nanos() == DatedEntry.NO_TIME
                     || (entry.nanos() >= fromNanos && entry.nanos() <= untilNanos);
             // Entries near the cause have room of their own, however much was logged before them.
             if (own.size() >= (isNear ? 2 : 1) * TEMPLATES_MAX && !own.containsKey(template)) {
@@ -105,8 +112,8 @@ final class LogExcerpt {
             }
         });
         // In a log with timestamps, what precedes them is a banner.
-        boolean hasTimes = latest.values().stream().anyMatch(each -> each.entry.nanos() != LogEntry.NO_TIME);
-        latest.values().stream().filter(each -> !hasTimes || each.entry.nanos() != LogEntry.NO_TIME)
+        boolean hasTimes = latest.values().stream().anyMatch(each -> each.entry.nanos() != DatedEntry.NO_TIME);
+        latest.values().stream().filter(each -> !hasTimes || each.entry.nanos() != DatedEntry.NO_TIME)
                 .sorted(Comparator.comparingInt(each -> each.entry.number())).forEach(candidates::add);
     }
 
@@ -133,7 +140,7 @@ final class LogExcerpt {
         }
         return chosen.stream().sorted(Comparator.comparingInt(each -> each.entry.number()))
                 .collect(Collectors.groupingBy(each -> each.period.node, TreeMap::new,
-                        Collectors.mapping(Candidate::entry, Collectors.toList())));
+                        Collectors.mapping(each -> new LogEntry(each.entry.text()), Collectors.toList())));
     }
 
     /** Returns the last rare entries before a crash, which say what it has interrupted. */
@@ -157,12 +164,12 @@ final class LogExcerpt {
                 / Math.sqrt(counts.get(node).get(candidate.template));
     }
 
-    private static double level(LogEntry entry) {
-        Matcher level = LEVEL.matcher(entry.text());
-        if (!level.find()) {
-            return 1;
-        }
-        return level.group("error") != null ? 4 : level.group("warning") != null ? 1.2
-                : level.group("debug") != null ? 0.3 : 1;
+    private static double level(DatedEntry entry) {
+        return switch (entry.level()) {
+            case ERROR -> 4;
+            case WARNING -> 1.2;
+            case DEBUG -> 0.3;
+            case INFO, NONE -> 1;
+        };
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.scenarios.shrink;
 
+import io.minos.checker.internal.logs.DatedEntry;
 import io.minos.reports.Reports;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -15,7 +16,7 @@ final class PassingLogs {
     void add(Path directory) {
         Set<String> templates = new HashSet<>();
         RunEvents events = RunEvents.read(directory.resolve(Reports.HISTORY), Set.of());
-        LogExcerpt.logsIn(directory).forEach((node, log) -> LogEntry.read(log, events.clock(node), entry -> {
+        LogExcerpt.logsIn(directory).forEach((node, log) -> DatedEntry.read(log, events.clock(node), entry -> {
             if (templates.size() < LogExcerpt.TEMPLATES_MAX) {
                 templates.add(entry.template());
             }

@@ -86,8 +86,8 @@ class HuntLeadTest extends HuntFixture {
 
         assertThat(lines.stream().dropWhile(String::isEmpty)).hasSizeLessThanOrEqualTo(8).first().asString()
                 .startsWith("VALID: ");
-        assertThat(lines).anyMatch(line -> line.startsWith("limits   Undecided: watch, in 1 run."));
-        assertThat(String.join(" ", lines)).containsPattern("never reached, among them\\s+partition,\\s+pause\\.");
+        assertThat(lines).anyMatch(line -> line.startsWith("limits   No verdict in 1 run, because the check watch"));
+        assertThat(String.join(" ", lines)).containsPattern("and settings, among them\\s+partition,\\s+pause\\.");
     }
 
     @Test
@@ -134,7 +134,8 @@ class HuntLeadTest extends HuntFixture {
         huntWithCommand(runs(4));
 
         assertThat(openings("unknown")).allSatisfy(text -> assertThat(text).contains("2 of 4 runs had no verdict",
-                "Undecided: watch, in 2 runs", "The first of these runs says: a reason"));
+                "No verdict in 2 runs, because the check watch could not decide",
+                "The first of these runs says: a reason"));
     }
 
     @Test

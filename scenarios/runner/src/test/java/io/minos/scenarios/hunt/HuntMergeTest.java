@@ -99,7 +99,7 @@ class HuntMergeTest extends HuntFixture {
         out = root.resolve("shards/2");
         hunt(runs(2));
         assertThat(printed()).contains("Not possible on this machine: power-cut needs perl.",
-                "The machine did not allow power-cut.");
+                "This machine could not inject power-cut.");
         assertThat(out.resolve("summary.md")).content().contains("in 2 of 2 runs: power-cut needs perl.");
 
         out = root.resolve("whole");

@@ -324,10 +324,10 @@ class HuntTest extends HuntFixture {
         assertThat(hunt(minutes(2, 0))).isEqualTo(2);
         assertThat(hunt(minutes(2, 0))).as("resumed").isEqualTo(2);
 
-        assertThat(printed()).contains("To confirm: seed " + suspect + ". n1 exited with status 1.",
+        assertThat(printed()).contains("A possible bug, with seed " + suspect + ". n1 exited with status 1.",
                 "1 of 6 runs had an exit or a hang that may be a bug", "hunt-" + suspect + "/scenario.yaml --seed");
         assertThat(json().path("toConfirm").path("runs/hunt-" + suspect)).hasSize(1);
-        assertThat(out.resolve("hunt.html")).content().contains("To confirm");
+        assertThat(out.resolve("hunt.html")).content().contains("A possible bug");
     }
 
     @ParameterizedTest
@@ -340,7 +340,7 @@ class HuntTest extends HuntFixture {
         });
 
         assertThat(hunt(minutes(1, 0))).isEqualTo(exitCode);
-        assertThat(printed().contains("To confirm: seed 2. the cluster accepted no write for 30 s")).isEqualTo(exitCode == 2);
+        assertThat(printed().contains("A possible bug, with seed 2. the cluster accepted no write for 30 s")).isEqualTo(exitCode == 2);
     }
 
     private static void writeOutage(Path run, int seconds) throws IOException {
@@ -368,7 +368,7 @@ class HuntTest extends HuntFixture {
                 .containsExactly("pause", "partition", "leaderElected");
         assertThat(json().at("/faultsByWorkload/kill/register").asInt()).isEqualTo(2);
         assertThat(json().at("/faultsByWorkload/pause/register").asInt()).isZero();
-        assertThat(printed()).contains("3 of 5 features were never reached (fault 2/3, moment 1/1)");
+        assertThat(printed()).contains("Not tested: 2 of 3 faults, 1 of 1 fault trigger.");
         assertThat(out.resolve("hunt.html")).content().contains("libfaketime is not installed");
     }
 

@@ -84,7 +84,7 @@ public final class LostWriteRun {
         return judged(directory, events, LOG);
     }
 
-    private static Judgement judged(Path directory, String events, String log) {
+    static Judgement judged(Path directory, String events, String log) {
         List<String> lines = events.lines().toList();
         try {
             Files.createDirectories(directory.resolve(RunLogs.NODES));

@@ -103,6 +103,8 @@ class LivenessRunTest {
         assertThat(results.get("follower")).startsWith("INVALID").contains("n3 has not recovered");
         assertThat(results.get("unreadable")).startsWith("INVALID").contains("n3 served other requests",
                 "but refused to read the keys", "the table is damaged");
+        assertThat(directory.resolve("unreadable/run/history.jsonl")).content().contains("n3 did not read its data");
+        assertThat(directory.resolve("follower/run/report.html")).content().doesNotContain("timeline.html#violation");
     }
 
     @Test

@@ -21,6 +21,7 @@ import io.minos.reports.RunFacts;
 import io.minos.reports.internal.NextCommands;
 import io.minos.reports.internal.PassLimit;
 import io.minos.reports.internal.PlanText;
+import io.minos.reports.internal.finding.ClueText;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.plot.Units;
@@ -102,6 +103,7 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
         if (accepted.isEmpty()) {
             explain(brief);
         }
+        brief.clues(ClueText.of(judgement));
         TriageText.causes(judgement).forEach(cause -> brief.row("when", cause));
         triage.fresh().forEach(item -> brief.alert("finding", finding(triage, item)));
         triage.known().forEach(item -> brief.row("known", finding(triage, item)));
@@ -129,7 +131,7 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
             brief.counterexample(example.get()).row("violated", violated.get(0).check());
         } else {
             brief.paragraph(Headline.rest(judgement));
-            example.ifPresent(brief::counterexample);
+            Exhibit.first(judgement).ifPresent(first -> brief.counterexample(first.check(), first.anomaly()));
         }
     }
 
@@ -257,9 +259,6 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
             new CoverageText(judgement.coverage()).unsentRpcs().ifPresent(parts::add);
         }
         List<String> topics = Caveats.of(judgement).stream().map(Caveats.Caveat::topic).toList();
-        if (topics.contains("shapes")) {
-            parts.add("some shapes of data");
-        }
         if (topics.contains("settings")) {
             parts.add("the store's default settings");
         }

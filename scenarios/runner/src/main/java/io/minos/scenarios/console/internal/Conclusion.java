@@ -14,6 +14,7 @@ import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.reports.internal.CrashFiles;
+import io.minos.reports.internal.finding.ClueText;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.finding.TriageText;
@@ -81,6 +82,7 @@ public final class Conclusion {
         Caveats.of(judgement).forEach(caveat -> out.printf(Locale.ROOT, "  %-8s %-22s %s%n", "note", caveat.topic(), PlainText.line(caveat.sentence())));
         out.println();
         TriageText.console(triage).forEach(line -> out.println(PlainText.line(line)));
+        ClueText.of(judgement).console().forEach(out::println);
         TriageText.causes(judgement).forEach(line -> out.println("when   " + PlainText.line(line)));
         out.println(PlainText.line(TriageText.outcome(judgement).map(text -> judgement.verdict() + ": " + text).orElse(headline)));
     }

@@ -1,6 +1,11 @@
 package io.minos.scenarios.logs.internal;
 
+import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.logs.Clue;
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
+import io.minos.reports.internal.finding.ClueText;
+import io.minos.reports.plot.Units;
 import io.minos.reports.text.AnomalyText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -143,6 +148,11 @@ public final class Brief {
         return labelled(YELLOW, "limits", PLAIN, apart.size() <= room ? apart : together(sentences));
     }
 
+    /** The requests of an outage are only its first and its last, and its summary says more than they do. */
+    public Brief counterexample(CheckResult check, Anomaly anomaly) {
+        return check.check().equals(RecoveryCheck.NAME) ? this : counterexample(anomaly);
+    }
+
     /** Adds the operations that contradict each other. Their drawing is skipped where the terminal would break it. */
     public Brief counterexample(Anomaly anomaly) {
         int room = columns - INDENT.length();
@@ -157,6 +167,16 @@ public final class Brief {
         }
         text.stream().skip(drawing.size()).forEach(this::step);
         return gap();
+    }
+
+    /** Adds the facts that locate a bug. What they quote stays on its lines, so that it can be searched for. */
+    public Brief clues(ClueText text) {
+        for (Clue clue : text.clues()) {
+            row(ClueText.label(clue), clue.sentence());
+            ClueText.lines(clue, Units::moment).forEach(line -> lines.add(" ".repeat(LABEL_COLUMNS) + INDENT
+                    + (line.startsWith(" ") ? INDENT : "") + styled(PLAIN, PlainText.line(line))));
+        }
+        return this;
     }
 
     private void step(String line) {

@@ -14,6 +14,7 @@ import io.minos.reports.RunFacts;
 import io.minos.reports.internal.CrashFiles;
 import io.minos.reports.internal.SweepTally;
 import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.ClueText;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.internal.finding.Triage;
@@ -222,7 +223,9 @@ final class SweepResult {
     String sentence() {
         long seconds = Math.max(1, Duration.ofNanos(System.nanoTime() - startNanos).toSeconds());
         return String.format(Locale.ROOT, "%sThe cluster recovered from %,d of %s, at %,d of %s, in %,d s.%s",
-                findings.isEmpty() ? "" : triage().sentence() + " ",
+                findings.isEmpty() ? "" : triage().fresh().stream().limit(1)
+                        .map(item -> TriageText.sentence(item.finding()) + " ").collect(Collectors.joining())
+                        + "Findings: " + triage().sentence() + " ",
                 states.stream().filter(state -> state.verdict() == Verdict.VALID).count(),
                 Quantity.of(size(), "crash state"), states.stream().map(State::point).distinct().count(),
                 Quantity.of(points, "point"), seconds,
@@ -249,8 +252,11 @@ final class SweepResult {
         Triage triage = triage();
         List<String> lines = new ArrayList<>(List.of(""));
         triage.fresh().forEach(item ->
-                lines.addAll(lines(item.id(), numbers(item), item.finding().summary(), directory)));
-        undecided.values().forEach(alike -> lines.addAll(lines("UNKNOWN", alike, first(alike).reason(), directory)));
+                lines.addAll(lines(item.id(), numbers(item), Stream.concat(Stream.of(account(item)),
+                        judgement(item, directory).stream().flatMap(state -> ClueText.of(state, item.finding()).console()
+                                .stream())).toList(), directory)));
+        undecided.values().forEach(alike ->
+                lines.addAll(lines("UNKNOWN", alike, List.of(first(alike).reason()), directory)));
         notes.forEach(note -> lines.add("note: " + note));
         lines.addAll(TriageText.console(triage));
         lines.add(verdict().and(ofRecording) + ": " + headline());
@@ -271,17 +277,27 @@ final class SweepResult {
                 triage.notes().stream().map(Brief.Limit::whole)).toList(), 1, "the result");
         brief.file("result", directory.resolve(FILE));
         for (Triage.Item item : triage.fresh()) {
-            brief.gap().alert("finding", place(item.id(), numbers(item)) + " " + item.finding().summary());
-            Path state = directory.resolve(first(numbers(item)).directory());
-            if (Files.exists(state.resolve(Reports.RESULT))) {
-                RunFindings.examples(JudgementFile.read(state.resolve(Reports.RESULT)), item.finding()).stream()
-                        .findFirst().ifPresent(example -> brief.counterexample(example.anomaly()));
-            }
-            evidence(brief, state);
+            brief.gap().alert("finding", place(item.id(), numbers(item)) + " " + account(item));
+            judgement(item, directory).ifPresent(state -> {
+                RunFindings.examples(state, item.finding()).stream().findFirst()
+                        .ifPresent(example -> brief.counterexample(example.check(), example.anomaly()));
+                brief.clues(ClueText.of(state, item.finding()));
+            });
+            evidence(brief, directory.resolve(first(numbers(item)).directory()));
         }
         undecided.values().forEach(alike -> evidence(
                 brief.gap().outcome("UNKNOWN", place("No verdict", alike) + " " + first(alike).reason()),
                 directory.resolve(first(alike).directory())));
+    }
+
+    private static String account(Triage.Item item) {
+        return TriageText.sentence(item.finding()) + " " + item.finding().summary();
+    }
+
+    /** Returns the judgement of a finding's first state, if that was kept. */
+    private Optional<Judgement> judgement(Triage.Item item, Path directory) {
+        return Optional.of(directory.resolve(first(numbers(item)).directory()).resolve(Reports.RESULT))
+                .filter(Files::exists).map(JudgementFile::read);
     }
 
     private void evidence(Brief brief, Path state) {
@@ -299,11 +315,12 @@ final class SweepResult {
                 + first.moment() + ":";
     }
 
-    private List<String> lines(String what, List<Integer> numbers, String reason, Path directory) {
+    private List<String> lines(String what, List<Integer> numbers, List<String> details, Path directory) {
         State first = first(numbers);
         Path report = directory.resolve(first.directory()).resolve(Reports.HTML);
-        List<String> lines = new ArrayList<>(List.of(place(what, numbers), "  " + reason,
-                Files.exists(report) ? "  report " + report : "  files " + report.getParent()));
+        List<String> lines = new ArrayList<>(List.of(place(what, numbers)));
+        details.forEach(detail -> lines.add("  " + detail));
+        lines.add(Files.exists(report) ? "  report " + report : "  files " + report.getParent());
         RunFacts.recover(report.resolveSibling(""), Map.of("command", command)).filter(any -> Files.exists(report))
                 .ifPresent(recover -> lines.add("  " + CrashFiles.INVITATION + recover));
         lines.add("");
