@@ -27,6 +27,7 @@ final class Hindsight implements Execution.Memory {
     private final LongSupplier beganNanos;
     private final boolean tracksTimes;
     private final Map<Object, Object> marks = new HashMap<>();
+    private final Map<Integer, Boolean> subtracted = new HashMap<>();
     private final List<Long> stepNanos = new ArrayList<>();
     /** When a version was last read. The name of a key stands for the key's absence before its first version. */
     private final Map<Object, Long> readNanos = new HashMap<>();
@@ -94,6 +95,16 @@ final class Hindsight implements Execution.Memory {
                     () -> made.key() + " was used after the fault's window");
             markRead(made, lastRead);
         }
+    }
+
+    /** Notes that the step at a position takes back the addition of an earlier step. Neither can be lost again. */
+    void markSubtracted(long operation, int step, int position) {
+        List<KeyVersion> changes = changesOf(step);
+        if (changes.isEmpty() || changes.get(0).operation() != operation || subtracted.containsKey(step)) {
+            throw new Rejection("step " + step + " has no addition of that operation that could be lost");
+        }
+        store.journal().set(subtracted, step, true);
+        store.journal().set(subtracted, position, true);
     }
 
     /** Undoes all changes of an earlier step, as if that had happened by a time. */

@@ -3,6 +3,7 @@ package io.minos.verifier.internal.replay;
 import io.minos.verifier.internal.action.Branch;
 import io.minos.verifier.internal.action.Instruction;
 import io.minos.verifier.internal.action.LeaseInstructions.Revoke;
+import io.minos.verifier.internal.action.ObjectInstructions.Add;
 import io.minos.verifier.internal.history.RecordedOperation;
 import io.minos.verifier.internal.history.RecordedOperation.Moment;
 import io.minos.verifier.internal.history.RecordedOperation.Outcome;
@@ -218,8 +219,19 @@ public final class Replay {
             case DIVERGENCE -> perform(admit(operation.id()), execution.waiving(
                     cell -> cell instanceof Cell.OfKey key && scope.firstWriteNanos(key.key()) <= window.toNanos(),
                     Conditions.AS_ANSWERED));
-            case LOST_WRITE -> hindsight.lose(operation.id(), step.step(), position, window.toNanos());
+            case LOST_WRITE -> lose(operation, step.step(), window, execution);
             case DUPLICATE_WRITE, FAILED_WRITE_APPLIED -> applyUnrecorded(operation, deviation, window, execution);
+        }
+    }
+
+    /** Every later sum includes an addition, so its loss is a subtraction and brings no earlier value back. */
+    private void lose(RecordedOperation operation, int step, Window window, Execution execution) {
+        if (operation.instruction() instanceof Add add) {
+            hindsight.markSubtracted(operation.id(), step, position);
+            new Add(add.key(), Math.negateExact(add.delta())).perform(execution);
+            hindsight.requireUnnoticed(position, window.toNanos());
+        } else {
+            hindsight.lose(operation.id(), step, position, window.toNanos());
         }
     }
 
