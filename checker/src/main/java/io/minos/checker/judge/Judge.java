@@ -46,6 +46,8 @@ public final class Judge {
     /** The fact of a run that says in which ways the store's promises are weaker than the default. */
     public static final String WEAKER_PROMISES = "weakerPromises";
 
+    /** The fact of a run that has lost writes under a fault that ends no process. It suggests {@code lostUnder}. */
+    public static final String LOST_UNDER_HINT = "lostUnderHint";
     /** The fact of a run with a sentence for each check whose violations a fault excuses. */
     public static final String EXCUSED_VIOLATIONS = "excusedViolations";
 
@@ -122,7 +124,7 @@ public final class Judge {
                 results -> RelaxationSearch.name(results, history, budget(history), dated));
         return compose(checked, guarded(Certification.NAME, named,
                 results -> Certification.addTo(results, history, checked.main(), lines, budget(history), dated)),
-                context.logs());
+                context.logs(), LostUnderHint.of(checked, selection.checks(), this::run));
     }
 
     /** If a stage crashes, the violations stand, and neither the run nor a baseline passes. */
@@ -163,7 +165,7 @@ public final class Judge {
      */
     public Judgement judge(History recorded, List<Check> checks, Map<String, Supplier<Stream<String>>> logs, List<SkippedCheck> notRun) {
         CheckedHistory checked = check(recorded, checks, logs, notRun);
-        return compose(checked, checked.results(), logs);
+        return compose(checked, checked.results(), logs, LostUnderHint.of(checked, checks, this::run));
     }
 
     /** A violation must also stand if the faults whose heals are unconfirmed have stayed in force. */
@@ -180,12 +182,13 @@ public final class Judge {
         return CheckedHistory.of(history, main, checks, running.stream().map(CompletableFuture::join).toList(), notRun).explained(logs);
     }
 
-    private Judgement compose(CheckedHistory checked, List<CheckResult> found, Map<String, Supplier<Stream<String>>> logs) {
+    private Judgement compose(CheckedHistory checked, List<CheckResult> found, Map<String, Supplier<Stream<String>>> logs,
+            Optional<String> lostUnderHint) {
         List<CheckResult> results = new ArrayList<>(found);
         if (checked.history().run().has(HistoryReader.CUT_OFF_LINE)) results.replaceAll(MissingEvidence::unproved);
         proofs.stream().distinct().forEach(check -> requireProof(check, results));
         results.replaceAll(result -> CheckRegistry.isMeasured(result.check()) ? result.withPassed().resting(CheckResult.Basis.MEASURED) : result.withPassed());
-        return new RunVerdict(checked, results).judgement(logs);
+        return new RunVerdict(checked, results).judgement(logs, lostUnderHint);
     }
 
     private static void requireProof(String check, List<CheckResult> results) {

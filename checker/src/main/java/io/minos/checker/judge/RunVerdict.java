@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -56,7 +57,7 @@ final class RunVerdict {
         if (results.isEmpty() || history.operations().isEmpty()) verdict = verdict.and(Verdict.UNKNOWN);
     }
 
-    Judgement judgement(Map<String, Supplier<Stream<String>>> logs) {
+    Judgement judgement(Map<String, Supplier<Stream<String>>> logs, Optional<String> lostUnderHint) {
         List<FaultRecord> injected = EventIndex.of(main).records();
         Counts counts = counts(history);
         reason = reason(verdict, results, counts, injected);
@@ -64,6 +65,7 @@ final class RunVerdict {
         List<String> failures = harnessFailures(history, results);
         endedEarly(experiments.abort(), failures);
         Map<String, Object> facts = facts(logs);
+        lostUnderHint.ifPresent(hint -> facts.put(Judge.LOST_UNDER_HINT, hint));
         if (!failures.isEmpty()) facts.put(Judgement.HARNESS_FAILURES, failures);
         List<FaultRecord> faults = Stream.concat(injected.stream(), EventIndex.of(history).neverInjected().stream())
                 .toList();
