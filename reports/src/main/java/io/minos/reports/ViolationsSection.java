@@ -84,6 +84,10 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         if (!anomaly.calls().isEmpty() || report.momentNanos(exhibit) >= 0) {
             new Intervals(page, report, exhibit).write();
         }
+        List<String> caption = AnomalyText.caption(anomaly);
+        if (!caption.isEmpty()) {
+            page.leaf("p", String.join(" ", caption));
+        }
         if (hasTimeline && !anomaly.calls().isEmpty()) {
             String view = TimelineViolations.link(report.exhibits().indexOf(exhibit));
             page.open("p").leaf("a", "Open this violation in the timeline →", "href", view, "class", "explore").close();

@@ -113,7 +113,7 @@ public record ExcusingCheck(Check check, Scope scope, boolean violatedByLoss) im
         if (passed > 0) {
             return ruling.result("held in " + Quantity.of(passed, "period") + " that no fault excuses; " + excused);
         }
-        if (scope == Scope.ANY_PREFIX) ruling.doubt("nothing is left to check outside the faults; " + excused);
+        if (scope == Scope.ANY_PREFIX) ruling.doubt("every operation ran under a fault for which the store guarantees nothing; " + excused);
         else ruling.fact(WHOLLY_EXCUSED, true);
         return ruling.result(excused);
     }

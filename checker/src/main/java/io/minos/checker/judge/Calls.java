@@ -29,6 +29,9 @@ final class Calls {
         // In case that there are too many: those that decide, then the anomaly's own, the latest first.
         LongStream decide = impasse == null ? LongStream.empty() : impasse.decide().stream().mapToLong(Long::longValue);
         LongStream others = impasse == null ? LongStream.empty() : impasse.parts().stream().mapToLong(Impasse.Part::operation);
+        if (anomaly.impossible() != null) {
+            others = LongStream.concat(others, anomaly.impossible().context().stream().mapToLong(Long::longValue));
+        }
         return LongStream.concat(decide, LongStream.concat(own, others)).distinct().limit(CALLS_MAX).sorted()
                 .mapToObj(history::operation).flatMap(Optional::stream).map(Calls::of).toList();
     }

@@ -7,6 +7,7 @@ import io.minos.checker.internal.events.EmptiedNodes;
 import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.internal.relaxation.RelaxationSearch;
 import io.minos.checker.known.Circumstances;
 import io.minos.checker.known.KnownBugs;
 import io.minos.checker.verdict.CheckResult;
@@ -70,7 +71,7 @@ record CheckedHistory(History history, History main, List<CheckResult> results, 
     CheckedHistory explained(Map<String, Supplier<Stream<String>>> logs) {
         if (results.stream().allMatch(result -> result.anomalies().isEmpty())) return this;
         List<CheckResult> named = known(history).namedIn(Preludes.addedTo(results, history, logs),
-                new Circumstances(() -> history, logs));
+                new Circumstances(() -> history, logs)).stream().map(RelaxationSearch::withoutGuesses).toList();
         return new CheckedHistory(history, main, named, skipped, excused, excusedCount);
     }
 

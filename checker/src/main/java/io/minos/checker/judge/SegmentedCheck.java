@@ -110,7 +110,8 @@ final class SegmentedCheck {
 
     private static Optional<List<?>> relaxations(Anomaly anomaly) {
         return Optional.ofNullable(anomaly.prelude()).map(Prelude::origin)
-                .map(origin -> List.of(origin.relaxations(), origin.explanations().stream().limit(1).toList()));
+                .map(origin -> List.of(origin.name(), origin.relaxations(),
+                        origin.explanations().stream().limit(1).toList()));
     }
 
     private static boolean isSameBug(Anomaly one, Anomaly other) {

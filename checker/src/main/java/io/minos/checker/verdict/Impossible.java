@@ -1,6 +1,7 @@
 package io.minos.checker.verdict;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,11 +13,18 @@ import org.jspecify.annotations.Nullable;
  * @param symptom how the response is wrong, if the anomaly's kind says only that no order explains it:
  *     {@code stale-read}, {@code missing-key}, {@code lost-update}, {@code refused-write} or {@code unwritten};
  *     null: not known
+ * @param context the indices of a few further operations that show how its numbers came about
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Impossible(long operation, @Nullable Long line, @Nullable String possible, @Nullable String symptom) {
+public record Impossible(long operation, @Nullable Long line, @Nullable String possible, @Nullable String symptom,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Long> context) {
     public Impossible {
+        context = Parts.list(context);
         possible = possible == null ? null : Brief.of(possible);
+    }
+
+    public Impossible(long operation, @Nullable Long line, @Nullable String possible, @Nullable String symptom) {
+        this(operation, line, possible, symptom, List.of());
     }
 
     public Impossible(long operation, @Nullable Long line, @Nullable String possible) {

@@ -14,11 +14,19 @@ import java.util.Objects;
  * @param suspects the faults that can have caused it, in order of time
  * @param passing whether the write that a response misses showed again later, so that it is not lost
  * @param relaxations those that its key needs, or {@code none} if none suffice; empty if there was no search
- * @param explanations the sets of relaxations, with their faults, that make all keys legal; the first gives the names
+ * @param explanations the sets of relaxations, with their faults, that make all keys legal; the first is the likeliest
+ * @param name the relaxation that names the anomaly, since the verifier has accepted an order with it; {@code none}
+ *     if only its symptom may be stated; empty if its kind says what a check has observed, and in older results
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record Origin(long rightNanos, long wrongNanos, String operation, List<String> keys, List<String> nodes,
-        List<Suspect> suspects, boolean passing, List<String> relaxations, List<List<String>> explanations) {
+        List<Suspect> suspects, boolean passing, List<String> relaxations, List<List<String>> explanations,
+        String name) {
+    public Origin(long rightNanos, long wrongNanos, String operation, List<String> keys, List<String> nodes,
+            List<Suspect> suspects, boolean passing, List<String> relaxations, List<List<String>> explanations) {
+        this(rightNanos, wrongNanos, operation, keys, nodes, suspects, passing, relaxations, explanations, "");
+    }
+
     public Origin(long rightNanos, long wrongNanos, String operation, List<String> keys, List<String> nodes,
             List<Suspect> suspects, boolean passing) {
         this(rightNanos, wrongNanos, operation, keys, nodes, suspects, passing, List.of(), List.of());
@@ -31,6 +39,7 @@ public record Origin(long rightNanos, long wrongNanos, String operation, List<St
         suspects = Parts.list(suspects);
         relaxations = Parts.list(relaxations);
         explanations = Parts.list(explanations);
+        name = Objects.requireNonNullElse(name, "");
     }
 
     /**

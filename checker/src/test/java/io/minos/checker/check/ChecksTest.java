@@ -234,7 +234,7 @@ public class ChecksTest {
         CheckResult result = new WatchCheck(Duration.ofSeconds(5)).check(Notation.history(line), Budget.unlimited());
         assertThat(result.facts()).containsEntry("streams", 2).containsEntry("events", 3L).containsEntry("progressNotifications", 1L).containsEntry("eventsProvenAndExpected", 3L);
         assertThat(result.anomalies()).singleElement().satisfies(late -> {
-            assertThat(late.summary()).isEqualTo("Not delivered within 7006 ms: put x=2 at revision 3.");
+            assertThat(late.summary()).isEqualTo("The watch did not deliver this change within 7006 ms: put x=2 at revision 3.");
             assertThat(late.operations()).containsExactly(0L, 4L);
         });
         Anomaly wrong = new WatchCheck().check(Notation.history("w1 watch x from 1 prev | 0 w x 1 @2 | 0 w x 2 @3 | w1 > x=1~2 x=2~3<9~2 | w1."), Budget.unlimited()).anomalies().get(0);
@@ -243,7 +243,7 @@ public class ChecksTest {
         Anomaly back = new WatchCheck().check(Notation.history("w1 watch x from 1 | 0 w x 1 @2 | w1 > x=1~2 | w1 progress @4 | w1 progress @3 | w1."), Budget.unlimited()).anomalies().get(0);
         assertThat(back.steps()).last().asString().endsWith("at revision 3: no events.");
         Anomaly gone = new WatchCheck().check(Notation.history("0 w x 1 @2 | 0 w x 2 @3 | 0 w x 3 @4 | 0 compact 4 | w1 watch x from 2 | w1 > x=3~4 | w1."), Budget.unlimited()).anomalies().get(0);
-        assertThat(gone.summary()).isEqualTo("Never delivered: put x=1 at revision 2, compacted since, without the watch being cancelled; the stream went on to revision 4.");
+        assertThat(gone.summary()).isEqualTo("The watch never delivered put x=1 at revision 2, compacted since, without the watch being cancelled; the stream went on to revision 4.");
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -445,7 +445,7 @@ public class ChecksTest {
         line.append(" | 0 r x 3");
         CheckResult result = new LinearizableRegister().check(Notation.history(line.toString()), new Budget(() -> 0, 1000, 5_000));
         assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(result.reason()).contains("budget", " of 62 operations");
+        assertThat(result.reason()).contains("ran out of time or memory", " of 62 operations");
     }
 
     @Test

@@ -20,7 +20,7 @@ class OwnClientHistoriesTest extends OwnClientFixture {
         assertThat(notValid()).isEmpty();
 
         ok("counter-read", "'key':'c'", ",'value':9");
-        assertOnly("counter", Verdict.INVALID, "only 10 was possible");
+        assertOnly("counter", Verdict.INVALID, "although additions of ");
     }
 
     @Test

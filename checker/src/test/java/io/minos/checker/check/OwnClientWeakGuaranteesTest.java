@@ -48,7 +48,7 @@ class OwnClientWeakGuaranteesTest extends OwnClientFixture {
         guarantee("eventual", "read-uncommitted");
         countToTen();
         counter(9);
-        assertOnly("counter", Verdict.UNKNOWN, "no final read of c came after the store had to settle");
+        assertOnly("counter", Verdict.UNKNOWN, "no final read of c came late enough for the store");
 
         settle();
         process++;
@@ -56,7 +56,7 @@ class OwnClientWeakGuaranteesTest extends OwnClientFixture {
         assertThat(notValid()).isEmpty();
 
         counter(9);
-        assertOnly("counter", Verdict.INVALID, "the sum of all additions is 10");
+        assertOnly("counter", Verdict.INVALID, "ended at 9, although additions of 10 were acknowledged");
     }
 
     @Test

@@ -148,6 +148,6 @@ class JudgeTest {
         line.append(" | 0 r x 3");
         Judgement judgement = new Judge(Runnable::run, Duration.ofMillis(50)).judge(Notation.history(line.toString()), List.of(new LinearizableRegister()));
         assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(judgement.reason()).contains("budget");
+        assertThat(judgement.reason()).contains("ran out of time or memory");
     }
 }

@@ -1,8 +1,10 @@
 package io.minos.reports.text;
 
+import io.minos.checker.internal.relaxation.Relaxation;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Impasse;
+import io.minos.checker.verdict.Origin;
 import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An anomaly in plain text of fixed width, complete enough for a bug report: its operations on an axis of time, each in full,
@@ -27,6 +30,11 @@ public final class AnomalyText {
     private static final int OTHERS_MAX = 6;
     private static final int REASONS_MAX = 2;
     private static final int LABEL_MAX = 48;
+
+    /** A write that is repeated at any later time explains almost any history, so it is not worth a mention. */
+    private static final Map<String, String> RIVALS = Map.of("stale-read", "reads had been stale",
+            "lost-write", "acknowledged writes had been lost", "failed-write-applied", "failed writes had taken effect",
+            "lost-update", "a compare-and-set had not been atomic");
 
     private final Anomaly anomaly;
     /** What of each operation plays a part. */
@@ -50,9 +58,31 @@ public final class AnomalyText {
         return anomaly.calls().isEmpty() ? List.of() : new AnomalyText(anomaly).lines(width);
     }
 
+    /** Returns the sentences that belong under a picture: how its sums came about, and what else would explain it. */
+    public static List<String> caption(Anomaly anomaly) {
+        var text = new AnomalyText(anomaly);
+        boolean hasSums = anomaly.impossible() != null && !anomaly.impossible().context().isEmpty();
+        return Stream.concat(hasSums ? text.stepsBeyond(anomaly.calls()).stream() : Stream.empty(), text.rivals().stream())
+                .toList();
+    }
+
     private List<String> lines(int width) {
         boolean few = anomaly.calls().size() <= FEW;
-        return few || anomaly.impasse() == null ? all(width) : decisive(width, anomaly.impasse());
+        List<String> lines = few || anomaly.impasse() == null ? all(width) : decisive(width, anomaly.impasse());
+        lines.addAll(rivals());
+        return lines;
+    }
+
+    /** Returns a sentence if one other kind of bug than the anomaly's name would explain the whole history too. */
+    private List<String> rivals() {
+        Origin origin = anomaly.prelude() == null ? null : anomaly.prelude().origin();
+        if (origin == null || !Relaxation.isName(origin.name())) return List.of();
+        String others = origin.explanations().stream()
+                .map(facts -> facts.stream().map(fact -> fact.split(" ", 2)[0]).distinct().toList())
+                .filter(names -> names.size() == 1 && !names.contains(origin.name()))
+                .flatMap(names -> Stream.ofNullable(RIVALS.get(names.get(0)))).distinct()
+                .collect(Collectors.joining(", or if "));
+        return others.isEmpty() ? List.of() : List.of("The clients would have seen the same if " + others + ".");
     }
 
     /** Those that decide by themselves, and then what else is needed, the latest first. */
@@ -86,12 +116,16 @@ public final class AnomalyText {
         shown.forEach(call -> lines.add(call(call)));
         if (anomaly.calls().size() > shown.size()) lines.add("and " + Units.count(anomaly.calls().size() - shown.size(), "more operation") + ".");
         Impasse impasse = anomaly.impasse();
-        // Many checks give the operations as their steps, and those stand above.
-        List<String> steps = anomaly.steps().stream().filter(step -> shown.stream().noneMatch(call -> step.equals(described(call) + "."))).toList();
+        List<String> steps = stepsBeyond(shown);
         if (impasse != null || !steps.isEmpty()) lines.add("");
         if (impasse == null) steps.forEach(step -> lines.add(line(step)));
         else lines.addAll(why(impasse));
         return lines;
+    }
+
+    /** Many checks give the operations as their steps, and those are shown already. */
+    private List<String> stepsBeyond(List<Call> shown) {
+        return anomaly.steps().stream().filter(step -> shown.stream().noneMatch(call -> step.equals(described(call) + "."))).toList();
     }
 
     private List<String> drawing(List<Call> shown, int width) {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** What was seen of an anomaly, and under which fault, for somebody who does not know the history. */
 public final class Sighting {
     private static final Pattern OPERATION = Pattern.compile("#(\\d{1,18})( process \\S+ on (\\S+):)?");
+    private static final Pattern READ_OF_SUM = Pattern.compile("^#(\\d{1,18})(?= read -?\\d+ in )");
     private static final String RPC = " \\((Range|Put|DeleteRange|Txn|LeaseGrant|LeaseRevoke)\\)";
     private static final Pattern API_CALL = Pattern.compile("#\\d{1,18}" + RPC);
     private static final Pattern API_OPERATION = Pattern.compile("#(\\d{1,18})(?:" + RPC + ")?");
@@ -40,6 +41,10 @@ public final class Sighting {
         if (anomaly.shape() != null && BY_VALUE.contains(anomaly.shape())) {
             summary = HISTORY_OF_KEY.matcher(summary).replaceAll("");
         }
+        // The sentence has the number and the key already, which is all that the operation would add.
+        summary = READ_OF_SUM.matcher(summary).replaceFirst(found -> Matcher.quoteReplacement(
+                Optional.ofNullable(calls.get(Long.parseLong(found.group(1))))
+                        .map(call -> call.node().isEmpty() ? "A client" : "A client of " + call.node()).orElse(found.group())));
         if (API_CALL.matcher(summary).find()) {
             return byRpc(summary, calls);
         }

@@ -25,7 +25,6 @@ import io.minos.verifier.internal.history.RecordedOperation;
 import io.minos.verifier.internal.replay.Allowances;
 import io.minos.verifier.internal.replay.Allowances.AcceptedBug;
 import io.minos.verifier.internal.replay.CertificateStep;
-import io.minos.verifier.internal.replay.Deviation;
 import io.minos.verifier.internal.replay.Proof;
 import io.minos.verifier.internal.replay.ReplayScope;
 import io.minos.verifier.internal.replay.RunCertificate;
@@ -44,7 +43,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +55,7 @@ public final class Certification {
     public static final String NAME = "certificate";
 
     private static final String GUARANTEE = "One order of all operations explains every response.";
+    private static final String GAVE_UP = "the search for one order that explains all responses gave up";
     private static final AnomalyKind UNEXPLAINED = new AnomalyKind("no-order", "Impossible history",
             "no order of the operations explains all responses", GUARANTEE);
     /** A search that is going to succeed seldom tries more than a few steps for each operation. */
@@ -114,7 +113,7 @@ public final class Certification {
             return addTo(results, history, checked, lines.get(), budget, dated, UnaryOperator.identity());
         } catch (OutOfMemoryError e) {
             var ruling = new Ruling(NAME, GUARANTEE, history);
-            String reason = "the search for a certificate gave up for lack of memory";
+            String reason = GAVE_UP + " for lack of memory";
             if (history.run().has("target")) ruling.unfinished(reason + "; raise the heap with MINOS_JAVA_OPTS");
             else ruling.searchGaveUp(reason);
             return Stream.concat(results.stream(), Stream.of(ruling.result("no certificate was found"))).toList();
@@ -183,7 +182,7 @@ public final class Certification {
             }
             if (!mayGoOnWithout((SearchResult.Failed) result)) return null;
         }
-        ruling.searchGaveUp("too much had to be left out of the certificate");
+        ruling.searchGaveUp("too many operations are unexplained to verify an order of the others");
         return null;
     }
 
@@ -210,7 +209,7 @@ public final class Certification {
     private boolean mayGoOnWithout(SearchResult.Failed failed) {
         RecordedOperation operation = failed.obstacle().operation();
         if (!failed.isExhausted()) {
-            String reason = "the search for a certificate gave up at " + operation;
+            String reason = GAVE_UP + " at operation " + operation;
             if (isIndispensable(operation.family())) {
                 ruling.unfinished(reason + "; raise --check-time");
                 return false;
@@ -266,14 +265,13 @@ public final class Certification {
         List<Operation> shown = Stream.concat(before.stream().skip(Math.max(0, before.size() - OPERATIONS_SHOWN_MAX)),
                 Stream.of(culprit))
                 .distinct().sorted().flatMap(index -> history.operation(index).stream()).toList();
-        String despite = claim.exact() ? ""
-                : Stream.of(Deviation.values()).filter(allowances::allows).map(Deviation::toString)
-                .collect(Collectors.joining(" and ", ", even with the allowed steps ", ""));
+        String despite = claim.exact() ? "" : steps.isEmpty()
+                ? " What the store's guarantees allow under faults does not explain it."
+                : " The other findings of this run do not explain it.";
         String subject = isOfWatch ? "response #" + operation.id() + " of watch #" + culprit
                 : "#" + culprit + " (" + operation.f() + ")";
-        String summary = "No order of the operations explains every response" + despite + ". The longest order ends at "
-                + subject
-                + ": " + failed.obstacle().cause().getMessage() + ".";
+        String summary = "No order of the operations explains every response. The order that gets furthest fails at "
+                + subject + ": " + failed.obstacle().cause().getMessage() + "." + despite;
         return new Anomaly(UNEXPLAINED, summary, cell instanceof Cell.OfKey key ? key.key() : null,
                 shown.stream().map(Operation::index).toList(), shown.stream().map(one -> one.describe() + ".").toList())
                 .with(new Impossible(culprit, isOfWatch ? operation.id() : null, null));

@@ -176,13 +176,6 @@ final class NamedBugs {
     }
 
     private static Anomaly unexplained(Anomaly anomaly) {
-        Prelude prelude = anomaly.prelude();
-        Origin origin = prelude == null ? null : prelude.origin();
-        if (prelude == null || origin == null) return anomaly.like(null);
-        return anomaly.like(null)
-                .after(new Prelude(prelude.seenNanos(), prelude.events(), new Origin(origin.rightNanos(),
-                origin.wrongNanos(), origin.operation(), origin.keys(), origin.nodes(), origin.suspects(),
-                origin.passing(),
-                List.of(Relaxation.NONE), List.of())));
+        return RelaxationSearch.named(anomaly.like(null), Relaxation.NONE, List.of(Relaxation.NONE), List.of());
     }
 }

@@ -49,7 +49,7 @@ public record NamedCheck(String name, String description, String promise, List<S
         public CheckResult check(History history, Budget budget) {
             Ruling ruling = new Ruling(name, promise, history);
             List<String> judged = objects.stream().map(object -> object.judge(ruling)).toList();
-            if (judged.isEmpty()) ruling.doubt("no operation constrains the state");
+            if (judged.isEmpty()) ruling.doubt("no response shows anything of the state, so there was nothing to check");
             else if (objects.stream().allMatch(Promise::isVacuous)) ruling.doubt("no read shows a write");
             return ruling.result(judged.size() == 1 ? judged.get(0) : Quantity.of(judged.size(), "object") + ", each without a violation");
         }

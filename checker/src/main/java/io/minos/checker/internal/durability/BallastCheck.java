@@ -60,8 +60,8 @@ public final class BallastCheck implements Check {
             finals.forEach(shown -> compare(changes, shown, history, ruling));
             unread += finals.isEmpty() ? 1 : 0;
         }
-        if (byKey.isEmpty()) ruling.doubt("no write of the ballast succeeded");
-        if (unread > 0) ruling.doubt("no final read covers " + Quantity.of(unread, "key") + " of the ballast");
+        if (byKey.isEmpty()) ruling.doubt("no write of the data that fills the store before the load succeeded");
+        if (unread > 0) ruling.doubt("no final read covers " + Quantity.of(unread, "key") + " written before the load");
         ruling.fact("keys", byKey.size());
         ruling.proved();
         return ruling.result(Quantity.of(byKey.size(), "cold key") + " read back, "
@@ -88,7 +88,8 @@ public final class BallastCheck implements Check {
             if (!LossWindows.of(history).mayUndo(write).isEmpty()) {
                 ruling.lost(List.of(write.index()));
             } else if (!FinalValues.of(history).isDue(write, shown.read())) {
-                ruling.doubt("the final reads miss writes of the ballast, and came before the store had to settle");
+                ruling.doubt("the final reads miss data that was written before the load, but they came"
+                    + " while the store was still allowed to catch up");
             } else {
                 ruling.anomaly(shown.value() == null ? LOST : REVERTED, key + " was "
                         + (later.value() == null ? "deleted" : "written") + " before the load, and in the end "

@@ -129,7 +129,7 @@ final class ContradictionText {
         lines.add("No order satisfies all of this.");
         String summary = facts.size() > FACTS_IN_SUMMARY_MAX
                 ? missedWrite() + "No order of these " + words.ids().size() + " transactions satisfies " + level + "."
-                : capital(String.join("; ", facts)) + (windows.isEmpty() ? ": a contradiction." : ": a contradiction that no loss explains.");
+                : capital(String.join("; ", facts)) + (windows.isEmpty() ? ": a contradiction." : ": a contradiction, even if the faults lost writes.");
         List<Integer> keys = txns.stream().flatMap(txn -> micros(txn).boxed()).map(part::key).distinct().toList();
         String key = keys.size() == 1 ? words.key(origin.applyAsInt(part.firstMicro(txns.first()))) : null;
         Anomaly anomaly = Stream.of(FRACTURED_READ, CAUSALITY_VIOLATION, NO_ORDER).filter(own -> own.id().equals(kind)).findFirst()
@@ -279,7 +279,7 @@ final class ContradictionText {
     private String aboutLosses(SortedSet<Integer> txns) {
         List<String> safe = txns.stream().filter(txn -> events.loss(txn) < 0 && micros(txn).anyMatch(events.sources::isInstall))
                 .map(this::name).toList();
-        return "A fault can undo only whole transactions, for good, between its injection and the time to settle after its heal."
+        return "A fault can undo only whole transactions, for good, from its injection until the store has to have caught up after its heal."
                 + (safe.isEmpty() ? "" : " No fault can undo " + String.join(" or ", safe) + ", because the last one had settled before.");
     }
 

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,14 +74,21 @@ public final class IsolationSearch {
         }
     }
 
-    /** Decides as {@link #decide} does, without the cost of a counterexample. Returns nothing if it gives up. */
-    public static Optional<Boolean> isStrictlySerializable(TxnTable table, LossWindows windows, Budget budget) {
+    /**
+     * Decides as {@link #decide} does, without the cost of a counterexample. Returns nothing if it gives up.
+     *
+     * @param found gets the order, if there is one
+     */
+    public static Optional<Boolean> isStrictlySerializable(TxnTable table, LossWindows windows, Budget budget,
+            Consumer<FoundOrder> found) {
         IsolationRules rules = IsolationRules.of(ConsistencyModel.STRICT_SERIALIZABLE);
         try {
             var meter = new StepMeter(budget);
             var search = new IsolationSearch(table, rules, windows, meter);
             if (search.order == null) return Optional.of(false);
-            proof(table, rules, windows, new OrderReplay(search.events, search.order, meter).certificate(), meter);
+            OrderCertificate order = new OrderReplay(search.events, search.order, meter).certificate();
+            OrderVerifier.verify(table, rules, windows, order, meter);
+            found.accept(new FoundOrder(table, order));
             return Optional.of(true);
         } catch (ImpossibleRead e) {
             return Optional.of(false);

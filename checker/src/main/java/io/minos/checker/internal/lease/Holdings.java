@@ -110,7 +110,7 @@ final class Holdings {
 
     private static void overlap(Holding one, Holding other, Ruling ruling) {
         long together = Math.min(one.untilNanos(), other.untilNanos()) - other.fromNanos();
-        ruling.anomaly("two-holders", "Lock " + one.attempt().lock() + " had two holders for " + together / 1_000_000 + " ms, " + one.attempt().key() + " and " + other.attempt().key() + ", both with leases that an acknowledged renewal covers.", one.attempt().lock(),
+        ruling.anomaly("two-holders", "Lock " + one.attempt().lock() + " had two holders for " + together / 1_000_000 + " ms, " + one.attempt().key() + " and " + other.attempt().key() + ", although neither lease can have expired.", one.attempt().lock(),
                 List.of(one.acquired().index(), other.acquired().index()),
                 List.of(told(one), told(other)), new Impossible(other.acquired().index(), null, one.attempt().key() + " holds it"));
     }

@@ -79,7 +79,7 @@ public final class LeaseCheck implements Check {
         LeaseLives lives = new LeaseLives(history, drift, ruling);
         for (Lease lease : leases.all()) {
             if (!budget.spend(0, 1 + lease.keepAlives.size())) {
-                ruling.doubt("the budget ran out before all leases were checked");
+                ruling.doubt("the time for this check ran out before all leases were checked");
                 break;
             }
             lives.judge(lease);
@@ -98,7 +98,7 @@ public final class LeaseCheck implements Check {
         String remaining = keys == 0 ? "" : "; " + Quantity.of(keys, "key") + " remained in the end";
         boolean current = Guarantees.of(history).hasLinearizableReads();
         if (granted == 0) ruling.tooLittleLoad("no lease was granted");
-        else if (lives.looksWhileCovered() == 0 && current) ruling.tooLittleLoad("no key was read while an acknowledged renewal covered it");
+        else if (lives.looksWhileCovered() == 0 && current) ruling.tooLittleLoad("no key was read while its lease was certain to be alive");
         else if (ends.keysGone() == 0) ruling.doubt("no key was seen to be deleted with its lease");
         else if (ends.expiries() == 0 && !Told.hasRevisions(history)) {
             ruling.doubt("no lease was seen to expire, so expiry is not checked" + remaining);

@@ -95,7 +95,7 @@ public final class LeaseLives {
         seenGone.merge(lease, seenAt, Math::min);
         Operation by = cover.by();
         long left = (cover.untilNanos() - witness.completedNanos()) / 1_000_000;
-        String summary = "Lease " + lease.id + ": " + what + (left > 0 ? " at least " + left + " ms" : "") + " before the end of the time that an answered " + (by.f().equals(F.LEASE_GRANT) ? "grant" : "keep-alive") + " covers.";
+        String summary = "Lease " + lease.id + ": " + what + (left > 0 ? " at least " + left + " ms" : "") + " before the lease could expire, counted from its last acknowledged " + (by.f().equals(F.LEASE_GRANT) ? "grant" : "keep-alive") + ".";
         List<String> all = new ArrayList<>(List.of("Covered by " + by.describe() + ", sent at " + by.invokedNanos() / 1_000_000 + " ms, until " + cover.untilNanos() / 1_000_000 + " ms."));
         all.addAll(steps);
         ruling.anomaly("gone", summary, key, List.of(by.index(), witness.index()), all, new Impossible(witness.index(), null,

@@ -1,6 +1,7 @@
 package io.minos.checker.internal.relaxation;
 
 import io.minos.checker.history.Action;
+import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Kv;
@@ -33,6 +34,7 @@ final class ObjectHistory {
     private static final long STEPS_PER_OPERATION = 10_000;
     /** A step of a counter's search costs about so many of a register's. */
     private static final long COUNTER_STEP = 40;
+    private static final int ATTEMPTS_MAX = 16;
     private static final long WORDS_MAX = 16L << 20;
 
     private final List<Operation> operations;
@@ -123,6 +125,69 @@ final class ObjectHistory {
     private Optional<Boolean> decide(WeakerGuarantee guarantee) {
         return decided.computeIfAbsent(guarantee, absent -> !whole.lasts() ? Optional.empty()
                 : new RelaxedHistory(operations, guarantee, periods).isLegal(budget()));
+    }
+
+    /** Returns the deviations of an order that satisfies the guarantee, once the verifier has accepted it. */
+    Set<String> verifiedSteps(WeakerGuarantee satisfied) {
+        for (WeakerGuarantee known : decided.keySet()) {
+            if (!satisfied.includes(known) || !decide(known).orElse(false)) continue;
+            // The rewriting lets an update come before the state that it compares with. Each attempt fixes one.
+            Set<Long> atomic = new HashSet<>();
+            for (int attempt = 0; attempt == atomic.size() && attempt < ATTEMPTS_MAX && whole.lasts(); attempt++) {
+                var relaxed = new RelaxedHistory(operations, known, periods, atomic);
+                Set<String> steps = ObjectCertificate.verify(operations, relaxed, relaxed.order(budget()), atomic::add);
+                if (!steps.isEmpty()) return steps;
+            }
+        }
+        return Set.of();
+    }
+
+    /**
+     * Returns the history without the final reads that lag behind the others, if stale reads explain everything else.
+     * The nodes then disagree to the end, which is a violation of its own.
+     */
+    Optional<ObjectHistory> withoutStaleFinalReads() {
+        WeakerGuarantee stale = WeakerGuarantee.of(List.of(Relaxation.STALE_READ));
+        List<ObjectHistory> each = withEachFinalState();
+        if (each.size() < 2 || satisfies(stale)) return Optional.empty();
+        return each.stream().filter(one -> one.satisfies(stale)).findFirst().map(ObjectHistory::finalReads)
+                .map(fresh -> new ObjectHistory(operations.stream()
+                        .filter(one -> !one.f().equals(F.FINAL_READ) || fresh.contains(one)).toList(), periods, whole));
+    }
+
+    List<Operation> finalReads() {
+        return operations.stream().filter(one -> one.f().equals(F.FINAL_READ)).toList();
+    }
+
+    /** Returns a history for each state that final reads show, in which the other final reads are ordinary ones. */
+    List<ObjectHistory> withEachFinalState() {
+        Predicate<Operation> isFinal = one -> one.f().equals(F.FINAL_READ);
+        List<Action> states = finalReads().stream().map(Operation::action).distinct().toList();
+        return states.size() < 2 ? List.of(this) : states.stream().map(state -> new ObjectHistory(operations.stream()
+                .map(one -> isFinal.test(one) && !one.action().equals(state) ? changed(one, F.READ, one.action()) : one)
+                .toList(), periods, whole)).toList();
+    }
+
+    /** Returns the history in which all other operations have their effects, but say nothing about the object. */
+    ObjectHistory withResponsesOf(List<Long> kept) {
+        List<Operation> part = new ArrayList<>();
+        for (Operation one : operations) {
+            if (kept.contains(one.index())) {
+                part.add(one);
+            } else if (one.action() instanceof Action.Cas cas) {
+                // A refused write that is applied all the same must still be there to explain a read.
+                part.add(new Operation(one.index(), one.completed(), one.invokedNanos(), one.completedNanos(),
+                        one.process(), one.node(), one.f(), one.mayHaveChanged() ? one.outcome() : Event.Type.FAIL,
+                        new Action.Write(cas.key(), cas.value()), null, null));
+            } else if (one.mayHaveChanged() || (one.failed() && !one.action().readOnly())) {
+                part.add(changed(one, one.f(), RelaxedHistory.request(one.action())));
+            }
+        }
+        return part.isEmpty() ? this : new ObjectHistory(part, periods, whole);
+    }
+
+    List<Operation> operations() {
+        return operations;
     }
 
     /** Returns a few operations that violate the guarantee, or else the first read with which they do. */

@@ -10,6 +10,7 @@ import io.minos.checker.internal.facts.Workloads;
 import io.minos.checker.internal.weak.FreshReads;
 import io.minos.checker.internal.weak.PrimaryCheck;
 import io.minos.checker.internal.workload.counter.CounterCheck;
+import io.minos.checker.internal.workload.ledger.SumEvidence;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
@@ -19,6 +20,7 @@ import io.minos.checker.verdict.Prelude;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,17 +31,20 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the smallest sets of relaxations under which all registers, sets and counters of a history are legal. The
- * lightest set names the anomalies. Their origins list every set, so a baseline can be applied without the history.
+ * lightest set proposes names for the anomalies, and {@link VerifiedNames} decides on them. Their origins list every
+ * set, so a baseline can be applied without the history.
  */
 public final class RelaxationSearch {
     private static final String REGISTERS = "linearizable-register";
     private static final String TRANSACTIONS = "linearizable-txn";
+    private static final String COUNTERS = "counter";
     private static final String RESPONSES = "responses";
     private static final List<String> CHECKS =
-            List.of("set", "counter", REGISTERS, FreshReads.NAME, RESPONSES, TRANSACTIONS);
+            List.of("set", COUNTERS, REGISTERS, FreshReads.NAME, RESPONSES, TRANSACTIONS);
     /** These are wrong within one response, or in their revisions alone. */
     private static final Set<String> OF_NO_ORDER = Set.of("duplicate", "wrong-value", "revision-order");
     /** These show that the nodes have no common history, so that no order is to be expected. */
@@ -51,7 +56,8 @@ public final class RelaxationSearch {
     private static final int EXPLANATIONS_MAX = 24;
     private static final WeakerGuarantee WEAKEST = WeakerGuarantee.of(List.of(Relaxation.values()));
 
-    private record Violated(String check, ObjectHistory object, boolean isExplained) {}
+    /** @param staleAtEnd the final reads that lag behind the others, and that are left out of the object */
+    private record Violated(String check, ObjectHistory object, boolean isExplained, List<Operation> staleAtEnd) {}
 
     private final History history;
     private final FaultPeriods periods;
@@ -60,6 +66,8 @@ public final class RelaxationSearch {
     private final boolean showsOnlySent;
     private final Map<String, Violated> byKey = new LinkedHashMap<>();
     private final Map<String, String> doubts = new TreeMap<>();
+    private final Set<String> illustrated = new HashSet<>();
+    private final Set<String> withNamedExample = new HashSet<>();
     private boolean onlyCounters = true;
     private List<WeakerGuarantee> explanations = List.of(WeakerGuarantee.STRICT);
 
@@ -89,12 +97,7 @@ public final class RelaxationSearch {
         }
         var search = new RelaxationSearch(PrimaryCheck.viewOf(history), shown, budget);
         searched.forEach(search::explain);
-        Set<String> illustrated = searched.stream()
-                .flatMap(result -> result.anomalies().stream().map(one -> search.names(result, one)))
-                .filter(names -> names.size() == 1).map(names -> names.get(0))
-                .collect(Collectors.toCollection(HashSet::new));
-        return results.stream().map(one -> searched.contains(one) ? search.named(one, illustrated, dated) : one)
-                .toList();
+        return search.named(results, searched, dated);
     }
 
     /** Returns whether the results show that the nodes have no common history. */
@@ -116,7 +119,7 @@ public final class RelaxationSearch {
         switch (result.check()) {
             case REGISTERS -> explain(result, workloads.registers().operations());
             case "set" -> explain(result, workloads.sets().operations());
-            case "counter" -> explain(result, CounterCheck.nativeOperations(history).stream()
+            case COUNTERS -> explain(result, CounterCheck.nativeOperations(history).stream()
                     .map(one -> ObjectHistory.changed(one.operation(), one.operation().f(), one.action())).toList());
             case TRANSACTIONS -> verify(result, workloads.txns().operations());
             default -> { }
@@ -129,20 +132,27 @@ public final class RelaxationSearch {
                 ? all.stream().flatMap(operation -> operation.effects().keys().stream())
                 : result.anomalies().stream().flatMap(anomaly -> Stream.ofNullable(anomaly.key()));
         ObjectHistory.byKey(all, new Keys(keys.toList()), history).forEach((key, operations) -> {
-            var object = new ObjectHistory(operations, periods, budget);
-            if (object.satisfies(WeakerGuarantee.STRICT)) return;
-            onlyCounters &= result.check().equals("counter");
+            var recorded = new ObjectHistory(operations, periods, budget);
+            if (recorded.satisfies(WeakerGuarantee.STRICT)) return;
+            ObjectHistory object = recorded.withoutStaleFinalReads().orElse(recorded);
+            List<Operation> staleAtEnd = new ArrayList<>(recorded.finalReads());
+            staleAtEnd.removeAll(object.finalReads());
+            onlyCounters &= result.check().equals(COUNTERS);
             List<WeakerGuarantee> wider = new ArrayList<>();
             for (WeakerGuarantee known : explanations) {
                 if (object.satisfies(known)) wider.add(known);
                 else object.explanations().forEach(own -> wider.add(known.and(own)));
             }
             if (wider.isEmpty() && !object.violates(WEAKEST)) {
-                doubts.putIfAbsent(result.check(), "the search for a weaker guarantee gave up on " + key);
+                doubts.putIfAbsent(result.check(), gaveUp(key));
             } else {
-                byKey.put(key, new Violated(result.check(), object, keep(wider)));
+                byKey.put(key, new Violated(result.check(), object, keep(wider), staleAtEnd));
             }
         });
+    }
+
+    private static String gaveUp(String subject) {
+        return "Minos could not tell which kind of bug explains the violations of " + subject;
     }
 
     /** The anomalies of transactions have names of their own. They are stale reads or losses only if those suffice. */
@@ -154,9 +164,9 @@ public final class RelaxationSearch {
         WeakerGuarantee relaxed = WeakerGuarantee.of(List.copyOf(needed));
         if (object.violates(relaxed)) {
             result.anomalies().stream().flatMap(anomaly -> Stream.ofNullable(anomaly.key()))
-                    .forEach(key -> byKey.put(key, new Violated(TRANSACTIONS, object, false)));
+                    .forEach(key -> byKey.put(key, new Violated(TRANSACTIONS, object, false, List.of())));
         } else if (!object.satisfies(relaxed)) {
-            doubts.put(TRANSACTIONS, "the search for a weaker guarantee gave up on the transactions");
+            doubts.put(TRANSACTIONS, gaveUp("the transactions"));
         }
     }
 
@@ -186,70 +196,147 @@ public final class RelaxationSearch {
         return weight;
     }
 
-    /** Returns the names of the relaxations that an anomaly's key needs, the narrowest first. */
-    private List<String> names(CheckResult result, Anomaly anomaly) {
+    /** Returns the object whose lack of an order an anomaly shows. */
+    private @Nullable Violated violated(CheckResult result, Anomaly anomaly) {
         // To a check, the value of a failed write is as unwritten as one that no request had.
         boolean isOfOrder = words(anomaly).anyMatch("unwritten"::equals) ? showsOnlySent
                 : !result.check().equals(RESPONSES) && words(anomaly).noneMatch(OF_NO_ORDER::contains);
-        Violated violated = isOfOrder ? byKey.get(anomaly.key()) : null;
-        return violated == null ? List.of() : names(violated);
+        return isOfOrder ? byKey.get(anomaly.key()) : null;
     }
 
-    private List<String> names(Violated violated) {
-        return !violated.isExplained() ? List.of(Relaxation.NONE) : violated.object().neededOf(explanations.get(0))
-                .families().keySet().stream().map(relaxation -> relaxation.text).distinct().toList();
+    /** Returns the relaxations that an object needs, the narrowest first. */
+    private List<String> needs(Violated violated) {
+        return violated.isExplained() ? violated.object().neededOf(explanations.get(0)).names()
+                : List.of(Relaxation.NONE);
     }
 
-    /** @param illustrated the names that have a counterexample, to which this adds */
-    private CheckResult named(CheckResult result, Set<String> illustrated, UnaryOperator<CheckResult> dated) {
-        List<Anomaly> anomalies = new ArrayList<>();
-        result.anomalies().forEach(one -> anomalies.add(named(one, names(result, one))));
-        // What no relaxation explains is named differently in each check, so each check needs its own counterexample.
-        if (result.anomalies().stream().anyMatch(one -> names(result, one).contains(Relaxation.NONE))) {
-            illustrated.add(Relaxation.NONE);
-        } else {
-            illustrated.remove(Relaxation.NONE);
+    private List<CheckResult> named(List<CheckResult> results, List<CheckResult> searched,
+            UnaryOperator<CheckResult> dated) {
+        var names = new VerifiedNames(explanations.get(0),
+                byKey.values().stream().filter(Violated::isExplained).map(Violated::object).toList(),
+                shown.stream().map(PROOFS::get).anyMatch(Relaxation.REPEATED_WRITE::equals));
+        Map<CheckResult, List<Anomaly>> anomalies = new IdentityHashMap<>();
+        for (CheckResult result : searched) {
+            anomalies.put(result, result.anomalies().stream().map(one -> named(result, one, names)).toList());
         }
-        byKey.forEach((key, violated) -> {
-            for (String name : violated.check().equals(result.check()) ? names(violated) : List.<String>of()) {
-                if (!illustrated.add(name)) continue;
-                Anomaly example = counterexample(result, key, violated.object(), name);
-                anomalies.add(named(dated.apply(result.with(List.of(example))).anomalies().get(0), List.of(name)));
-            }
-        });
-        Map<String, Object> facts = new LinkedHashMap<>(result.facts());
-        facts.computeIfAbsent(Ruling.ALSO_UNKNOWN, absent -> doubts.get(result.check()));
-        return new CheckResult(result.check(), result.promise(), result.verdict(), result.reason(), anomalies,
-                Math.max(result.anomalyCount(), anomalies.size()), result.violations(), facts, result.millis());
+        return results.stream().map(result -> {
+            if (!anomalies.containsKey(result)) return result;
+            List<Anomaly> all = new ArrayList<>(anomalies.get(result));
+            all.addAll(missingExamples(result, names, dated));
+            Map<String, Object> facts = new LinkedHashMap<>(result.facts());
+            facts.computeIfAbsent(Ruling.ALSO_UNKNOWN, absent -> doubts.get(result.check()));
+            return new CheckResult(result.check(), result.promise(), result.verdict(), result.reason(), all,
+                    Math.max(result.anomalyCount(), all.size()), result.violations(), facts, result.millis());
+        }).toList();
     }
 
-    private Anomaly named(Anomaly anomaly, List<String> names) {
-        Prelude prelude = anomaly.prelude();
-        Origin origin = prelude == null ? null : prelude.origin();
-        if (names.isEmpty() || prelude == null || origin == null) return anomaly;
-        return anomaly.after(new Prelude(prelude.seenNanos(), prelude.events(), new Origin(origin.rightNanos(),
-                origin.wrongNanos(), origin.operation(), origin.keys(), origin.nodes(), origin.suspects(),
-                origin.passing(), names, names.contains(Relaxation.NONE) ? List.of()
-                        : explanations.stream().map(WeakerGuarantee::facts).distinct().toList())));
+    private Anomaly named(CheckResult result, Anomaly anomaly, VerifiedNames names) {
+        Violated violated = violated(result, anomaly);
+        if (violated == null) return anomaly;
+        List<String> needs = needs(violated);
+        if (needs.isEmpty()
+                || violated.staleAtEnd().stream().map(Operation::index).anyMatch(anomaly.operations()::contains)) {
+            illustrate(result, Relaxation.NONE, Relaxation.NONE);
+            return named(anomaly, Relaxation.NONE, List.of(Relaxation.NONE));
+        }
+        String name = violated.isExplained() ? names.of(violated.object(), anomaly.operations()) : Relaxation.NONE;
+        if (needs.size() == 1) illustrate(result, needs.get(0), name);
+        return named(anomaly, name, needs);
+    }
+
+    /** Notes that a relaxation has an example, and returns whether that is news. An example with a name is better. */
+    private boolean illustrate(CheckResult result, String needed, String name) {
+        // What no relaxation explains is named differently in each check, so each check needs its own example.
+        if (needed.equals(Relaxation.NONE)) return illustrated.add(result.check());
+        boolean isFirstWithName = name.equals(needed) && withNamedExample.add(needed);
+        return illustrated.add(needed) || isFirstWithName;
     }
 
     /** A check reports only the first violation on a key, which may hide one that needs another relaxation. */
-    private Anomaly counterexample(CheckResult result, String key, ObjectHistory object, String name) {
-        WeakerGuarantee others = name.equals(Relaxation.NONE) ? WEAKEST : explanations.get(0);
-        for (Relaxation one : Relaxation.values()) {
-            if (one.text.equals(name)) others = others.with(one, Set.of());
-        }
+    private List<Anomaly> missingExamples(CheckResult result, VerifiedNames names, UnaryOperator<CheckResult> dated) {
+        List<Anomaly> examples = new ArrayList<>();
+        byKey.forEach((key, violated) -> {
+            if (!violated.check().equals(result.check())) return;
+            ObjectHistory object = violated.object();
+            if (!violated.staleAtEnd().isEmpty() && illustrate(result, Relaxation.NONE, Relaxation.NONE)) {
+                examples.add(named(dated.apply(result.with(List.of(disagreement(result, key, violated)))).anomalies()
+                        .get(0), Relaxation.NONE, List.of(Relaxation.NONE)));
+            }
+            for (String needed : needs(violated)) {
+                if (withNamedExample.contains(needed)) continue;
+                boolean isVerified = violated.isExplained() && names.of(object).contains(needed);
+                if (!isVerified && !illustrate(result, needed, Relaxation.NONE)) continue;
+                Anomaly example = counterexample(result, key, object, needed);
+                // Between them, steps that raise a sum and steps that lower it explain any counter.
+                boolean isNamed = isVerified && (!result.check().equals(COUNTERS)
+                        || names.of(object, example.operations()).equals(needed));
+                String name = isNamed ? needed : Relaxation.NONE;
+                if (isVerified && !illustrate(result, needed, name)) continue;
+                examples.add(named(dated.apply(result.with(List.of(example))).anomalies().get(0), name,
+                        List.of(needed)));
+            }
+        });
+        return examples;
+    }
+
+    private Anomaly named(Anomaly anomaly, String name, List<String> needs) {
+        return named(anomaly, name, needs, needs.contains(Relaxation.NONE) ? List.of()
+                : explanations.stream().map(WeakerGuarantee::facts).distinct().toList());
+    }
+
+    /** Returns the anomaly with these parts of its {@link Origin}, if it has one. */
+    public static Anomaly named(Anomaly anomaly, String name, List<String> relaxations,
+            List<List<String>> explanations) {
+        Prelude prelude = anomaly.prelude();
+        Origin origin = prelude == null ? null : prelude.origin();
+        if (prelude == null || origin == null) return anomaly;
+        return anomaly.after(new Prelude(prelude.seenNanos(), prelude.events(), new Origin(origin.rightNanos(),
+                origin.wrongNanos(), origin.operation(), origin.keys(), origin.nodes(), origin.suspects(),
+                origin.passing(), relaxations, explanations, name)));
+    }
+
+    /** A check only guesses from the last response of a counterexample that it is a stale read or a lost update. */
+    public static CheckResult withoutGuesses(CheckResult result) {
+        return result.with(result.anomalies().stream().map(RelaxationSearch::withoutGuess).toList());
+    }
+
+    private static Anomaly withoutGuess(Anomaly anomaly) {
+        Impossible wrong = anomaly.impossible();
+        return wrong != null && wrong.symptom() != null && Relaxation.isName(wrong.symptom())
+                ? named(anomaly, Relaxation.NONE, List.of(), List.of()) : anomaly;
+    }
+
+    /** Returns a violation that the other relaxations leave unexplained. */
+    private Anomaly counterexample(CheckResult result, String key, ObjectHistory object, String needed) {
+        WeakerGuarantee others = needed.equals(Relaxation.NONE) ? WEAKEST : explanations.get(0).without(needed);
         List<Long> operations = object.contradiction(others);
-        String despite = others.families().isEmpty() || others.equals(WEAKEST) ? "."
-                : ", even with " + String.join(" and ", others.facts()).replace(Relaxation.WITHOUT_FAULT, "") + ".";
+        long last = operations.get(operations.size() - 1);
+        String summary = object.violates(others)
+                ? "The response to #" + last + " contradicts the other operations on " + key + ", in whatever order"
+                        + " they took effect."
+                : "The operations on " + key + " contradict each other, and Minos found no explanation for the"
+                        + " response to #" + last + ".";
+        Anomaly example = example(result, key, summary, operations, last, needed);
+        return result.check().equals(COUNTERS) ? SumEvidence.ofCounter(object.operations()).retold(example) : example;
+    }
+
+    private Anomaly disagreement(CheckResult result, String key, Violated violated) {
+        Operation stale = violated.staleAtEnd().get(0);
+        Operation fresh = violated.object().finalReads().get(0);
+        return example(result, key, "The final reads disagree on " + key + ": #" + stale.index()
+                + " shows an older state than #" + fresh.index() + ".",
+                Stream.of(stale, fresh).map(Operation::index).sorted().toList(), stale.index(), Relaxation.NONE);
+    }
+
+    private Anomaly example(CheckResult result, String key, String summary, List<Long> operations, long culprit,
+            String needed) {
         // Waivers go by the fingerprints that the check has counted, and released baselines by the names of sums.
         Anomaly like = result.anomalies().stream().filter(one -> key.equals(one.key())).findFirst()
                 .orElse(result.anomalies().get(0));
-        String symptom = result.check().equals("counter") ? null : Relaxation.isName(name) ? name : "nonlinearizable";
-        return new Anomaly(like.kind(), (object.violates(others) ? "No order" : "No order that the search tried")
-                + " of the operations on " + key + " explains their responses" + despite,
-                key, operations, operations.stream().map(history::operation).flatMap(Optional::stream)
-                        .map(one -> "Given: " + one.describe() + ".").toList())
-                .shaped(like.shape()).with(new Impossible(operations.get(operations.size() - 1), null, null, symptom));
+        String symptom = result.check().equals(COUNTERS) ? null
+                : Relaxation.isName(needed) ? needed : "nonlinearizable";
+        return new Anomaly(like.kind(), summary, key, operations, operations.stream().map(history::operation)
+                .flatMap(Optional::stream).map(one -> one.describe() + ".").toList())
+                .shaped(like.shape()).with(new Impossible(culprit, null, null, symptom));
     }
 }

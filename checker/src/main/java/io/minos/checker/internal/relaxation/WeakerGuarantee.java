@@ -32,6 +32,23 @@ record WeakerGuarantee(SortedMap<Relaxation, Set<String>> families) {
         return new WeakerGuarantee(changed);
     }
 
+    /** Returns the names of the relaxations, the narrowest first. */
+    List<String> names() {
+        return families.keySet().stream().map(relaxation -> relaxation.text).distinct().toList();
+    }
+
+    WeakerGuarantee without(String name) {
+        SortedMap<Relaxation, Set<String>> left = new TreeMap<>(families);
+        left.keySet().removeIf(relaxation -> relaxation.text.equals(name));
+        return new WeakerGuarantee(left);
+    }
+
+    WeakerGuarantee only(String name) {
+        SortedMap<Relaxation, Set<String>> left = new TreeMap<>(families);
+        left.keySet().removeIf(relaxation -> !relaxation.text.equals(name));
+        return new WeakerGuarantee(left);
+    }
+
     WeakerGuarantee and(WeakerGuarantee other) {
         WeakerGuarantee both = this;
         for (Relaxation each : other.families.keySet()) {

@@ -59,7 +59,7 @@ public final class KeyVersions implements Check {
             }
             new KeyReplay(key.getValue(), owners, budget).run().ifPresent(mismatch -> anomalies.add(anomaly(key.getKey(), mismatch, history)));
             if (budget.exhausted()) {
-                ruling.doubt("the budget ran out at key " + key.getKey() + ", after " + Quantity.of(keys, "key"));
+                ruling.doubt("the time for this check ran out at key " + key.getKey() + ", after " + Quantity.of(keys, "key"));
                 break;
             }
             keys++;

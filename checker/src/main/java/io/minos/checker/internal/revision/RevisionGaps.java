@@ -65,7 +65,7 @@ final class RevisionGaps {
             }
             long possible = available + padded.indeterminateBefore(deadline);
             if (unexplained > possible) {
-                ruling.anomaly(new Anomaly("gap", "The revision rose from " + before.revision() + " to " + response.revision() + " without a cause: by then "
+                ruling.anomaly(new Anomaly("gap", "The revision rose from " + before.revision() + " to " + response.revision() + " without a write that explains it: by then "
                         + Quantity.of(unexplained, "revision") + " belonged to no known write, and only " + Quantity.of(possible, "indeterminate write")
                         + " or ends of leases could have made them.", null, Stream.of(before.index(), response.index()).sorted().toList(),
                         List.of(before.describe() + ".", response.describe() + ".")).with(new Impossible(response.index(), null, null)));

@@ -135,7 +135,7 @@ public final class RevisionMonotonic implements Check {
     private static void contradictions(Timeline timeline, Ruling ruling) {
         for (Timeline.Contradiction contradiction : timeline.contradictions()) {
             if (contradiction.one().source() == Timeline.Source.WATCHED || contradiction.other().source() == Timeline.Source.WATCHED) continue;
-            ruling.anomaly("contradiction", "Two accounts differ: " + contradiction.one() + ", and " + contradiction.other() + ".", contradiction.one().key(),
+            ruling.anomaly("contradiction", "Two responses contradict each other: " + contradiction.one() + ", and " + contradiction.other() + ".", contradiction.one().key(),
                     List.of(contradiction.one().proof(), contradiction.other().proof()), List.of());
         }
     }

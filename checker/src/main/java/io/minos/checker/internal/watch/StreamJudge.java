@@ -105,7 +105,7 @@ final class StreamJudge {
 
     private void progress(Response response) {
         long revision = response.revision();
-        if (revision < bookmark) anomaly("bookmarkable", Shapes.PROGRESS_OUT_OF_STEP, "Progress went back from revision " + bookmark + " to " + revision + ".", null, response, List.of());
+        if (revision < bookmark) anomaly("bookmarkable", Shapes.PROGRESS_OUT_OF_STEP, "The progress notifications went back from revision " + bookmark + " to " + revision + ".", null, response, List.of());
         else if (revision < lastRevision) progressTooLow(Shapes.PROGRESS_OUT_OF_STEP, response, " after an event of revision " + lastRevision);
         else if (first > 0 && revision < first - 1) progressTooLow(Shapes.PROGRESS_BEFORE_START, response, ", below the watch's start " + first);
         bookmark = Math.max(bookmark, revision);
@@ -122,7 +122,7 @@ final class StreamJudge {
                     + " watch did not ask for.", key, response, List.of()).ofVariant(ViolationExcuses.INEXCUSABLE));
         }
         if (first > 0 && revision < first) anomaly("resumable", Shapes.EVENT_BEFORE_START, "The watch from revision " + first + " received " + event + ".", key, response, List.of());
-        if (revision <= bookmark) anomaly("bookmarkable", revision < lastRevision ? Shapes.BACK_IN_TIME : Shapes.PROGRESS_OUT_OF_STEP, "Progress had said revision " + bookmark + ", then came " + event + ".", key, response, List.of());
+        if (revision <= bookmark) anomaly("bookmarkable", revision < lastRevision ? Shapes.BACK_IN_TIME : Shapes.PROGRESS_OUT_OF_STEP, "A progress notification had reported revision " + bookmark + ", then came " + event + ".", key, response, List.of());
         if (space != null && space.isWithinTransaction(event)) {
             order(response, event, false);
             lastEvents.remove(key);
@@ -320,13 +320,13 @@ final class StreamJudge {
 
     private void compacted(Response response) {
         if (!compactions.mayBeAt(response.compactRevision(), response.index())) {
-            Anomaly unasked = found("compacted", null, "Cancelled for compaction at revision "
+            Anomaly unasked = found("compacted", null, "The watch was cancelled for compaction at revision "
                     + response.compactRevision() + ", which no request had asked for.", null, response, List.of());
             boolean isInexcusable = compactions.isNeverAt(response.compactRevision(), response.index());
             ruling.anomaly(isInexcusable ? unasked.ofVariant(ViolationExcuses.INEXCUSABLE) : unasked);
         }
         long next = Math.max(lastRevision + 1, first);
-        if (next >= response.compactRevision() && watch.startRevision() >= 0) anomaly("compacted", "Cancelled for compaction at revision " + response.compactRevision() + ", although the next event to deliver was at revision " + next + ".", null, response, List.of());
+        if (next >= response.compactRevision() && watch.startRevision() >= 0) anomaly("compacted", "The watch was cancelled for compaction at revision " + response.compactRevision() + ", although the next event to deliver was at revision " + next + ".", null, response, List.of());
     }
 
     /** Every proven event between the start and the last one told must have been told. How many there are. */
@@ -362,7 +362,7 @@ final class StreamJudge {
         boolean below = known.revision() < timeline.compactRevisionMax();
         boolean beforeFirst = firstDelivered == 0 || known.revision() < firstDelivered;
         String kind = below ? "compacted" : beforeFirst && watch.startRevision() > 0 ? "resumable" : "reliable";
-        String summary = "Never delivered: " + known + (below ? ", compacted since, without the watch being cancelled" : "") + "; the stream went on to revision " + Math.max(lastRevision, bookmark) + ".";
+        String summary = "The watch never delivered " + known + (below ? ", compacted since, without the watch being cancelled" : "") + "; the stream went on to revision " + Math.max(lastRevision, bookmark) + ".";
         // A watch that skips ahead instead of being cancelled also loses the events above the compaction.
         boolean beginsBelow = below || gapStart < timeline.compactRevisionMax() && known.revision() < lastRevision;
         String shape = known.delete() && timeline.compactedAt(known.revision()) ? Shapes.DELETION_AT_COMPACTION : beginsBelow ? Shapes.GAP_BELOW_COMPACTION : null;
@@ -377,13 +377,13 @@ final class StreamJudge {
             if (!wants(place) || replaced.mayHaveExpired(known)) continue;
             long waited = delays.overdueNanos(known.provenAt(), known.revision(), null);
             if (waited == 0) continue;
-            anomaly("live", gap(null), "Not delivered within " + waited / 1_000_000 + " ms: " + known + ".", known.key(), null, List.of(known));
+            anomaly("live", gap(null), "The watch did not deliver this change within " + waited / 1_000_000 + " ms: " + known + ".", known.key(), null, List.of(known));
         }
         for (OldestChange change : oldestChanges) {
             Known known = change.known();
             long waited = delays.overdueNanos(known.provenAt(), known.revision(), change.response());
             if (waited == 0) continue;
-            anomaly("live", "Delivered only after it was due for " + waited / 1_000_000 + " ms on a healthy node: "
+            anomaly("live", "The watch delivered this change only after it was due for " + waited / 1_000_000 + " ms on a healthy node: "
                     + known + ".", known.key(), change.response(), List.of(known));
         }
     }

@@ -157,7 +157,7 @@ public final class WatchCheck implements Check {
         Timeline.Known one = contradiction.one();
         Timeline.Known other = contradiction.other();
         if (one.source() != Timeline.Source.WATCHED && other.source() != Timeline.Source.WATCHED) return;
-        ruling.anomaly("contradiction", "Two accounts of revision " + one.revision() + " of " + one.key() + " differ: " + one + ", and " + other + ".", one.key(), List.of(one.proof(), other.proof()),
+        ruling.anomaly("contradiction", "Two responses disagree on what happened to " + one.key() + " at revision " + one.revision() + ": " + one + ", and " + other + ".", one.key(), List.of(one.proof(), other.proof()),
                 List.of("#" + one.proof() + " says: " + one + ".", "#" + other.proof() + " says: " + other + "."));
     }
 }

@@ -183,7 +183,7 @@ public record AccessHistory(History history, List<RegisterAccess> all, Predicate
         Optional<Operation> lost = last(involved.stream().filter(isLost)).map(RegisterAccess::operation);
         if (explanation.cause() == Cause.EARLY_FINAL_STATE) {
             ruling.doubt("the final reads miss " + lost.map(write -> "#" + write.index()).orElse("a write to " + key())
-                    + ", and came before the store had to settle");
+                    + ", but came while the store was still allowed to catch up");
             return;
         }
         boolean isBack = lost.isPresent() && all.stream().anyMatch(write -> write.writes()

@@ -19,11 +19,11 @@ public final class FinalAgreement {
         shown.stream().filter(other -> !Objects.equals(one.value(), other.value())).findFirst().ifPresent(other -> {
             String difference = source(one.read()) + " and " + source(other.read()) + " differ on " + key;
             if (isDue.test(one.read()) && isDue.test(other.read())) {
-                ruling.anomaly("diverged", "After the store had time to settle, " + difference + ": "
+                ruling.anomaly("diverged", "After the store had had time to catch up, " + difference + ": "
                         + RegisterAccess.inWords(one.value()) + " and " + RegisterAccess.inWords(other.value()) + ".",
                         key, one.read(), other.read());
             } else {
-                ruling.doubt(difference + ", and the final reads came before the store had to settle");
+                ruling.doubt(difference + ", but the final reads came while the store was still allowed to catch up");
             }
         });
     }

@@ -83,7 +83,7 @@ public final class SequentialRegisters implements Check {
     public CheckResult check(History history, Budget budget) {
         Ruling ruling = new Ruling(name(), "All operations have one order that keeps each client's order.", history);
         ruling.fact("level", "sequential");
-        if (operations == 0) ruling.doubt("no operation constrains the state");
+        if (operations == 0) ruling.doubt("no response shows anything of the state, so there was nothing to check");
         // A linearization is such an order, and is found much sooner.
         Decision decision = linearizable.check(history, budget.share(8)).proved()
                 ? new Decision.Proved(List.of(), null)

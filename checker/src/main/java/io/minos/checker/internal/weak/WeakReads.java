@@ -123,7 +123,8 @@ public final class WeakReads implements Check {
         if (whole.cause() == Cause.NONE) {
             judge(all, whole, ruling, budget);
         } else if (whole.cause() == Cause.EARLY_FINAL_STATE && !isNamed) {
-            ruling.doubt("no order ends in what the final reads show, but they came before the store had to settle");
+            ruling.doubt("no order of the writes leaves what the final reads show, but these came"
+                    + " while the store was still allowed to catch up");
         } else if (!isNamed) {
             notSequential(all, whole, ruling);
         }
@@ -235,7 +236,7 @@ public final class WeakReads implements Check {
                 ruling.doubt("no final read covers " + key.key());
             }
         } else if (finals.hasSettledReads() && shown.stream().map(one -> one.read().process()).distinct().count() < 2) {
-            ruling.doubt("no two clients read " + key.key() + " after the store had to settle, or a write to it is"
+            ruling.doubt("no two clients read " + key.key() + " after the store had to have caught up, or a write to it is"
                     + " indeterminate");
         }
     }

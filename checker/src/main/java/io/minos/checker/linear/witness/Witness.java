@@ -124,6 +124,6 @@ public final class Witness {
     }
 
     private Undecided undecided(String why) {
-        return new Undecided(budget.exhausted() ? "the budget ran out while choosing among the indeterminate operations" : why);
+        return new Undecided(budget.exhausted() ? "the time for this check ran out while it tried which indeterminate writes took effect" : why);
     }
 }

@@ -120,7 +120,7 @@ class CertificationTest {
         Function<Boolean, Script> history = wrong -> new Script(STRONGEST + "'durable':true,'except':['kill']}").write("r/x", "a").write("r/x", "b")
                 .fault("kill").sleep(600).read("r/x", "a").write("r/x", "c").write("r/x", "d").read("r/x", wrong ? "c" : "d");
 
-        assertThat(assertOnlyTwinIsProved(history).reason()).contains("even with the allowed steps");
+        assertThat(assertOnlyTwinIsProved(history).reason()).contains("guarantees allow under faults does not explain it");
         assertThat(certificate(history.apply(false)).facts()).containsKey("steps");
     }
 

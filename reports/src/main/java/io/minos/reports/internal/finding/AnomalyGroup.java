@@ -2,6 +2,7 @@ package io.minos.reports.internal.finding;
 
 import io.minos.checker.history.F;
 import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.internal.relaxation.Relaxation;
 import io.minos.checker.verdict.Extent;
 import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Violations;
@@ -66,6 +67,9 @@ record AnomalyGroup(List<ListedAnomaly> members) {
             return mayExplain(symptom, all);
         }
         if (other.cause().equals(head().cause())) return true;
+        if (symptom.members.stream().allMatch(ListedAnomaly::isUnnamedConsequence)) {
+            return Relaxation.isName(head().cause()) && !other.rule().damages();
+        }
         boolean isOwnDamage = other.rule().damages() && !other.isAmong(head().rule().explains())
                 && members.stream().noneMatch(each -> each.rule().lasts());
         long seenNanos = symptom.onset().orElseThrow().wrongNanos();

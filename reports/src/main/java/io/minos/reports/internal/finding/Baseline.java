@@ -147,8 +147,8 @@ public record Baseline(String file, String today, List<Accepted> entries) {
             return sign.unrecognized().stream().flatMap(former -> inForce(former).stream()).toList();
         }
         List<String> granted = Stream.concat(Stream.of(sign.needs()), sign.explanations().stream())
-                .filter(facts -> facts.stream().allMatch(fact -> isGranted(fact, finding, sign))).findFirst()
-                .orElse(List.of());
+                .filter(facts -> !facts.isEmpty() && facts.stream().allMatch(fact -> isGranted(fact, finding, sign)))
+                .findFirst().orElse(List.of());
         return valid(finding).filter(entry -> granted.stream().anyMatch(fact -> entry.grants(fact, sign))
                 || sign.facts().stream().anyMatch(entry.with()::contains)).toList();
     }
@@ -196,10 +196,11 @@ public record Baseline(String file, String today, List<Accepted> entries) {
             List<String> key = List.of(own.map(Accepted::finding).orElse(finding.name()), finding.store(),
                     until.isEmpty() ? own.map(Accepted::until).orElse("") : until);
             for (RunFinding.Sign sign : unaccepted(finding).stream()
-                    .sorted(Comparator.comparing(each -> each.explanations().isEmpty())).toList()) {
+                    .sorted(Comparator.comparing(each -> each.needs().isEmpty())).toList()) {
                 Set<String> seen = labels.computeIfAbsent(key, absent -> new TreeSet<>());
-                if (!sign.explanations().isEmpty()) {
-                    if (sign.explanations().stream().noneMatch(seen::containsAll)) seen.addAll(sign.needs());
+                if (sign.explanations().stream().anyMatch(seen::containsAll)) continue;
+                if (!sign.needs().isEmpty()) {
+                    seen.addAll(sign.needs());
                     continue;
                 }
                 // Where this becomes an entry of its own, the lack of facts would make it accept more.

@@ -99,9 +99,17 @@ record ListedAnomaly(CheckResult check, Anomaly anomaly, Fingerprint fingerprint
         return origin().map(Origin::relaxations).orElse(List.of());
     }
 
-    /** Returns the anomaly under the name that the search has given. A key that needs several has each elsewhere. */
+    /** Returns whether the run's relaxations explain it, although none of them may name it. */
+    boolean isUnnamedConsequence() {
+        return origin().filter(one -> one.name().equals(Relaxation.NONE) && !one.explanations().isEmpty()).isPresent();
+    }
+
+    /** Returns the anomaly under its verified name, or else as a symptom. */
     ListedAnomaly relaxed() {
-        String name = relaxations().contains(cause) || relaxations().isEmpty() ? cause : relaxations().get(0);
+        String name = origin().map(Origin::name).orElse("");
+        // An older result has only the relaxations of the key.
+        if (name.isEmpty() && !relaxations().isEmpty() && !relaxations().contains(cause)) name = relaxations().get(0);
+        if (name.isEmpty()) return this;
         if (name.equals(Relaxation.NONE)) name = Relaxation.isName(cause) ? "linearizability-violation" : cause;
         return name.equals(cause) ? this : causedBy(CauseRule.named(name), name, released);
     }

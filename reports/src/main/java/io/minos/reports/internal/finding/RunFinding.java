@@ -60,7 +60,7 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
 
         /** Returns in how many ways a baseline with facts can accept it. */
         int choices() {
-            return !explanations.isEmpty() ? explanations.size() : facts.isEmpty() ? Integer.MAX_VALUE : facts.size();
+            return !needs().isEmpty() ? explanations.size() : facts.isEmpty() ? Integer.MAX_VALUE : facts.size();
         }
 
         /** Returns the facts of its own relaxation in the explanation that has named it. */
@@ -75,7 +75,7 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
         }
 
         List<String> names() {
-            return explanations.isEmpty() ? Stream.concat(Stream.of(cause), olderNames.stream()).toList() : olderNames;
+            return needs().isEmpty() ? Stream.concat(Stream.of(cause), olderNames.stream()).toList() : olderNames;
         }
     }
 
@@ -116,14 +116,14 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
         if (knownBug != null || other.knownBug != null) return id.equals(other.id);
         // If a search has named only one of the two, their names need not agree.
         return other.symptoms.stream().anyMatch(sign -> sign.cause().equals(head.cause())
-                || (sign.explanations().isEmpty() != head.explanations().isEmpty()
+                || (sign.needs().isEmpty() != head.needs().isEmpty()
                         && sign.fingerprint().equals(head.fingerprint()))) || other.aliases().contains(id);
     }
 
     /** Returns whether the finding can have arisen after this family of faults, for all that its history says. */
     public boolean mayFollow(String family) {
         Sign head = symptoms.get(0);
-        List<String> facts = head.explanations().isEmpty() ? head.facts() : head.explanations().stream()
+        List<String> facts = head.needs().isEmpty() ? head.facts() : head.explanations().stream()
                 .flatMap(List::stream).filter(fact -> causeIn(fact).equals(head.cause())).toList();
         return facts.isEmpty() || facts.stream().anyMatch(fact -> fact.contains(Relaxation.AFTER + family));
     }

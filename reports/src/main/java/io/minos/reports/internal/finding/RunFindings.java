@@ -268,6 +268,7 @@ public final class RunFindings {
         }
         boolean isUsersModel = other.rule().isListed() && !other.cause().equals(other.rule().name());
         return other.isAmong(head.rule().explains()) && !Relaxation.isName(other.cause()) && !other.rule().damages()
+                && (!other.relaxations().isEmpty() || !Relaxation.isName(other.released()))
                 && !other.cause().equals("missing-key") && !isUsersModel && !other.isNeverAdded();
     }
 

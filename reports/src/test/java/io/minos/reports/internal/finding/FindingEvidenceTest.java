@@ -147,7 +147,8 @@ class FindingEvidenceTest {
 
         assertThat(run.checks().get(0).facts()).doesNotContainKey(Ruling.ALSO_UNKNOWN);
         assertThat(RelaxationSearch.name(run.checks(), history, Budget.ofSteps(1, 1), result -> result).get(0).facts())
-                .containsEntry(Ruling.ALSO_UNKNOWN, "the search for a weaker guarantee gave up on x");
+                .containsEntry(Ruling.ALSO_UNKNOWN,
+                        "Minos could not tell which kind of bug explains the violations of x");
     }
 
     @Test

@@ -81,9 +81,9 @@ public final class BankCheck extends WorkloadCheck {
         ruling.fact("banks", banks.size());
         ruling.fact("transfers", transfers);
         ruling.fact("reads", reads);
-        return ruling.result(Quantity.of(reads, "read") + " of " + Quantity.of(banks.size(), "bank") + " with "
-                + Quantity.of(transfers, "transfer")
-                + (level.keepsTotals() ? ", each with the right total" : ", whose totals may differ") + judged);
+        return judge.illustrated(ruling.result(Quantity.of(reads, "read") + " of " + Quantity.of(banks.size(), "bank")
+                + " with " + Quantity.of(transfers, "transfer")
+                + (level.keepsTotals() ? ", each with the right total" : ", whose totals may differ") + judged));
     }
 
     /** Returns each bank's opening, and then its transfers and reads. */

@@ -3,10 +3,13 @@ package io.minos.checker.internal.workload.counter;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.workload.Promise;
+import io.minos.checker.internal.workload.ledger.SumEvidence;
+import io.minos.checker.internal.workload.ledger.SumEvidence.Term;
 import io.minos.checker.interop.FinalReadSelection;
 import io.minos.checker.interop.Format;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
+import io.minos.checker.verdict.Anomaly;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -43,13 +46,16 @@ public final class Counter implements Promise {
         Sums perhapsDown = Sums.of(additions, Addition::invoked, -1);
         Sums certainDown = Sums.of(additions, Addition::returned, -1);
         Sums perhapsUp = Sums.of(additions, Addition::invoked, 1);
+        SumEvidence evidence = evidence(additions, readings);
         for (Reading read : readings) {
             long least = certainUp.before(read.invoked()) + perhapsDown.before(read.returned());
             long most = perhapsUp.before(read.returned()) + certainDown.before(read.invoked());
             if (read.value() >= least && read.value() <= most) continue;
             String possible = least == most ? "only " + least + " was possible" : least + " to " + most + " were possible";
-            ruling.anomaly("out-of-bounds", "#" + read.operation() + " read " + read.shown() + (key == null ? "" : " in " + key)
-                    + ", where " + possible + ".", key, List.of(read.operation()), List.of());
+            String summary = read.isNil() || perhapsDown.before(read.returned()) < 0
+                    ? "#" + read.operation() + " read " + read.shown() + (key == null ? "" : " in " + key) + ", where " + possible + "."
+                    : SumEvidence.outOfBounds(key, read.operation(), false, read.value(), least, most);
+            ruling.anomaly(evidence.addedToFirst(new Anomaly("out-of-bounds", summary, key, List.of(read.operation()), List.of())));
         }
         // Jepsen's counter test has no final read, so its last few additions are always unread.
         long lastRead = readings.stream().mapToLong(Reading::invoked).max().orElse(Long.MIN_VALUE);
@@ -59,6 +65,12 @@ public final class Counter implements Promise {
         if (!endsInLoad) finals.missing().forEach(ruling::doubt);
         return Quantity.of(readings.size(), "read") + " of " + Quantity.of(additions.size(), "addition") + ", each within its bounds"
                 + (endsInLoad ? ", with " + Quantity.of(unread, "addition") + " after the last read" : "");
+    }
+
+    static SumEvidence evidence(List<Addition> additions, List<Reading> readings) {
+        return new SumEvidence("addition", 0,
+                additions.stream().map(one -> new Term(one.operation(), one.invoked(), one.returned(), one.amount())).toList(),
+                readings.stream().map(one -> new Term(one.operation(), one.invoked(), one.returned(), one.value())).toList());
     }
 
     /** How much had been added by a moment, of one sign. */

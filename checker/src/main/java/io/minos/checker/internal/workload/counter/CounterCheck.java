@@ -50,8 +50,9 @@ public final class CounterCheck extends WorkloadCheck {
         ruling.fact("counters", counters.size());
         ruling.fact("additions", additions);
         ruling.fact("reads", reads);
-        return ruling.result(Quantity.of(reads, "read") + " of " + Quantity.of(counters.size(), "counter") + " with "
-                + Quantity.of(additions, "addition") + ", each within its bounds" + judged);
+        return judge.illustrated(ruling.result(Quantity.of(reads, "read") + " of "
+                + Quantity.of(counters.size(), "counter") + " with " + Quantity.of(additions, "addition")
+                + ", each within its bounds" + judged));
     }
 
     /** Returns the operations with a read for each counter of a range; none if Minos builds additions from guards. */

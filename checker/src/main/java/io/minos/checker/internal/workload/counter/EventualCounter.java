@@ -3,9 +3,11 @@ package io.minos.checker.internal.workload.counter;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.workload.Promise;
+import io.minos.checker.internal.workload.ledger.SumEvidence;
 import io.minos.checker.interop.FinalReadSelection;
 import io.minos.checker.interop.Recorded;
 import io.minos.checker.interop.Recording;
+import io.minos.checker.verdict.Anomaly;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -27,11 +29,13 @@ public final class EventualCounter implements Promise {
     private final List<Addition> additions;
     private final List<Reading> readings;
     private final FinalReadSelection finals;
+    private final SumEvidence evidence;
 
     public EventualCounter(Recording recording) {
         additions = Addition.of(recording);
         readings = Reading.of(recording);
         finals = FinalReadSelection.of(recording, true);
+        evidence = Counter.evidence(additions, readings);
     }
 
     @Override
@@ -49,13 +53,17 @@ public final class EventualCounter implements Promise {
         return Quantity.of(last.size(), "final read") + " of " + Quantity.of(additions.size(), "addition") + ", each the sum";
     }
 
-    private static void judge(Reading read, TreeSet<Long> possible, Ruling ruling) {
+    private void judge(Reading read, TreeSet<Long> possible, Ruling ruling) {
         if (possible.contains(read.value())) return;
         String sums = possible.size() == 1 ? "the sum of all additions is " + possible.first() : "what was added makes "
                 + (possible.size() <= SHOWN_MAX ? String.join(" or ", possible.stream().map(String::valueOf).toList())
                         : "one of " + possible.size() + " sums from " + possible.first() + " to " + possible.last());
-        ruling.anomaly("wrong-sum", "#" + read.operation() + ", the final read of process " + read.process() + ", saw " + read.shown() + ", where " + sums + ".",
-                null, List.of(read.operation()), List.of());
+        report("wrong-sum", "#" + read.operation() + ", the final read of process " + read.process() + ", saw " + read.shown() + ", where " + sums + ".",
+                read, ruling);
+    }
+
+    private void report(String kind, String summary, Reading read, Ruling ruling) {
+        ruling.anomaly(evidence.addedToFirst(new Anomaly(kind, summary, null, List.of(read.operation()), List.of())));
     }
 
     private void judgeEarlier(List<Reading> earlier, Ruling ruling) {
@@ -73,11 +81,11 @@ public final class EventualCounter implements Promise {
             }
             String saw = "#" + read.operation() + " read " + read.shown();
             if (read.value() < least || read.value() > most) {
-                ruling.anomaly("out-of-bounds", saw + ", where the additions requested by then allow " + least + " to "
-                        + most + ".", null, List.of(read.operation()), List.of());
+                report("out-of-bounds", saw + ", where the additions requested by then allow " + least + " to "
+                        + most + ".", read, ruling);
             } else if (sums.size() <= EARLIER_SUMS_MAX && !sums.contains(read.value())) {
-                ruling.anomaly("impossible-sum", saw + ", which no combination of the additions requested by then gives.",
-                        null, List.of(read.operation()), List.of());
+                report("impossible-sum", saw + ", which no combination of the additions requested by then gives.",
+                        read, ruling);
             }
         }
     }

@@ -8,6 +8,7 @@ import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.facts.LossWindows;
+import io.minos.checker.internal.facts.OrderedStep;
 import io.minos.checker.internal.facts.SettledReads;
 import io.minos.checker.internal.workload.ledger.LedgerFinding.Explained;
 import io.minos.checker.internal.workload.ledger.LedgerFinding.Refuted;
@@ -18,13 +19,18 @@ import io.minos.checker.internal.workload.objects.WorkloadOperations;
 import io.minos.checker.internal.workload.objects.WorkloadOperations.Performed;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.verdict.Anomaly;
+import io.minos.checker.verdict.CheckResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -78,8 +84,13 @@ public final class LedgerJudge {
         this.budget = budget;
     }
 
-    /** Decides the additions and reads of one counter. Returns nothing if the search gives up. */
-    public static Optional<Boolean> isLinearizable(List<Operation> operations, LossWindows windows, Budget budget) {
+    /**
+     * Decides the additions and reads of one counter. Returns nothing if the search gives up.
+     *
+     * @param found gets the order, if there is one
+     */
+    public static Optional<Boolean> isLinearizable(List<Operation> operations, LossWindows windows, Budget budget,
+            Consumer<List<OrderedStep>> found) {
         LedgerLevel level = LedgerLevel.of(Guarantees.Reads.LINEARIZABLE);
         try {
             Ledger ledger = Ledger.of(operations.stream()
@@ -88,10 +99,19 @@ public final class LedgerJudge {
             // The two efforts guess differently which of the indeterminate additions took effect.
             LedgerFinding finding = LedgerSearch.decide(ledger, level, RealTime.ALL, 2, budget.share(2));
             if (finding instanceof Undecided) finding = LedgerSearch.decide(ledger, level, RealTime.ALL, 1, budget);
+            if (finding instanceof Explained explained) found.accept(order(explained, ledger, operations));
             return finding instanceof Undecided ? Optional.empty() : Optional.of(finding instanceof Explained);
         } catch (ArithmeticException beyond64Bits) {
             return Optional.empty();
         }
+    }
+
+    private static List<OrderedStep> order(Explained explained, Ledger ledger, List<Operation> operations) {
+        Map<Operation, Integer> positions = new IdentityHashMap<>();
+        operations.forEach(operation -> positions.put(operation, positions.size()));
+        return explained.order().stream().map(move -> new OrderedStep(
+                Objects.requireNonNull(positions.get(ledger.postings().get(move.posting()).operation())), move.undo()))
+                .toList();
     }
 
     private static Operation refusalAsRead(Operation one) {
@@ -117,7 +137,7 @@ public final class LedgerJudge {
             finding = lacksFinalRead(marked) ? null : decide(marked);
             if (finding == null || finding instanceof Refuted) {
                 ruling.doubt("no final read of " + (ledger.ofAccounts() ? "the balances" : ledger.keys().get(0))
-                        + " came after the store had to settle");
+                        + " came late enough for the store to have caught up");
             } else {
                 ledger = marked;
             }
@@ -207,6 +227,11 @@ public final class LedgerJudge {
         return LedgerSearch.decide(ledger, at, RealTime.NONE, effort, budget);
     }
 
+    /** Returns the result with the operations that make the numbers of each violation that it lists. */
+    public CheckResult illustrated(CheckResult result) {
+        return SumEvidence.addedTo(result, ledgers);
+    }
+
     /** Judges all objects together if a client's order ties them. Returns what to add to the reason of a VALID. */
     public String finish() {
         effort = LAST_EFFORT;
@@ -224,8 +249,8 @@ public final class LedgerJudge {
                 if (finding instanceof Undecided) noteUnidentifiedLoss(joint);
             }
             if (finding instanceof Undecided && needsJointOrder) {
-                ruling.unfinished("each of " + ledgers.size() + " objects has an explanation at " + level.name()
-                        + ", but the search for one order of all gave up");
+                ruling.unfinished("each of " + ledgers.size() + " objects is " + level.name()
+                        + " by itself, but the search for one order of all gave up");
             }
             if (finding instanceof Undecided) apart = ", each by itself";
             else lost.clear();
@@ -236,9 +261,9 @@ public final class LedgerJudge {
         if (level.realTime()) ruling.fact("linearizable", ledgers.size() - undecided);
         ruling.fact("boundsOnly", undecided);
         if (undecided > 0) {
-            ruling.unfinished("the search for an explanation at " + level.name() + " gave up on " + undecided + " of "
+            ruling.unfinished("the search for an order that is " + level.name() + " gave up on " + undecided + " of "
                     + Quantity.of(ledgers.size(), ledgers.get(0).ofAccounts() ? "bank" : "counter")
-                    + ", whose reads are within their bounds");
+                    + ", although no single read is too low or too high");
         }
         return "; " + (level.realTime() ? "linearizable" : level.name()) + apart
                 + (lost.isEmpty() ? "" : ", with lost writes");

@@ -398,7 +398,7 @@ final class LedgerSearch {
         }
         List<Long> lost =
                 order.stream().filter(Move::undo).map(move -> postings.get(move.posting()).invoked()).toList();
-        return new LedgerFinding.Explained(lost, true, realTime == RealTime.ALL);
+        return new LedgerFinding.Explained(lost, true, realTime == RealTime.ALL, order);
     }
 
     /** The operations that completed up to the blocked one have no explanation, whatever came later. */
@@ -421,9 +421,9 @@ final class LedgerSearch {
         int number = culprit.conditions().get(0).key();
         String key = ledger.keys().get(number);
         String summary = "No order of the operations on " + ledger.subject(number)
-                + (level.realTime() ? " respects real time"
-                        : level.session() ? " keeps each client's order" : " satisfies " + level.name())
-                + " and explains their responses up to #" + culprit.invoked()
+                + (level.realTime() ? ""
+                        : level.session() ? " that keeps each client's order" : " that satisfies " + level.name())
+                + " explains both the response to #" + culprit.invoked() + " and the responses before it"
                 + (ledger.windows().isEmpty() ? "." : ", whichever writes the faults undid.");
         List<Long> operations = involved.stream().sorted().toList();
         Anomaly anomaly = level.realTime() ? new Anomaly("nonlinearizable", summary, key, operations, steps)

@@ -99,9 +99,11 @@ public final class RecordedLedgerCheck implements Check {
         } else if (undecided != null && known) {
             judge.add(undecided, new LedgerFinding.Undecided());
         } else if (undecided != null || !openings.complete() || likeliest == null || latest == null) {
-            ruling.doubt("the search found no explanation, and does not know the first balances; --initial names them");
+            ruling.doubt("no order of the transfers was found, but the opening balances are unknown;"
+                    + " give them with --initial");
         } else {
             Anomaly small = ruling.hasAnomalies() ? latest : shrunk(likeliest, latest, ruling, budget.share(SHRINKING));
+            if (small.operations().size() == 1) small = SumEvidence.addedTo(small, List.of(likeliest));
             String start = !isBank ? "" : " The accounts " + likeliest.keys() + " are taken to begin with "
                     + likeliest.opened() + (initial != null ? "." : "; no other balances explain the history.");
             ruling.anomaly(retold(small, small.summary() + start + " The level is " + level.name() + ".",

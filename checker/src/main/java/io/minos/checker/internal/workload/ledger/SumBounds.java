@@ -152,6 +152,12 @@ final class SumBounds {
                     + " were possible, even with lost " + noun() + ".", posting);
         }
         if (variant == null && posting.isFinal() && ledger.ofAccounts()) variant = LedgerJudge.FINAL_BALANCE;
+        boolean onlyGrows = !ledger.ofAccounts() && !lossy && lowest == 0 && initial() == 0;
+        if (onlyGrows && (level.realTime() || posting.isFinal())) {
+            return anomaly(level.realTime() ? "out-of-bounds" : "wrong-sum",
+                    SumEvidence.outOfBounds(key, posting.invoked(), posting.isFinal(), value, least, most), posting)
+                    .ofVariant(variant);
+        }
         String despite = lossy ? ", whichever of them the faults undid." : ".";
         if (posting.isFinal() && !level.realTime()) {
             String possible = least == most ? Long.toString(least) : "between " + least + " and " + most;
@@ -307,8 +313,8 @@ final class SumBounds {
                     losable.stream().filter(write -> fates.get(write) == Fate.LOST).toList(), true, false);
         }
         List<Posting> shown = bound.stream().map(Read::posting).filter(Posting::isFinal).toList();
-        String summary = "No set of lost additions explains both the final read #" + shown.get(0).invoked() + " of "
-                + key + " and its other reads.";
+        String summary = "The final read #" + shown.get(0).invoked() + " of " + key + " contradicts its other reads,"
+                + " whichever additions the faults lost.";
         return new LedgerFinding.Refuted(List.of(anomaly("wrong-sum", summary, shown.toArray(Posting[]::new))));
     }
 

@@ -190,7 +190,7 @@ public final class LinearJudge {
         count(spans);
         steps += finding.steps();
         if (finding instanceof Finding.Undecided undecided) {
-            ruling.unfinished(undecided.steps() == 0 ? name + ": the engine did not decide it" : name + ": the budget ran out after " + Quantity.of(undecided.steps(), "step") + " with " + undecided.deepest() + " of " + Quantity.of(undecided.definite(), "operation") + " placed");
+            ruling.unfinished(undecided.steps() == 0 ? name + ": the search for an order could not decide it" : name + ": the search for an order ran out of time or memory after " + Quantity.of(undecided.steps(), "step") + " with " + undecided.deepest() + " of " + Quantity.of(undecided.definite(), "operation") + " placed");
             return;
         }
         decided++;

@@ -90,7 +90,7 @@ public final class ModelCheck<S, A> implements Check {
         if (second.isPresent()) compare(parts, ruling);
         judge.summary();
         long operations = parts.stream().mapToLong(part -> part.spans.size()).sum();
-        if (operations == 0) ruling.doubt("no operation constrains the state");
+        if (operations == 0) ruling.doubt("no response shows anything of the state, so there was nothing to check");
         String object = Quantity.of(operations, "operation") + " on " + (objects.size() == 1 ? objects.keySet().iterator().next() : Quantity.of(objects.size(), "object"));
         return ruling.result(object + (objects.size() == 1 ? ", linearizable" : ", each linearizable"));
     }

@@ -53,7 +53,7 @@ public final class Isolation implements Check {
     static CheckResult check(String name, History history, Budget budget) {
         return of(name, history, budget).map(check -> check.check(history, budget)).orElseGet(() -> {
             Ruling ruling = new Ruling(name, "Transactions have the guaranteed isolation level.", history);
-            ruling.unfinished("the budget ran out before the transactions were read");
+            ruling.unfinished("the time for this check ran out before the transactions were read");
             return ruling.result("");
         });
     }

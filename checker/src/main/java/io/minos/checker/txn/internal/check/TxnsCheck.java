@@ -248,7 +248,7 @@ public final class TxnsCheck implements Check {
         if (!decisive && report.finished() && !report.doubts().contains(reason)) ruling.unfinished(reason);
         SerializableTxn.doubt(report, ruling);
         report.undecided().stream().filter(level::forbids).findFirst().ifPresent(kind ->
-                ruling.doubt("the search for cycles of the kind " + kind + " reached its limit of steps"));
+                ruling.doubt("the search for " + kind + " cycles gave up, so there may be one"));
         ruling.searchGaveUp(reason);
     }
 

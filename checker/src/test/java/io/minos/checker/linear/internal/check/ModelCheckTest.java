@@ -60,7 +60,7 @@ class ModelCheckTest {
     @Test
     void nothing_to_judge_and_nothing_decided_are_unknown() {
         assertThat(check(Map.of(), new Wgl(), Optional.empty()).verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(check(Map.of("x", RIGHT), NOBODY, Optional.empty())).extracting(CheckResult::verdict, CheckResult::reason).containsExactly(Verdict.UNKNOWN, "x: the engine did not decide it");
+        assertThat(check(Map.of("x", RIGHT), NOBODY, Optional.empty())).extracting(CheckResult::verdict, CheckResult::reason).containsExactly(Verdict.UNKNOWN, "x: the search for an order could not decide it");
     }
 
     @Test
