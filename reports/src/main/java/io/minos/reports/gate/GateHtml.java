@@ -18,8 +18,8 @@ import java.util.Map;
  * and what was tested, for a reader who does not know Minos. The details follow: checks, runs and demands.
  */
 final class GateHtml {
-    private static final String INTRODUCTION = "In each run, Minos sends operations to a cluster, injects faults, and "
-            + "checks the store's guarantees. The policy says how much testing a release needs.";
+    private static final String INTRODUCTION = "In each run, Minos sends operations to a cluster of nodes (n1, n2, …), "
+            + "injects faults, and checks the store's guarantees. The policy says how much testing a release needs.";
     /** Bugs of these rates are shown: one run of so many. */
     private static final List<Long> RATES = List.of(2L, 10L, 100L, 1000L);
     /** A longer list of a finding's runs is folded. */

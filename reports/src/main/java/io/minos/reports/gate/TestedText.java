@@ -85,12 +85,13 @@ record TestedText(CandidateRuns candidate, Coverage coverage) {
     private static String restarts(List<SweepTally> sweeps) {
         SweepTally all = sweeps.stream().reduce(SweepTally.NONE, SweepTally::plus);
         String tried = "In " + Units.count(sweeps.size()) + " of the runs, a sweep crashed nodes while they wrote to "
-                + "disk, and restarted them " + Units.count(all.states(), "time");
+                + "disk, and restarted them " + (all.states() == 1 ? "once" : Units.count(all.states(), "time"));
         if (all.recovered() + all.failed() + all.undecided() != all.states()) {
             return tried + ".";
         }
         return tried + ": " + parts(all.recovered(), "recovered", all.failed(), "failed", all.undecided(),
-                "gave no verdict") + " The faults above include these " + Units.count(all.powerCuts(), "power cut")
+                "gave no verdict") + " The faults above include these crashes: "
+                + Units.count(all.powerCuts(), "power cut")
                 + (all.kills() == 0 ? "." : " and " + Units.count(all.kills(), "kill") + ".");
     }
 
