@@ -29,6 +29,7 @@ public final class HistoryWriter implements Recorder, Closeable {
     private long nextIndex;
     private boolean dirty;
     private boolean closed;
+    private boolean sealed;
     private @Nullable IOException failure;
     private Consumer<Event> listener = event -> {};
 
@@ -128,7 +129,7 @@ public final class HistoryWriter implements Recorder, Closeable {
         if (failure != null) throw unwritable(failure);
         nextIndex++;
         try {
-            lines.write(event);
+            if (!sealed) lines.write(event);
             dirty = true;
         } catch (IOException e) {
             failure = e;
@@ -139,6 +140,12 @@ public final class HistoryWriter implements Recorder, Closeable {
         }
         listener.accept(event);
         return event;
+    }
+
+    /** Ends the file here. Later events reach only the listeners. */
+    public synchronized void seal() {
+        flush();
+        sealed = true;
     }
 
     /** Returns the {@link System#nanoTime} at which the clock of the events showed zero. */

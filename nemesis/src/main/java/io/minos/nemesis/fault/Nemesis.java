@@ -424,6 +424,33 @@ public final class Nemesis {
                 .forEach(active -> heal(active, active.fault()::healAtExit, true));
     }
 
+    /** Takes the tracers of the faults in force off the nodes. No other thread may inject or heal any more. */
+    public void detach() {
+        for (ActiveFault active : unhealed) {
+            List<Evidence> seen = new ArrayList<>();
+            attempt("detach", active.fault()::detach, seen);
+            record(active, seen, false);
+        }
+    }
+
+    /**
+     * Ends the faults in force of a cluster whose nodes were killed for good, and records nothing. Their heals remove
+     * what they have set up beside the nodes, and then fail wherever they need a node.
+     */
+    public void dismiss() {
+        for (ActiveFault active : unhealed) {
+            try {
+                if (!active.spec().kind().definition().breaks(FaultDefinition.Part.MEMBERSHIP)) {
+                    active.fault().heal(unused -> { });
+                }
+            } catch (IOException | RuntimeException e) {
+                log.debug("{} ends with its nodes", active.id(), e);
+            }
+            active.markHealed();
+            unhealed.remove(active);
+        }
+    }
+
     /** Every fault injected so far, in order. */
     public List<ActiveFault> faults() {
         return List.copyOf(faults);

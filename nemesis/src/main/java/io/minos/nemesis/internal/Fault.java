@@ -16,6 +16,9 @@ public interface Fault {
     /** What there is to see since the last time. */
     default void observe(Consumer<Evidence> seen) throws IOException {}
 
+    /** Ends the tracing of the nodes, so that a debugger can attach. It starts no node. Only the heal may follow. */
+    default void detach(Consumer<Evidence> seen) throws IOException {}
+
     /** Mends, each part whatever happens to the others; may be called again. */
     void heal(Consumer<Evidence> seen) throws IOException;
 

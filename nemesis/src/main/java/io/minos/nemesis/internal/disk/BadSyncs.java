@@ -159,6 +159,11 @@ public final class BadSyncs implements Fault {
     }
 
     @Override
+    public void detach(Consumer<Evidence> seen) {
+        traced.values().forEach(IoTracer::close);
+    }
+
+    @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
         Attempts.each(traced.keySet(), node -> {
             release(node, seen);

@@ -69,6 +69,11 @@ public final class IoPointFault implements Fault {
     }
 
     @Override
+    public void detach(Consumer<Evidence> seen) throws IOException {
+        Attempts.each(traps, trap -> trap.disarm(seen));
+    }
+
+    @Override
     public void heal(Consumer<Evidence> seen) throws IOException {
         // A node may need the others to start, so none of them may still be frozen.
         Attempts attempts = new Attempts();

@@ -4,8 +4,11 @@ import io.minos.node.mutant.Mutant;
 import io.minos.reports.RunFacts;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.baseline.internal.BaselineFile;
+import io.minos.scenarios.console.internal.Console;
 import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.launch.internal.RunEnvironment;
+import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.runner.internal.hold.HoldOption;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.reference.ReferenceNode;
@@ -16,21 +19,28 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The unpacked Minos, whose launcher starts the reference nodes, and does runs again for people. */
-record Installation(Path home, Optional<String> mutant, Baseline baseline) implements RunEnvironment {
+record Installation(Path home, Optional<String> mutant, Baseline baseline, Optional<HoldOption> hold)
+        implements RunEnvironment {
     private static final String REFERENCE = "reference";
+    private static final String HOLD = "minos.hold";
 
     Installation(Path home) {
-        this(home, Optional.empty(), Baseline.NONE);
+        this(home, Optional.empty(), Baseline.NONE, Optional.empty());
     }
 
     /** Returns this installation with a bug in its reference node, or without one. */
     Installation planting(Optional<String> bug) {
-        return new Installation(home, bug, baseline);
+        return new Installation(home, bug, baseline, hold);
     }
 
-    /** Returns this installation with the baseline in a file, or without one. */
+    /** Returns this installation for one test, with the baseline in a file or without one. */
     Installation accepting(Optional<String> file) {
-        return new Installation(home, mutant, file.map(Path::of).map(BaselineFile::read).orElse(Baseline.NONE));
+        Baseline accepted = file.map(Path::of).map(BaselineFile::read).orElse(Baseline.NONE);
+        // Without a value, Java gives a property an empty one, and Maven gives it "true".
+        return new Installation(home, mutant, accepted, Optional.ofNullable(System.getProperty(HOLD))
+                .filter(time -> !time.equals("false"))
+                .map(time -> time.isEmpty() || time.equals("true") ? HoldOption.DEFAULT_TIME : time)
+                .map(time -> new HoldOption(HOLD, time, accepted, PlainText.on(Console.on(System.err)), false)));
     }
 
     private String launcher() {

@@ -7,6 +7,7 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Operation;
 import io.minos.checker.verdict.Judgement;
 import io.minos.junit.History;
+import io.minos.junit.MinosException;
 import io.minos.junit.Nemesis;
 import io.minos.junit.StoreClient;
 import io.minos.junit.port.ClusterPlan;
@@ -14,6 +15,7 @@ import io.minos.junit.port.DrivenCluster;
 import io.minos.junit.port.Judged;
 import io.minos.junit.port.OpenCall;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
@@ -28,6 +30,9 @@ import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Place;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.DrivenRun;
+import io.minos.scenarios.runner.Faults;
+import io.minos.scenarios.runner.Progress;
+import io.minos.scenarios.runner.internal.hold.Hold;
 import io.minos.scenarios.scenario.Fields;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
@@ -71,10 +76,12 @@ final class OwnCluster implements DrivenCluster {
     private final String again;
     private final Baseline baseline;
     private final Guarantees promises;
+    private final Optional<Hold> hold;
 
     OwnCluster(Installation installation, ClusterPlan plan, Path directory) throws IOException {
         this.directory = directory;
-        baseline = installation.accepting(plan.baseline()).baseline();
+        Installation ofTest = installation.accepting(plan.baseline());
+        baseline = ofTest.baseline();
         seed = plan.seed().orElseGet(RunRequest::freshSeed);
         again = plan.name() + " with seed(" + seed + ")";
         var random = new SplittableRandom(seed);
@@ -88,17 +95,32 @@ final class OwnCluster implements DrivenCluster {
             throw new ScenarioException("hosts(\"namespaces\") needs root, since the test's own clients must reach the nodes; or start the build with: " + ROOTLESS);
         }
         cluster = new ManagedCluster(spec);
+        var progress = new Progress();
         DrivenRun begun = null;
         try {
-            begun = new DrivenRun(directory, cluster, facts(plan));
+            begun = new DrivenRun(directory, cluster, facts(plan), progress);
         } finally {
             if (begun == null) {
                 Interrupts.without(cluster::close);
             }
         }
         run = begun;
+        hold = ofTest.hold().map(option -> new Hold(option, directory, false));
+        hold.ifPresent(progress::holdBy);
         callers = new Callers(node -> cluster.connect(node, TIMEOUT), run.recorder(), run.ids(), keys);
-        nemesis = new OwnNemesis(cluster, spec, offer, run.recorder(), random.split());
+        nemesis = new OwnNemesis(cluster, spec, offer, run.recorder(), random.split(), this::holdAtViolation);
+    }
+
+    /** Returns whether the cluster has been held, and is gone. */
+    private boolean holdAtViolation(Faults faults) {
+        try {
+            return run.holdAtViolation(faults, () -> Waits.unlessInterrupted(callers::end), RunRequest.TIME_PER_CHECK);
+        } catch (IOException e) {
+            throw new MinosException("the cluster could not be held: " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new MinosException("the test was interrupted", e);
+        }
     }
 
     /** Returns a scenario that states nothing about its store, so that a file which the target names counts fully. */
@@ -175,17 +197,19 @@ final class OwnCluster implements DrivenCluster {
     @Override
     public Judged judge() throws IOException, InterruptedException {
         callers.end();
-        if (!promises.waitBeforeFinalReads().isZero()) {
+        if (!nemesis.holdAtViolation() && !promises.waitBeforeFinalReads().isZero()) {
             nemesis.healAll();
             Thread.sleep(promises.waitBeforeFinalReads().toMillis());
         }
         Judgement judgement = run.end(nemesis::healAll, TIMEOUT, keys.prefixes(), RunRequest.TIME_PER_CHECK);
+        if (hold.isPresent()) hold.get().explain(judgement);
         judgement = BaselineReports.apply(baseline, judgement, directory, new PrintWriter(Writer.nullWriter()));
         return VerdictText.of(judgement, directory, "again   " + again, Optional.empty());
     }
 
     @Override
     public void close() throws IOException {
+        hold.ifPresent(Hold::close);
         nemesis.close();
         Interrupts.without(run);
     }

@@ -15,6 +15,7 @@ import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.process.Pause;
+import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.Spelling;
 import java.io.Closeable;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** Minos's nemesis for the threads of a test, one at a time. */
@@ -37,11 +39,15 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
     private final ClusterSpec prepared;
     private final Offer offer;
     private final List<String> nodes;
+    private final Predicate<Faults> hold;
     /** Looks for evidence while a fault is in force. */
     private final ScheduledExecutorService observer =
             Executors.newSingleThreadScheduledExecutor(Daemons.named("nemesis"));
 
-    OwnNemesis(ManagedCluster cluster, ClusterSpec prepared, Offer offer, Recorder recorder, RandomGenerator random) {
+    /** @param hold holds the cluster if it shows a violation, and says whether it has */
+    OwnNemesis(ManagedCluster cluster, ClusterSpec prepared, Offer offer, Recorder recorder, RandomGenerator random,
+            Predicate<Faults> hold) {
+        this.hold = hold;
         this.prepared = prepared;
         this.offer = offer;
         nemesis = cluster.nemesis(recorder, random);
@@ -59,6 +65,7 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
     public synchronized Fault inject(String kind, String target, Map<String, String> parameters) {
         var spec = new FaultSpec(kind(kind), target(target), parameters, new Trigger.After(Duration.ZERO), Duration.ZERO);
         requirePossible(spec);
+        endTestIfHeld();
         long deadline = System.nanoTime() + TARGET_WITHIN.toNanos();
         while (!nemesis.hasTarget(spec)) {
             if (System.nanoTime() > deadline) {
@@ -124,7 +131,20 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
     }
 
     private synchronized void heal(ActiveFault fault) {
+        if (!fault.healed()) endTestIfHeld();
         nemesis.heal(fault);
+    }
+
+    /** Returns whether the cluster has been held. No fault is injected, observed or healed meanwhile. */
+    synchronized boolean holdAtViolation() {
+        return hold.test(Faults.of(nemesis));
+    }
+
+    /** The next fault or heal could cure a violation. */
+    private void endTestIfHeld() {
+        if (holdAtViolation()) {
+            throw new MinosException("the cluster was held at a violation and then stopped, so the test ends here", null);
+        }
     }
 
     synchronized void healAll() {

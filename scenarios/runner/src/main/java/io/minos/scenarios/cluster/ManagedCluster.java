@@ -45,6 +45,7 @@ import io.minos.nemesis.network.internal.PortLedger;
 import io.minos.reports.internal.CrashFiles;
 import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
 import io.minos.scenarios.cluster.internal.CommandAccess;
+import io.minos.scenarios.cluster.internal.HeldNodes;
 import io.minos.scenarios.cluster.internal.NodeInspection;
 import io.minos.scenarios.cluster.internal.RunningNode;
 import io.minos.scenarios.cluster.internal.StoreLeaders;
@@ -208,6 +209,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         return Capabilities.of(nodes)
                 .with(DataFiles.class, nodes)
                 .with(NodeInspection.class, this)
+                .with(HeldNodes.class, new Held())
                 .with(CommandAccess.class, this)
                 .with(DirectAccess.class, new DirectAccess() {
                     @Override
@@ -220,6 +222,43 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
                 .with(StuckMembers.class, processes.stuckMembers())
                 .with(Restarts.class, new PlannedRestarts(roster, store, processes::launch, build))
                 .with(LogFiles.class, node -> Optional.of(roster.member(node).process().log()));
+    }
+
+    private final class Held implements HeldNodes {
+        @Override
+        public List<String> names() {
+            return roster.all().stream().map(Member::name).toList();
+        }
+
+        @Override
+        public List<RunningNode> runningNodes() {
+            return ManagedCluster.this.runningNodes();
+        }
+
+        @Override
+        public Path data(String node) {
+            return placement.data(node);
+        }
+
+        @Override
+        public Path log(String node) {
+            return roster.member(node).process().log();
+        }
+
+        @Override
+        public Optional<String> shellCommand(String node, Operation read) {
+            return store.shellCommand(node, address(node), read);
+        }
+
+        @Override
+        public void stopRestarts() {
+            processes.policyRestarts().end();
+        }
+
+        @Override
+        public void abandonNodes() {
+            roster.all().parallelStream().forEach(member -> member.process().abandon());
+        }
     }
 
     private Capabilities withStore(Capabilities place) {

@@ -121,7 +121,8 @@ public final class Hunt implements AutoCloseable {
         this.limits = limits;
         this.console = console;
         this.timing = timing;
-        steps = new HuntSteps(timing);
+        steps = new HuntSteps(new Timing(timing.nanos(),
+                expected -> timing.deadline().apply(expected).plus(runner.holdTime()), timing.grace()));
         HuntState hunt = directory.state();
         baseline = hunt.triage().baseline();
         order = new SeedOrder(hunt, runner, timing.nanos());
@@ -428,6 +429,8 @@ public final class Hunt implements AutoCloseable {
             return Optional.of("The hunt ended early, since a run that hung could not be stopped.");
         } else if (failuresInARow >= FAILURES_IN_A_ROW_MAX) {
             return Optional.of("The hunt ended early, since Minos failed in " + failuresInARow + " runs in a row.");
+        } else if (runner.hasHeld()) {
+            return Optional.of("The hunt ended after its hold.");
         } else if (foundNew && limits.failFast()) {
             return Optional.of("--fail-fast ended the hunt at a new finding.");
         }
@@ -483,7 +486,7 @@ public final class Hunt implements AutoCloseable {
             throws ExecutionException, InterruptedException {
         Duration deadline = timing.deadline().apply(scenario.expectedRunTime());
         while (CutRun.isPossible(scenario) && !step.awaitBriefly() && step.age().compareTo(deadline) < 0) {
-            if (!run.hasNodes || !clock.isOverrun()) continue;
+            if (!run.hasNodes || !clock.isOverrun() || runner.hasHeld()) continue;
             Optional<CutRun> cut = CutRun.of(place, baseline);
             if (cut.isEmpty() || stopped) return false;
             run.cut = true;

@@ -40,6 +40,16 @@ public interface HuntRunner {
         run(scenarioFile, seed);
     }
 
+    /** Returns for how long a run may hold its cluster at a violation, during which it does not count as hung. */
+    default Duration holdTime() {
+        return Duration.ZERO;
+    }
+
+    /** Returns whether a run has begun to hold its cluster, after which no other may begin. Any thread may ask. */
+    default boolean hasHeld() {
+        return false;
+    }
+
     /**
      * Repeats and shrinks the violation with this symptom.
      *

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /** A run whose requests and faults are the caller's own: the other phases are those of any {@link Run}. */
 public final class DrivenRun implements Closeable {
@@ -28,8 +29,13 @@ public final class DrivenRun implements Closeable {
      * @param facts for the history's first line
      */
     public DrivenRun(Path directory, SystemUnderTest system, ObjectNode facts) throws IOException {
+        this(directory, system, facts, new Progress());
+    }
+
+    /** Does the same for a run whose progress may ask for a hold. */
+    public DrivenRun(Path directory, SystemUnderTest system, ObjectNode facts, Progress progress) throws IOException {
         this.system = system;
-        run = new RunContext(directory, system, facts, new Progress());
+        run = new RunContext(directory, system, facts, progress);
         try {
             SetupPhase.perform(run);
         } catch (IOException | RuntimeException | Error e) {
@@ -46,6 +52,18 @@ public final class DrivenRun implements Closeable {
 
     public ProcessIds ids() {
         return run.ids;
+    }
+
+    /**
+     * Holds the cluster if that was asked for and the calls so far show a violation. No fault may be injected or healed
+     * meanwhile. Returns whether the cluster has been held, after which only {@link #end} is left to do.
+     *
+     * @param endCalls waits for the calls under way, and refuses further ones
+     */
+    public boolean holdAtViolation(Faults faults, Runnable endCalls, Duration timePerCheck)
+            throws IOException, InterruptedException {
+        new TeardownPhase.Holding(run, timePerCheck, List.of()).atViolation(Optional.of(faults), endCalls);
+        return run.wasHeld();
     }
 
     /**
@@ -68,7 +86,9 @@ public final class DrivenRun implements Closeable {
             ReadBackPhase.perform(run.phases, reads, recovered);
         }
         TeardownPhase.endRequests(run);
-        if (recovered) MembersPhase.perform(run, timeout, false);
+        var holding = new TeardownPhase.Holding(run, timePerCheck, List.of());
+        holding.afterRequests();
+        if (recovered && MembersPhase.perform(run, timeout, false)) holding.afterRequests();
         TeardownPhase.stop(run);
         return ReportPhase.perform(run, JudgePhase.perform(run, timePerCheck, List.of()), false);
     }

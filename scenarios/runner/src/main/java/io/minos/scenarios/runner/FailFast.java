@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,10 @@ final class FailFast implements AutoCloseable {
     /** A storm keeps the processors busy, and its rounds are judged without being asked for. */
     private static final int REST_PER_WORK_IN_STORM = 80;
 
+    /** Before a hold, every further fault may cure the violation, so the passes follow each other closely. */
+    private static final Duration REST_MIN_BEFORE_HOLD = Duration.ofMillis(100);
+    private static final int REST_PER_WORK_BEFORE_HOLD = 2;
+
     /** Each pass adds this much, because most violations come early, while the history is cheap to judge. */
     private static final int REST_PER_WORK_STEP = 5;
     /** For each 100,000 operations. A check that needs longer waits for the end of the run. */
@@ -47,10 +52,13 @@ final class FailFast implements AutoCloseable {
     private final Judge judge;
     private final LongSupplier workClock;
     private final int restPerWork;
+    private final Duration restMin;
     /** A storm is judged from its first fault on, so that the history has a round which tells why it has ended. */
     private final CountDownLatch stormBegan;
     private volatile @Nullable CheckResult violation;
     private volatile @Nullable String failure;
+    /** When the last complete pass began, on the history's clock. */
+    private volatile long judgedNanos;
 
     /** Begins to judge the history, which another thread appends to. */
     FailFast(RunContext run, Scenario scenario) {
@@ -60,8 +68,10 @@ final class FailFast implements AutoCloseable {
         // A user's model runs on another thread or in another process, where this thread's clock does not see it.
         workClock = workloads.stream().anyMatch(CustomWorkload.class::isInstance) ? System::nanoTime
                 : ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime;
-        restPerWork = scenario.hasStorm() ? REST_PER_WORK_IN_STORM : REST_PER_WORK;
-        stormBegan = new CountDownLatch(scenario.hasStorm() ? 1 : 0);
+        boolean holds = run.hold().isPresent();
+        restPerWork = holds ? REST_PER_WORK_BEFORE_HOLD : scenario.hasStorm() ? REST_PER_WORK_IN_STORM : REST_PER_WORK;
+        restMin = holds ? REST_MIN_BEFORE_HOLD : REST_MIN;
+        stormBegan = new CountDownLatch(scenario.hasStorm() && !holds ? 1 : 0);
         run.recorder.tell(event -> {
             if (event.f().equals(F.FAULT_HEALED)) stormBegan.countDown();
         });
@@ -82,14 +92,17 @@ final class FailFast implements AutoCloseable {
             Optional<CheckResult> suspected = Optional.empty();
             for (long pass = 0; violation == null; pass++) {
                 long restNanos = Math.min(restPerWork, pass * REST_PER_WORK_STEP) * workNanos;
-                TimeUnit.NANOSECONDS.sleep(Math.max(REST_MIN.toNanos(), restNanos));
+                TimeUnit.NANOSECONDS.sleep(Math.max(restMin.toNanos(), restNanos));
                 long before = workClock.getAsLong();
+                long passNanos = run.recorder.timeNanos();
+                run.recorder.flush();
                 History soFar = run.historySoFar();
                 Optional<CheckResult> crash = UnfinishedHistory.crash(soFar, run.cluster.logs(), judge);
                 // The logs are newer than the history, so a crash counts once a later history has not excused it.
                 violation = suspected.isPresent() && crash.isPresent() ? crash.get()
                         : judge.firstViolation(soFar).orElse(null);
                 suspected = crash;
+                if (crash.isEmpty() && violation == null) judgedNanos = passNanos;
                 workNanos = workClock.getAsLong() - before;
             }
         } catch (InterruptedException | CancellationException closed) {
@@ -127,8 +140,14 @@ final class FailFast implements AutoCloseable {
                 && !Deadline.await(SERVES_WITHIN, state::hasRecovered);
     }
 
-    private static ObjectNode note(CheckResult found) {
+    static ObjectNode note(CheckResult found) {
         return JsonNodeFactory.instance.objectNode().put("check", found.check()).put("reason", found.reason());
+    }
+
+    /** Returns a sign that comes when all that has been recorded by now is judged, and shows no violation. */
+    BooleanSupplier clearance() {
+        long nowNanos = run.recorder.timeNanos();
+        return () -> judgedNanos >= nowNanos || failure != null;
     }
 
     boolean hasFoundViolation() {

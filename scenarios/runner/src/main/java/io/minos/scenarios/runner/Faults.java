@@ -58,6 +58,12 @@ public interface Faults {
     /** Heals what would outlive Minos, which is being shut down. Called from another thread than the others. */
     default void healAtExit() {}
 
+    /** Takes Minos's tracers off the nodes, so that a debugger can attach. */
+    default void detach() {}
+
+    /** Ends the faults in force after the nodes were killed for good. */
+    default void dismiss() {}
+
     /** The same as {@link #of(Nemesis)}: a nemesis knows its cluster. */
     static Faults of(Nemesis nemesis, ClusterControl cluster) {
         return of(nemesis);
@@ -120,6 +126,16 @@ public interface Faults {
             @Override
             public void healAtExit() {
                 nemesis.healAtExit();
+            }
+
+            @Override
+            public void detach() {
+                nemesis.detach();
+            }
+
+            @Override
+            public void dismiss() {
+                nemesis.dismiss();
             }
         };
     }

@@ -54,6 +54,13 @@ final class HealPhase {
         hasLoadBegun = true;
     }
 
+    /** Returns when no fault is being injected or healed. Those in force stay so until {@link #perform}. */
+    void freeze() throws InterruptedException {
+        if (schedule == null) return;
+        schedule.hold();
+        schedule.freeze();
+    }
+
     /** Must be called however the load has ended. */
     void perform() throws InterruptedException {
         try {

@@ -7,6 +7,9 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckContext;
@@ -54,6 +57,20 @@ final class JudgePhase {
             Judgement judgement = judge(directory, history, logs, judge);
             StoredCertificate.write(history, directory);
             return new Result(judgement, history.events());
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    /** Judges what a run has recorded so far, while its nodes still run. */
+    static Judgement soFar(RunContext run, History history, Duration timePerCheck, List<WorkloadDefinition> workloads) {
+        ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+        // The logs of a long run also have the crashes that earlier segments have excused.
+        boolean readsLogs = run.facts.path(SegmentEnd.SEGMENT).asInt() <= 1
+                || EventIndex.of(history).exits().stream().anyMatch(NodeExit::isUnexpected);
+        try {
+            return judge(run.directory, history, readsLogs ? run.cluster.logs() : Map.of(),
+                    new Judge(threads, timePerCheck).growing().withWorkloads(workloads));
         } finally {
             threads.shutdownNow();
         }

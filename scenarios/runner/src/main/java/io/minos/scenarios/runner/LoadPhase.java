@@ -42,6 +42,7 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
     private static final Duration OVERTIME = Duration.ofMinutes(5);
     private static final Duration EPISODES_MAX = Duration.ofDays(1);
     private static final long LOOK_MILLIS = 20;
+    private static final Duration CLEARED_WITHIN = Duration.ofSeconds(10);
 
     /** @param whole whether the load ran to its end, without an abort or a violation */
     record Result(boolean whole, boolean foundViolation) {}
@@ -58,7 +59,7 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
         var dice = new SplittableRandom(scenario.episodes().isEmpty() && !scenario.hasStorm() ? 0 : random.nextLong());
         Result result = play(run, load, heal, scenario.episodes(), scenario.faults(), dice);
         if (result.whole() && scenario.majorityFirst() && !run.progress.isTimeUp()) heal.healMajority(load);
-        while (leaks.isPresent()) {
+        while (leaks.isPresent() && !(result.foundViolation() && run.hold().isPresent())) {
             heal.healAll(Phase.IDLE);
             if (!result.whole() || run.notices.hasFailedCommand()
                     || !load.liveness().get().endRound(leaks.get()) || run.progress.isTimeUp()) {
@@ -90,10 +91,10 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
                     load.steering().orElseGet(() -> countingResponses(run)), run.recorder::timeNanos), run.recorder, dice);
             var brake = new Brake(scenario.experiment().abort(), run, scheduler);
             var stopped = new AtomicBoolean();
+            BooleanSupplier isViolated = failFast == null ? () -> false : watch(run, failFast, scheduler, rounds);
             BooleanSupplier isOver = () -> {
-                stopped.compareAndSet(false, brake.isPulled() || endsLoad.getAsBoolean() || rounds.nodesDiffer()
-                        || run.phases.hangs().filter(HangMonitor::hasStuckMember).isPresent()
-                        || (failFast != null && failFast.hasFoundViolation()));
+                stopped.compareAndSet(false, brake.isPulled() || isViolated.getAsBoolean() || endsLoad.getAsBoolean()
+                        || rounds.nodesDiffer() || run.phases.hangs().filter(HangMonitor::hasStuckMember).isPresent());
                 return stopped.get() || brake.isDecided() || run.progress.isTimeUp() || scheduler.isStopped()
                         || !rounds.isHealthy();
             };
@@ -114,6 +115,19 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
             scheduler.abort();
             throw e;
         }
+    }
+
+    /** Returns whether a violation has been found. Before a hold, that also freezes the faults where they are. */
+    private static BooleanSupplier watch(RunContext run, FailFast failFast, FaultScheduler scheduler,
+            RoundSeries rounds) {
+        if (run.hold().isEmpty()) return failFast::hasFoundViolation;
+        rounds.afterEachRound(() -> scheduler.until(CLEARED_WITHIN, LOOK_MILLIS, failFast.clearance()));
+        return () -> {
+            if (!failFast.hasFoundViolation()) return false;
+            scheduler.hold();
+            scheduler.abort();
+            return true;
+        };
     }
 
     private record Playing(FaultScheduler scheduler, RoundSeries rounds, Brake brake, BooleanSupplier ended) {

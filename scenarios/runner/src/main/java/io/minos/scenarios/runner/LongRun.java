@@ -189,7 +189,7 @@ public final class LongRun {
                 failedSegment = TeardownPhase.afterFailure(run, failure) ? number : 0;
                 throw failure;
             }
-            goesOn = end(run, number, played.whole(), played.foundViolation());
+            goesOn = !run.wasHeld() && end(run, number, played.whole(), played.foundViolation());
             return goesOn;
         } finally {
             if (Files.isDirectory(options.directory().resolve(RunLogs.NODES))) {
@@ -206,17 +206,27 @@ public final class LongRun {
                     () -> options.failFast() && violated);
             var healPhase = new HealPhase(run, plan.scenario(), Faults.of(cluster.nemesis(run.recorder, random.split())));
             var evidence = new LoadEvidence(plan.scenario(), run, load);
+            var holding = new TeardownPhase.Holding(run, options.timePerCheck(), plan.scenario().definitions());
             LoadPhase.Result loaded;
             try {
                 loaded = loadPhase.perform(run, load, healPhase, random.split());
+                holding.beforeHeal(healPhase, load);
             } finally {
                 healPhase.perform();
             }
             if (!run.canRecover()) return new LoadPhase.Result(false, loaded.foundViolation());
-            if (options.failFast() && FailFast.endsAtCrash(run, loaded)) return new LoadPhase.Result(false, true);
+            if (options.failFast() && FailFast.endsAtCrash(run, loaded)) {
+                holding.beforeHeal(healPhase, load);
+                return new LoadPhase.Result(false, true);
+            }
             boolean recovered = RecoveryPhase.perform(run.phases, load);
             if (recovered && loaded.whole()) evidence.complete();
             ReadBackPhase.perform(run.phases, load, recovered);
+            if (run.hold().isPresent()) {
+                load.close();
+                TeardownPhase.endRequests(run);
+                holding.afterRequests();
+            }
             return new LoadPhase.Result(loaded.whole() && recovered, loaded.foundViolation());
         }
     }

@@ -9,13 +9,18 @@ import java.util.Optional;
 final class MembersPhase {
     private MembersPhase() {}
 
-    /** @param timeout of one write */
-    static void perform(RunContext run, Duration timeout, boolean isMajorityFirst) throws InterruptedException {
+    /**
+     * Returns whether the members were tried.
+     *
+     * @param timeout of one write
+     */
+    static boolean perform(RunContext run, Duration timeout, boolean isMajorityFirst) throws InterruptedException {
         Optional<SystemUnderTest> system = run.cluster.capability(SystemUnderTest.class);
-        if (run.phases.hangs().isEmpty() || system.isEmpty()) return;
+        if (run.wasHeld() || run.phases.hangs().isEmpty() || system.isEmpty()) return false;
         var proof = new MemberProof(run.phases.hangs().get(), system.get(), run.facts, timeout);
-        if (!proof.isDue()) return;
+        if (!proof.isDue()) return false;
         run.progress.because("each member must be part of a bare majority that commits a write");
         proof.perform(isMajorityFirst);
+        return true;
     }
 }

@@ -3,6 +3,7 @@ package io.minos.scenarios.runner;
 import io.minos.checker.history.Event;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
+import io.minos.scenarios.runner.internal.hold.Hold;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,6 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /** What is going on, for the person who watches. Thread-safe. */
 public final class Progress {
+    static final String HELD = "held";
     private static final double NANOS = 1e9;
 
     private final long startNanos = System.nanoTime();
@@ -27,6 +29,7 @@ public final class Progress {
     private final Consumer<String> notices;
     private volatile Runnable afterStop = () -> { };
     private volatile BooleanSupplier timeUp = () -> false;
+    private volatile Optional<Hold> hold = Optional.empty();
     private long rateAtNanos = startNanos;
     private long rateAtOk;
     private long rate;
@@ -49,6 +52,15 @@ public final class Progress {
     /** Lets the load end early. The run then recovers and reads back as usual, and its later faults are missed. */
     public void endLoadWhen(BooleanSupplier isTimeUp) {
         timeUp = isTimeUp;
+    }
+
+    /** Lets the run hold its cluster at the first violation. The type is internal. */
+    public void holdBy(Hold atViolation) {
+        hold = Optional.of(atViolation);
+    }
+
+    Optional<Hold> hold() {
+        return hold;
     }
 
     boolean isTimeUp() {
@@ -123,6 +135,7 @@ public final class Progress {
             case "heal" -> "healing the faults";
             case "recovery" -> "waiting for the nodes to serve";
             case "final" -> "reading everything back";
+            case HELD -> "holding the cluster";
             case "done" -> "finishing";
             case "judging" -> "checking the history";
             case "handover" -> "beginning the next segment";
@@ -133,8 +146,9 @@ public final class Progress {
         return (remark.isEmpty() ? doing + counts + " " + reason : doing + " " + remark + counts).strip();
     }
 
-    /** One line without its end. The rate is that since the last call at least half a second ago. */
+    /** One line, or none during a hold. The rate is that since the last call at least half a second ago. */
     public synchronized String line() {
+        if (phase.equals(HELD)) return "";
         long now = System.nanoTime();
         if (now - rateAtNanos > NANOS / 2) {
             rate = Math.round((ok.get() - rateAtOk) * NANOS / (now - rateAtNanos));

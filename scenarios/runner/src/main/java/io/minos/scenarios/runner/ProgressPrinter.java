@@ -5,6 +5,7 @@ import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.process.internal.ShutdownHook;
 import java.io.PrintWriter;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Prints the progress: one line that changes on a terminal, a line every five seconds elsewhere. */
@@ -51,7 +52,7 @@ public final class ProgressPrinter implements AutoCloseable {
         if (terminal) {
             out.print("\r" + PlainText.line(line.get()) + CLEAR_REST);
         } else {
-            out.println(line.get());
+            Optional.of(line.get()).filter(text -> !text.isEmpty()).ifPresent(out::println);
         }
         out.flush();
     }

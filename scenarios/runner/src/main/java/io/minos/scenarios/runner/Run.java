@@ -96,6 +96,7 @@ public final class Run {
     private Judgement runPhases(RunContext run) throws IOException, InterruptedException {
         SetupPhase.perform(run, loads);
         boolean isWhole = false;
+        var holding = new TeardownPhase.Holding(run, options.timePerCheck(), scenario.definitions());
         try (TimedLoad load = loads.open(run.recorder, run.ids, random.split(), progress)) {
             var loadPhase = new LoadPhase(scenario, options.failFast(), clock, () -> false);
             var healPhase = new HealPhase(run, scenario, faults.apply(run.recorder, random.split()));
@@ -103,6 +104,7 @@ public final class Run {
             LoadPhase.Result loaded;
             try {
                 loaded = loadPhase.perform(run, load, healPhase, random.split());
+                holding.beforeHeal(healPhase, load);
             } finally {
                 healPhase.perform();
             }
@@ -115,7 +117,8 @@ public final class Run {
             }
         }
         TeardownPhase.endRequests(run);
-        if (isWhole) MembersPhase.perform(run, scenario.timeout(), scenario.majorityFirst());
+        holding.afterRequests();
+        if (isWhole && MembersPhase.perform(run, scenario.timeout(), scenario.majorityFirst())) holding.afterRequests();
         TeardownPhase.stop(run);
         JudgePhase.Result judged = JudgePhase.perform(run, options.timePerCheck(), scenario.definitions());
         return ReportPhase.perform(run, judged, options.keepData());

@@ -9,10 +9,12 @@ import io.minos.reports.Reports;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.cluster.internal.HeldNodes;
 import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.load.AbortWatch;
 import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.runner.internal.hold.Hold;
 import io.minos.scenarios.runner.internal.steady.FaultGate;
 import io.minos.scenarios.runner.internal.steady.MemberMonitor;
 import java.io.Closeable;
@@ -39,6 +41,7 @@ final class RunContext implements Closeable {
     private @Nullable MemberMonitor members;
     private boolean stopped;
     private boolean recording = true;
+    private volatile boolean sealed;
 
     /**
      * @param cluster not started yet; the caller closes it
@@ -96,9 +99,14 @@ final class RunContext implements Closeable {
         return recording;
     }
 
-    /** Returns false if Minos is being shut down, or if nothing can recover before a person has healed a fault. */
+    /** Returns whether a hold has ended the history. Its release also ends the nodes. */
+    boolean wasHeld() {
+        return sealed;
+    }
+
+    /** Returns false after a hold, during a shutdown, or if nothing can recover before a person has healed a fault. */
     boolean canRecover() {
-        return !notices.needsPerson() && !GracePeriod.hasBegun();
+        return !sealed && !notices.needsPerson() && !GracePeriod.hasBegun();
     }
 
     /** Makes {@link #close} leave the cluster running, for the next segment. */
@@ -113,11 +121,29 @@ final class RunContext implements Closeable {
         }
     }
 
+    /** Returns the hold that a violation in this run would lead to. */
+    Optional<Hold> hold() {
+        return progress.hold().filter(Hold::isOpen).filter(any -> cluster.capability(HeldNodes.class).isPresent());
+    }
+
+    /** Stops watching the nodes, and ends the history's file, so that nothing counts that a person does to them. */
+    void seal() {
+        stopProbe();
+        phases.stopMeter();
+        phases.hangs().ifPresent(HangMonitor::close);
+        recordBuild();
+        recorder.seal();
+        sealed = true;
+        stopped = true;
+    }
+
+    private void recordBuild() {
+        cluster.capability(BuildObserver.class).flatMap(build -> build.recordIn(recorder, facts))
+                .ifPresent(doubt -> progress.notice("A gate will not count this run. " + doubt));
+    }
+
     void closeHistory() throws IOException {
-        if (recording) {
-            cluster.capability(BuildObserver.class).flatMap(build -> build.recordIn(recorder, facts))
-                    .ifPresent(doubt -> progress.notice("A gate will not count this run. " + doubt));
-        }
+        if (recording && !sealed) recordBuild();
         recording = false;
         phases.stopMeter();
         phases.hangs().ifPresent(HangMonitor::close);

@@ -194,6 +194,14 @@ public interface StoreNodes extends Closeable {
         return Optional.empty();
     }
 
+    /**
+     * Returns a line for a shell that sends a read to this node, for the person who looks into a held cluster. A final
+     * read asks for the key that is its prefix. Empty if the store has no such command.
+     */
+    default Optional<String> shellCommand(String node, InetSocketAddress address, Operation read) {
+        return Optional.empty();
+    }
+
     /** Ends the connections that a stopping node would wait for. It is called before all nodes are stopped. */
     default void hangUp() {}
 

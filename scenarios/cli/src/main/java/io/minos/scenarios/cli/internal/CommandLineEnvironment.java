@@ -2,15 +2,21 @@ package io.minos.scenarios.cli.internal;
 
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.launch.internal.RunEnvironment;
+import io.minos.scenarios.runner.internal.hold.HoldOption;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.reference.ReferenceNode;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The environment of the runs that a command starts. */
-public record CommandLineEnvironment(Baseline baseline) implements RunEnvironment {
+public record CommandLineEnvironment(Baseline baseline, Optional<HoldOption> hold) implements RunEnvironment {
 
     public static final CommandLineEnvironment INSTANCE = new CommandLineEnvironment(Baseline.NONE);
+
+    public CommandLineEnvironment(Baseline baseline) {
+        this(baseline, Optional.empty());
+    }
 
     @Override
     public boolean ownsProcess() {

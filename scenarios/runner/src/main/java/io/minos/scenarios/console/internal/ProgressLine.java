@@ -8,6 +8,7 @@ import io.minos.scenarios.runner.ProgressPrinter;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +77,7 @@ public final class ProgressLine implements AutoCloseable {
         stopPrinting = Daemons.start("progress", () -> Waits.unlessInterrupted(() -> {
             while (true) {
                 Thread.sleep(period.toMillis());
-                out.println(text.get());
+                Optional.of(text.get()).filter(line -> !line.isEmpty()).ifPresent(out::println);
                 out.flush();
             }
         }))::interrupt;

@@ -36,6 +36,7 @@ import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
 import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
+import io.minos.scenarios.runner.internal.hold.HoldOption;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Passwords;
@@ -164,6 +165,7 @@ public final class DrawnRuns implements HuntRunner {
             throw new ScenarioException(NO_EXISTING_CLUSTER);
         }
         if (subject.cluster().isMaelstrom()) {
+            RunRequest.refuseHold(environment, subject);
             if (targets.size() > 1) {
                 throw new ScenarioException("a hunt cannot mix versions of a Maelstrom program; give one --target");
             }
@@ -282,6 +284,16 @@ public final class DrawnRuns implements HuntRunner {
         return draw.theme(seed);
     }
 
+    @Override
+    public Duration holdTime() {
+        return environment.hold().map(HoldOption::time).orElse(Duration.ZERO);
+    }
+
+    @Override
+    public boolean hasHeld() {
+        return environment.hold().filter(HoldOption::isUsed).isPresent();
+    }
+
     /** Prefers a storm, which tries the most faults in a hunt's first minute. */
     private long freshSeed() {
         long any = RunRequest.freshSeed();
@@ -312,7 +324,8 @@ public final class DrawnRuns implements HuntRunner {
             if (!usesOtherHosts()) nodesStopped.run();
         };
         try (var transcript = PlainText.on(Console.on(Files.newOutputStream(directory.resolve(TRANSCRIPT)), UTF_8))) {
-            run.perform(directory, transcript, new RunControl(stopped, isTimeUp, true, isKnown, Optional.empty()));
+            run.perform(directory, transcript,
+                    new RunControl(stopped, () -> isTimeUp.getAsBoolean() || hasHeld(), true, isKnown, Optional.empty()));
         } finally {
             running.remove(seed);
         }
@@ -327,7 +340,7 @@ public final class DrawnRuns implements HuntRunner {
 
     /** A hunt that fails fast wants its first verdict. */
     private boolean canShareMachine(Path directory, PrintWriter terminal) {
-        if (failFast || usesOtherHosts()) return false;
+        if (failFast || environment.hold().isPresent() || usesOtherHosts()) return false;
         if (isBuiltIn() || !canObserveClusters()) return isBuiltIn();
         Optional<String> whyAlone = FirstRun.read(directory).map(FirstRun.Result::whyAlone);
         whyAlone.filter(why -> !why.isEmpty()).ifPresent(why -> terminal.println(PlainText.line("One cluster runs at a time, because "
@@ -439,7 +452,8 @@ public final class DrawnRuns implements HuntRunner {
         try (var hunt = Hunt.open(directory, store, shard, seed, this::freshSeed, this, limits,
                         environment.baseline(), terminal::println);
                 var interruption = new Interruption(terminal, () -> stopped(hunt) + resumption);
-                var status = ProgressLine.ofLong(hunt::briefStatus, () -> hunt.status() + "; " + hunt.activity(), terminal)) {
+                var status = ProgressLine.ofLong(() -> hasHeld() ? "" : hunt.briefStatus(),
+                        () -> hasHeld() ? "" : hunt.status() + "; " + hunt.activity(), terminal)) {
             Screen.brief(terminal).ifPresent(screen -> hunt.beBrief(screen::show));
             if (previous.isPresent()) {
                 hunt.extend();
@@ -482,8 +496,9 @@ public final class DrawnRuns implements HuntRunner {
             throw new ScenarioException(
                     environment.parameter("--runs") + " must be from 1 to " + Suite.RUNS_MAX + ", not " + runs);
         }
-        return runs == null ? new HuntLimits(time.or(() -> Optional.of(DEFAULT_TIME)), Suite.RUNS_MAX, shrink, failFast)
-                : new HuntLimits(time, runs, shrink, failFast);
+        Duration each = environment.hold().isPresent() ? Duration.ZERO : shrink; // No trial of a shrink may be held.
+        return runs == null ? new HuntLimits(time.or(() -> Optional.of(DEFAULT_TIME)), Suite.RUNS_MAX, each, failFast)
+                : new HuntLimits(time, runs, each, failFast);
     }
 
     private static String stopped(Hunt hunt) {

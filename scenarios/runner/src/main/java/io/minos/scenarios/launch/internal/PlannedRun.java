@@ -15,6 +15,8 @@ import io.minos.scenarios.runner.LongRun;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
+import io.minos.scenarios.runner.internal.hold.Hold;
+import io.minos.scenarios.runner.internal.hold.HoldOption;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -71,10 +73,13 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
         narration.begin(program.name(), remarks);
         try {
             Judgement judgement;
-            try (var interruption = new Interruption(out, () -> "the nodes are stopped, and what was recorded is in " + directory)) {
+            try (var interruption = new Interruption(out, () -> "the nodes are stopped, and what was recorded is in " + directory);
+                    Hold hold = environment.hold().map(option -> new Hold(option, directory, RootlessRun.isChild()))
+                            .orElse(null)) {
                 var spec = new ClusterSpec(program, plan.scenario(), recording(directory).resolve("nodes"), toxiproxy,
                         new SplittableRandom(seed).split());
-                judgement = placeCluster(RootlessRun.inherited(spec), directory, terminal, control);
+                judgement = placeCluster(RootlessRun.inherited(spec), directory, terminal, control.holdingBy(hold));
+                if (hold != null) hold.explain(judgement);
                 saveScenario(directory, judgement, out); // not before: a second JVM needs an empty directory
             }
             return narration.end(judgement);
@@ -87,8 +92,9 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
     private Judgement placeCluster(ClusterSpec spec, Path directory, PrintWriter terminal, RunControl control)
             throws Exception {
         if (RootlessRun.isNeededFor(spec.cluster())) {
-            return environment.ownsProcess() ? RootlessRun.perform(spec, options(directory), terminal)
-                    : LaunchedRun.perform(again, directory);
+            String hold = environment.hold().filter(option -> !option.isUsed()).map(HoldOption::arguments).orElse("");
+            return environment.ownsProcess() ? RootlessRun.perform(spec, options(directory), hold, terminal)
+                    : LaunchedRun.perform(again + hold, directory);
         }
         boolean sweeps = !plan.scenario().sweep().isZero();
         if (sweeps && segments > 1) {
@@ -114,6 +120,7 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
         var progress = ProgressLine.withNotices(terminal);
         progress.whenNodesStop(control.nodesStopped());
         progress.endLoadWhen(control.isTimeUp());
+        control.hold().ifPresent(progress::holdBy);
         control.footprint().ifPresent(footprint -> footprint.observe(cluster.capabilities()));
         try (var printer = ProgressLine.of(progress, terminal)) {
             if (segments > 1) {
@@ -139,8 +146,9 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
     }
 
     private Options options(Path directory) {
-        // A storm ends once its verdict is certain, which it is not while a baseline may accept the violation.
-        boolean endsEarly = plan.scenario().hasStorm() && segments == 1 && !environment.baseline().given();
+        // These end once their verdict is certain, which it is not while a baseline may accept the violation.
+        boolean endsEarly = (environment.hold().isPresent() || (plan.scenario().hasStorm() && segments == 1))
+                && !environment.baseline().given();
         return new Options(plan.scenario(), seed, again, directory, keep, failFast || endsEarly, checkTime, written);
     }
 

@@ -60,13 +60,13 @@ public final class RootlessRun {
     }
 
     /** Runs it, copies its progress to the terminal, and fails as it does. */
-    static Judgement perform(ClusterSpec spec, Options options, PrintWriter terminal)
+    static Judgement perform(ClusterSpec spec, Options options, String hold, PrintWriter terminal)
             throws IOException, InterruptedException {
         if (spec.toxiproxy().isPresent()) {
             throw new ScenarioException("--toxiproxy needs root together with namespaces, since an ordinary user's"
                     + " namespaces cannot reach this machine's network: leave it out");
         }
-        repeat(options.command() + (options.keepData() ? " --keep" : ""), spec.bypass().orElse(""),
+        repeat(options.command() + (options.keepData() ? " --keep" : "") + hold, spec.bypass().orElse(""),
                 options.directory(), terminal);
         return JudgementFile.read(options.directory().resolve(Reports.RESULT));
     }

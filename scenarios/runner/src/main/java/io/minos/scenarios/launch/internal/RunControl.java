@@ -1,9 +1,11 @@
 package io.minos.scenarios.launch.internal;
 
 import io.minos.scenarios.cluster.internal.ClusterFootprint;
+import io.minos.scenarios.runner.internal.hold.Hold;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a search has to say in one of its runs.
@@ -13,10 +15,20 @@ import java.util.function.Predicate;
  * @param mayAbandon whether the result of an interrupted run is of no use, so that its nodes are killed at once
  * @param isKnown says of a finding's id whether the search has it already, so that a sweep goes on beside it
  * @param footprint is to observe the cluster
+ * @param hold is present if the run is to hold its cluster at the first violation
  */
 public record RunControl(Runnable nodesStopped, BooleanSupplier isTimeUp, boolean mayAbandon, Predicate<String> isKnown,
-        Optional<ClusterFootprint> footprint) {
+        Optional<ClusterFootprint> footprint, Optional<Hold> hold) {
     static final RunControl NONE = new RunControl(() -> { }, () -> false, false, id -> false, Optional.empty());
+
+    public RunControl(Runnable nodesStopped, BooleanSupplier isTimeUp, boolean mayAbandon, Predicate<String> isKnown,
+            Optional<ClusterFootprint> footprint) {
+        this(nodesStopped, isTimeUp, mayAbandon, isKnown, footprint, Optional.empty());
+    }
+
+    RunControl holdingBy(@Nullable Hold atViolation) {
+        return new RunControl(nodesStopped, isTimeUp, mayAbandon, isKnown, footprint, Optional.ofNullable(atViolation));
+    }
 
     static RunControl abandonable(Optional<ClusterFootprint> footprint) {
         return new RunControl(() -> { }, () -> false, true, id -> false, footprint);

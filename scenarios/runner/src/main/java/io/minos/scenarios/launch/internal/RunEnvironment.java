@@ -4,6 +4,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.installation.Launcher;
+import io.minos.scenarios.runner.internal.hold.HoldOption;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -30,6 +31,11 @@ public interface RunEnvironment {
     /** Returns the findings that a run's reports call known. */
     default Baseline baseline() {
         return Baseline.NONE;
+    }
+
+    /** Returns how a cluster is to be held at its first violation, if it is. */
+    default Optional<HoldOption> hold() {
+        return Optional.empty();
     }
 
     /** Returns the bug that is planted in the reference node. */

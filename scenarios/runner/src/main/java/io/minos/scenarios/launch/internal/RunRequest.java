@@ -310,6 +310,7 @@ public final class RunRequest {
                     "--workload and --upgrade-to do not apply to a Maelstrom program, whose file names its workload");
         }
         Optional<Endpoints> existing = Endpoints.of(chosen.cluster().target());
+        refuseHold(environment, chosen);
         if (existing.isPresent() && attachment != null) {
             segments(source, chosen, () -> Optional.of("an existing cluster cannot be reset between segments"), console);
             return attached(source, chosen, existing.get(), attachment);
@@ -324,6 +325,20 @@ public final class RunRequest {
                 : Segmentation.whyImpossible(whole.plan().scenario(), environment.program(chosen.cluster().target()));
         return segments(source, chosen, whyImpossible, console).map(parts ->
                 planner.planSegments(source, scenario(source, Optional.of(parts.length())), parts.count())).orElse(whole);
+    }
+
+    /** A property of the tests is for all of them, so a test that cannot be held runs as usual. */
+    static void refuseHold(RunEnvironment environment, Scenario scenario) {
+        if (environment.hold().isEmpty() || !environment.ownsProcess()) return;
+        if (Endpoints.of(scenario.cluster().target()).isPresent()) {
+            throw new ScenarioException("--hold would leave faults in force on an existing cluster; give --fail-fast, "
+                    + "which heals them and leaves the nodes running");
+        } else if (scenario.cluster().isMaelstrom()) {
+            throw new ScenarioException("--hold does not apply to a Maelstrom program, whose nodes have no address");
+        } else if (!scenario.sweep().isZero()) {
+            throw new ScenarioException("--hold does not apply to a sweep, which saves each crash state that fails; "
+                    + "'minos recover' starts the nodes on one");
+        }
     }
 
     private RunPlanner planner() {

@@ -12,6 +12,7 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +26,19 @@ public final class UnfinishedHistory {
 
     /** Returns the nodes' logs, or none while a fault is in force whose later evidence may excuse a crash. */
     public static CheckContext context(History soFar, Map<String, Supplier<Stream<String>>> logs) {
-        boolean mayBeExcused = EventIndex.of(soFar).faults(RecordedFault.Stage.IN_FORCE).stream()
+        return mayBeExcused(soFar) ? CheckContext.NONE : CheckContext.withLogs(logs);
+    }
+
+    /** Returns whether a judgement blames a node's log, although a fault in force may still excuse what that shows. */
+    public static boolean isPremature(Judgement judgement, History soFar) {
+        return mayBeExcused(soFar) && judgement.checks().stream()
+                .anyMatch(check -> check.check().equals(NodeLogs.NAME) && check.verdict() == Verdict.INVALID);
+    }
+
+    private static boolean mayBeExcused(History soFar) {
+        return EventIndex.of(soFar).faults(RecordedFault.Stage.IN_FORCE).stream()
                 .anyMatch(fault -> fault.mayHave(FaultTrait.CONDITIONAL, FaultTrait.FAILS_DISK, FaultTrait.FILLS_DISK,
                         FaultTrait.WRITE_PROTECTS_DISK, FaultTrait.DAMAGES_FILES));
-        return mayBeExcused ? CheckContext.NONE : CheckContext.withLogs(logs);
     }
 
     /** Returns the violation if a node has exited by itself, and no fault excuses a crash. */

@@ -57,9 +57,7 @@ final class Adapter implements Closeable {
         ProcessorMeter.assign(program.process(), ProcessorMeter.Role.ADAPTERS);
         var adapter = new Adapter(node, client, log, program);
         try {
-            ObjectNode init = Message.body("init").put("node_id", node);
-            nodes.forEach(init.putArray("node_ids")::add);
-            adapter.ask(init, BEGINS_WITHIN);
+            adapter.ask(init(node, nodes), BEGINS_WITHIN);
             ProcessHandle root = adapter.program.process().toHandle();
             adapter.processes = Stream.concat(ProcFs.descendants(root).stream(), Stream.of(root)).toList();
             return adapter;
@@ -73,6 +71,12 @@ final class Adapter implements Closeable {
             adapter.close();
             throw e;
         }
+    }
+
+    static ObjectNode init(String node, List<String> nodes) {
+        ObjectNode init = Message.body("init").put("node_id", node);
+        nodes.forEach(init.putArray("node_ids")::add);
+        return init;
     }
 
     /**

@@ -1,6 +1,9 @@
 package io.minos.scenarios.store.program;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.HarnessFailure;
+import io.minos.reports.RunFacts;
+import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.internal.ClusterTrait;
 import io.minos.scenarios.store.NodePlace;
@@ -19,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 
 /** The adapters of a cluster: as many for each entrance as clients ask there at a time. Thread-safe. */
 final class Adapters implements Closeable {
@@ -89,6 +93,23 @@ final class Adapters implements Closeable {
             throw new IOException("the run is over");
         }
         return adapter;
+    }
+
+    /** Returns a line for a shell that starts an adapter, and sends it this request. */
+    String shellCommand(NodePlace node, InetSocketAddress address, ObjectNode request) {
+        String name = node.name();
+        List<String> messages = List.of(
+                new Message("c1", name, Adapter.init(name, NodeValues.tier(node, name))).asking(1).line(),
+                new Message("c1", name, request).asking(2).line());
+        List<String> words = programs.traits().contains(ClusterTrait.EMBEDDED) ? EmbeddedRelay.client(address)
+                : programs.ofRole(name, "adapter").orElse(programs.adapter())
+                        .filled(NodeValues.ofAdapter(node, address, settings));
+        return "(cd " + RunFacts.quoted(programs.directory().toString()) + " && printf '%s\\n' " + quoted(messages)
+                + " | " + quoted(words) + ")";
+    }
+
+    private static String quoted(List<String> words) {
+        return words.stream().map(RunFacts::quoted).collect(Collectors.joining(" "));
     }
 
     void giveBack(InetSocketAddress entrance, Adapter adapter) {

@@ -1,5 +1,6 @@
 package io.minos.scenarios.store.program;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -296,6 +298,21 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts {
             return Optional.of("the store has no quota that could be filled");
         }
         return connect(node, place(node).client(), PUT_WITHIN).perform(Operation.request(new Action.Write(key, "x".repeat(value.length)))).join().problem().map(CallError::toString);
+    }
+
+    @Override
+    public Optional<String> shellCommand(String node, InetSocketAddress address, Operation read) {
+        if (Backends.includes(node) || runKeys.isPresent()) return Optional.empty();
+        List<ObjectNode> bodies = new ArrayList<>();
+        try {
+            new Requests(body -> {
+                bodies.add(body);
+                throw new Unanswered(new CallError(Adapter.TIMEOUT, true, "the request is only written down"));
+            }, programs.speaks(), written).told(read);
+        } catch (Unanswered expected) {
+            // The first message is the one that asks for the key.
+        }
+        return bodies.stream().findFirst().map(body -> adapters.shellCommand(place(node), address, body));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.minos.scenarios.store.etcd;
 
 import com.google.protobuf.ByteString;
+import io.minos.checker.history.Action;
 import io.minos.checker.history.Credentials;
 import io.minos.client.ClientMix;
 import io.minos.client.Diagnosis;
@@ -23,6 +24,7 @@ import io.minos.etcd.api.StatusResponse;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Membership;
 import io.minos.nemesis.fault.Operators;
+import io.minos.reports.RunFacts;
 import io.minos.scenarios.store.DateHeader;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.Leader;
@@ -94,6 +96,17 @@ public class EtcdNodes implements StoreNodes {
                 .orElse(client);
         return new EtcdStore(requests.counting(ofUsers))
                 .exercisingStreams(() -> hasRangeStream && ranges.incrementAndGet() % 2 == 0);
+    }
+
+    @Override
+    public Optional<String> shellCommand(String node, InetSocketAddress address, Operation read) {
+        String get = "etcdctl --endpoints " + url(address) + " get ";
+        if (certificates.isPresent()) return Optional.empty(); // The clients' keys exist only in memory.
+        if (read.asked() instanceof Action.Read one) {
+            return Optional.of(get + RunFacts.quoted(one.key()) + (one.serializable() ? " --consistency s" : ""));
+        }
+        return read.asked() instanceof Action.Range range ? Optional.of(get + "--prefix "
+                + RunFacts.quoted(range.prefix()) + (range.serializable() ? " --consistency s" : "")) : Optional.empty();
     }
 
     /** etcd knows users by their certificates only over TLS, and not through its gateway. */

@@ -5,6 +5,7 @@ import io.minos.client.Outcome;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.reports.RunFacts;
 import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
@@ -23,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisException;
@@ -48,6 +50,14 @@ final class RedisNodes implements StoreNodes {
     @Override
     public Store connect(String node, Map<String, InetSocketAddress> entrances, Duration timeout) {
         return new RedisStore(this, node, entrances, timeout, threads, new AtomicReference<>());
+    }
+
+    @Override
+    public Optional<String> shellCommand(String node, InetSocketAddress address, Operation read) {
+        return Optional.of(read.asked()).filter(asked -> asked instanceof Action.Read || asked instanceof Action.Range)
+                .map(asked -> "redis-cli -h " + address.getAddress().getHostAddress() + " -p " + address.getPort() + " "
+                        + Commands.of(asked).get(0).stream().map(word -> RunFacts.quoted(word.replace('\n', ' ')))
+                                .collect(Collectors.joining(" ")));
     }
 
     /** Returns the node that a Sentinel's answer names as the master. Nodes on other hosts may all have one port. */

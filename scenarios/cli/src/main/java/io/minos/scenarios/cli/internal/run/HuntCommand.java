@@ -2,7 +2,7 @@ package io.minos.scenarios.cli.internal.run;
 
 import io.minos.reports.RunFacts;
 import io.minos.scenarios.cli.internal.BaselineOption;
-import io.minos.scenarios.cli.internal.CommandLineEnvironment;
+import io.minos.scenarios.cli.internal.HoldFlag;
 import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.cli.internal.VerboseOption;
@@ -106,6 +106,9 @@ public final class HuntCommand extends StoreCommand {
                     + "violation.")
     private boolean failFast;
 
+    @Mixin
+    private HoldFlag hold = new HoldFlag();
+
     @Option(names = "--keep-histories",
             description = "Keep the history, timeline and logs of every run, also of VALID ones, for 'minos recheck'.")
     private boolean keepHistories;
@@ -129,12 +132,16 @@ public final class HuntCommand extends StoreCommand {
             throw new ScenarioException(DrawnRuns.NO_EXISTING_CLUSTER);
         } else if (extend != null && (out == null || timeLimit != null)) {
             throw new ScenarioException("--extend needs --out, and takes the place of --time-limit");
+        } else if (hold.isGiven() && spec.commandLine().getParseResult().hasMatchedOption("--shrink")
+                && !Overrides.durationOrZero(shrink).isZero()) {
+            throw new ScenarioException("a hunt with --hold does not shrink; resume it without --hold for that");
         }
-        HuntLimits limits = DrawnRuns.limits(ENVIRONMENT, seed,
+        var environment = hold.environment(baseline.read(), this::terminal);
+        HuntLimits limits = DrawnRuns.limits(environment, seed,
                 Optional.ofNullable(extend != null ? extend : timeLimit).map(Overrides::duration),
                 runs, Overrides.durationOrZero(shrink), failFast).withKeepHistories(keepHistories);
         Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
-        var drawn = DrawnRuns.of(new CommandLineEnvironment(baseline.read()), Optional.ofNullable(file), targets,
+        var drawn = DrawnRuns.of(environment, Optional.ofNullable(file), targets,
                 Overrides.none().setting(set.values())
                         .on(Optional.ofNullable(hosts).map(text -> Hosts.parse("--hosts", text))),
                 avoidKnownBugs, failFast);
@@ -163,7 +170,7 @@ public final class HuntCommand extends StoreCommand {
             String name = option.longestName();
             if (option.arity().max() == 0) {
                 line.flag(name, true);
-            } else if (!List.of("--time-limit", "--extend", "--runs", "--shard", "--out").contains(name)) {
+            } else if (!List.of("--time-limit", "--extend", "--runs", "--shard", "--out", "--hold").contains(name)) {
                 option.originalStringValues().forEach(value -> line.with(name, Passwords.masked(value)));
             }
         }

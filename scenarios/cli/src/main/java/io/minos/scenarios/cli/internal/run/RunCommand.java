@@ -3,7 +3,7 @@ package io.minos.scenarios.cli.internal.run;
 import io.minos.scenarios.cli.internal.AttachOptions;
 import io.minos.scenarios.cli.internal.BaselineOption;
 import io.minos.scenarios.cli.internal.CheckTimeOption;
-import io.minos.scenarios.cli.internal.CommandLineEnvironment;
+import io.minos.scenarios.cli.internal.HoldFlag;
 import io.minos.scenarios.cli.internal.RateConverter;
 import io.minos.scenarios.cli.internal.SetOption;
 import io.minos.scenarios.cli.internal.StoreCommand;
@@ -151,6 +151,9 @@ public final class RunCommand extends StoreCommand {
                     + "remaining runs. Uses up to a fifth of a core.")
     private boolean failFast;
 
+    @Mixin
+    private HoldFlag hold = new HoldFlag();
+
     @Option(names = "--out", paramLabel = "DIR",
             description = "New or empty run directory (default: runs/<time>-<scenario>-<seed>). Several runs get one "
                     + "subdirectory each (default: under runs/<time>).")
@@ -201,11 +204,13 @@ public final class RunCommand extends StoreCommand {
         attached.values().forEach(AttachedRun::checkHosts);
         attach.confirm(List.copyOf(attached.keySet()), terminal);
         runs.replaceAll(ReportedExperiment::of);
-        return RunSeries.run(runs, out, Optional.ofNullable(budget).map(Overrides::duration), failFast, terminal);
+        return RunSeries.run(runs, out, Optional.ofNullable(budget).map(Overrides::duration),
+                failFast || hold.isGiven(), terminal);
     }
 
     RunRequest request() {
-        return new RunRequest(new CommandLineEnvironment(baseline.read())).attachment(attach).target(target).upgrades(upgrades)
+        return new RunRequest(hold.environment(baseline.read(), this::terminal))
+                .attachment(attach).target(target).upgrades(upgrades)
                 .nodes(nodes).hosts(hosts).gateway(gateway).tls(tls).timeLimit(timeLimit).workloads(workloads)
                 .avoidKnownBugs(avoidKnownBugs).rate(rate).concurrency(concurrency).keep(keep).failFast(failFast)
                 .toxiproxy(toxiproxy).segment(segment).checkTime(checkTime.text()).dryRun(dryRun).set(set.values());

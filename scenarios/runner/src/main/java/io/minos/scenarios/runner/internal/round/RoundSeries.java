@@ -43,6 +43,7 @@ public final class RoundSeries {
     private final HistoryWriter history;
     private final RandomGenerator random;
     private final boolean canProbe;
+    private volatile Runnable afterRound = () -> { };
     private volatile boolean healthy = true;
     private volatile boolean nodesDiffer;
 
@@ -52,6 +53,11 @@ public final class RoundSeries {
         this.history = history;
         this.random = random;
         canProbe = !stage.state().equals(ClusterState.UNKNOWN);
+    }
+
+    /** Sets a step that follows each round, on its lane. */
+    public void afterEachRound(Runnable step) {
+        afterRound = step;
     }
 
     /** Returns whether the nodes have recovered and agreed after every round so far. */
@@ -136,6 +142,7 @@ public final class RoundSeries {
                 compared.difference()).recordIn(history);
         nodesDiffer = !compared.difference().isEmpty();
         healthy = (recovered || !canProbe) && !nodesDiffer;
+        afterRound.run();
         return recovered;
     }
 

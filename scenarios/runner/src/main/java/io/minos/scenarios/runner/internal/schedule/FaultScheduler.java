@@ -48,6 +48,7 @@ public final class FaultScheduler implements Faults {
     private boolean aborted;
     private volatile boolean stopped;
     private volatile boolean callerHeals;
+    private volatile boolean held;
     private volatile boolean awaitsRecovery;
     private volatile @Nullable Throwable failure;
 
@@ -151,12 +152,14 @@ public final class FaultScheduler implements Faults {
     /** Injects a fault on the caller's lane. */
     @Override
     public Injected inject(FaultSpec spec, List<Evidence> known) {
+        if (held) return new Tracked(spec.kind().text(), List.of(), () -> { });
         markInjecting(true);
         try {
             Injected fault = faults.inject(spec, known);
             var open = new MajorityHeal.OpenFault(spec, fault.targets(), fault::heal);
             inForce.add(open);
             return new Tracked(fault.describe(), fault.targets(), () -> {
+                if (held) return;
                 fault.heal();
                 inForce.remove(open);
             });
@@ -232,6 +235,13 @@ public final class FaultScheduler implements Faults {
         stop();
         aborted = true;
         injecting.forEach(Thread::interrupt);
+    }
+
+    /** Injects nothing more, and leaves every fault in force until {@link #end}, whatever the lanes ask for. */
+    public void hold() {
+        callerHeals = true;
+        held = true;
+        stop();
     }
 
     /** Injects nothing more, and returns the timed faults in force, which stay so until {@link #end}. */

@@ -58,6 +58,21 @@ class TimedLanesTest implements Faults {
         assertThat(observed).isTrue();
     }
 
+    @Test
+    void a_hold_lets_no_lane_heal_or_inject() throws InterruptedException {
+        var kill = new FaultSpec(FaultKind.KILL, new Target.Any(), Map.of(), new Trigger.After(Duration.ZERO),
+                Duration.ofSeconds(5));
+        schedule.begin(kill, () -> 0);
+        clock.advance(Duration.ofSeconds(1));
+
+        schedule.hold();
+        schedule.begin(kill, () -> 0);
+        clock.release();
+
+        assertThat(schedule.freeze()).hasSize(1);
+        assertThat(calls).containsExactly("0 kill");
+    }
+
     @ParameterizedTest
     @CsvSource({"true, 20", "false, 6"})
     void independent_faults_do_not_wait_for_a_slow_restart(boolean optional, int pauses) throws InterruptedException {
