@@ -84,7 +84,7 @@ public record Headline(Verdict verdict, String sentence) {
             case 1 -> "The store violated a guarantee, " + broken.get(0).check() + ": " + ended(reason(judgement, broken.get(0)));
             default -> "The store violated " + broken.size() + " of " + judgement.checks().size() + " guarantees: " + broken.stream().map(CheckResult::check).collect(Collectors.joining(", ")) + "."
                     + Exhibit.first(judgement).filter(first -> !isLastingDamage(first.check()))
-                            .map(first -> " " + ended(first.anomaly().summary())).orElse("")
+                            .map(first -> " " + ended(CrashText.summary(first.anomaly()))).orElse("")
                     + broken.stream().filter(Headline::isLastingDamage).findFirst()
                             .map(check -> " " + ended(lastingDamage(judgement, check))).orElse("");
         };
@@ -106,7 +106,7 @@ public record Headline(Verdict verdict, String sentence) {
         return Exhibit.first(judgement).filter(first -> first.check().equals(check))
                 // The other anomalies of a crash or an outage are the same event again.
                 .map(first -> first.anomaly().crash() != null || check.check().equals(RecoveryCheck.NAME)
-                        ? first.anomaly().summary()
+                        ? CrashText.summary(first.anomaly())
                         : check.reason().replace(check.anomalies().get(0).summary(), first.anomaly().summary()))
                 .orElse(check.reason());
     }
@@ -128,6 +128,6 @@ public record Headline(Verdict verdict, String sentence) {
 
     static String ended(String sentence) {
         String stripped = sentence.strip();
-        return stripped.isEmpty() ? "no reason given." : stripped.endsWith(".") ? stripped : stripped + ".";
+        return stripped.isEmpty() ? "no reason given." : stripped.endsWith(".") || stripped.endsWith("!") ? stripped : stripped + ".";
     }
 }

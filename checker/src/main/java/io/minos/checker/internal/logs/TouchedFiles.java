@@ -70,7 +70,7 @@ record TouchedFiles(String node, String message, List<String> lines) {
 
     private static String words(DroppedChange change) {
         return switch (change.kind()) {
-            case WRITE -> Quantity.of(change.count(), "write") + ", from byte " + change.firstByte();
+            case WRITE -> Quantity.of(change.count(), "write") + " from byte " + change.firstByte();
             case RENAME -> "its rename to " + change.to();
             case RESIZE -> "its new size";
             case ATTRIBUTE -> "its attributes";

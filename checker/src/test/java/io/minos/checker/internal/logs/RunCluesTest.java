@@ -182,7 +182,7 @@ class RunCluesTest {
         crash("cannot read snap/7.db: it is empty");
 
         assertThat(clues(Clue.Topic.FILES)).isEqualTo("The power cut dropped these unsynced changes on n1:"
-                + " snap/7.db.tmp (2 writes, from byte 0), snap/9.meta (its creation), wal/1 (1 write, from byte 70).");
+                + " snap/7.db.tmp (2 writes from byte 0), snap/9.meta (its creation), wal/1 (1 write from byte 70).");
         assertThat(clues(Clue.Topic.ONSET)).endsWith("INFO saving a snapshot");
     }
 

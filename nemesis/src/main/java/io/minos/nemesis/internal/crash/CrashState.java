@@ -33,7 +33,7 @@ public enum CrashState {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    String kept() {
+    public String kept() {
         return kept;
     }
 }

@@ -70,6 +70,14 @@ public final class CrashText {
                 .map(crash -> anomaly.nodes().get(0) + " failed in " + crash.frame() + ": " + words(crash.message()));
     }
 
+    /** Returns the summary of an anomaly, with only the message of a structured entry that it would quote whole. */
+    public static String summary(Anomaly anomaly) {
+        Crash crash = anomaly.crash();
+        boolean quotesJson = crash != null && anomaly.calls().isEmpty() && anomaly.nodes().size() == 1
+                && crash.message().startsWith("{") && anomaly.summary().contains(" logged: {");
+        return quotesJson ? anomaly.nodes().get(0) + " logged: " + words(crash.message()) : anomaly.summary();
+    }
+
     private static String words(String line) {
         return field(line, "panic").or(() -> field(line, "msg")
                 .map(words -> words + field(line, "error").map(error -> ": " + error).orElse(""))).orElse(line);

@@ -205,6 +205,7 @@ final class EventSequence {
                 .filter(note -> told.stream().noneMatch(fault -> fault.target().contains(RunEvents.text(note, "node"))
                         && (words.crashedAtCall(fault) ? fault.effectNanos() : fault.injectedNanos()) <= note.timeNanos()
                         && note.timeNanos() <= Objects.requireNonNullElse(fault.healedNanos(), Long.MAX_VALUE)))
+                .filter(note -> note.timeNanos() < run.events().phaseNanos("done").orElse(Long.MAX_VALUE))
                 .filter(note -> !followsCrash(RunEvents.text(note, "node"), note.index()))
                 .flatMap(note -> words.restart(note).map(text -> new Step(note.timeNanos(), -1, text)).stream())
                 .limit(CALLS_MAX).forEach(steps::add);

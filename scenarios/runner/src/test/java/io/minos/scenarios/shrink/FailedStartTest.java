@@ -3,6 +3,7 @@ package io.minos.scenarios.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.verdict.Judgement;
+import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.scenarios.console.internal.Conclusion;
@@ -74,6 +75,14 @@ class FailedStartTest {
     }
 
     @Test
+    void a_headline_quotes_only_the_message_of_a_structured_entry() {
+        Judgement panics = LostWriteRun.judged(directory.resolve("json"), HISTORY,
+                "{\"level\":\"panic\",\"ts\":\"2026-01-01T10:00:04.250Z\",\"msg\":\"no snapshot\",\"index\":7}\n");
+
+        assertThat(Headline.of(panics).sentence()).contains("n1 logged: no snapshot.").doesNotContain("level");
+    }
+
+    @Test
     void the_head_of_the_report_has_them_as_text() throws IOException {
         String page = Files.readString(Reports.write(run, judgement).html());
 
@@ -87,7 +96,7 @@ class FailedStartTest {
                 .into(directory.resolve("out"), (file, place, failFast) -> judgement).issue();
 
         assertThat(Files.readString(issue)).startsWith("# kv: a node cannot start after a power cut: cannot read")
-                .contains("n1 crashed 2 times", ".snap (1 write, from byte 0), wal", "saving a snapshot",
+                .contains("n1 crashed 2 times", ".snap (1 write from byte 0), wal", "saving a snapshot",
                         "04.200 loading\n2026-01-01 10:00:04.250 cannot read <b>.snap\n```")
                 .containsOnlyOnce("exits by itself");
     }

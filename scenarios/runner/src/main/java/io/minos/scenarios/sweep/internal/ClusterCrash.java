@@ -16,10 +16,10 @@ import java.util.Objects;
  * @param powerless the nodes that lose power; the others are only killed
  */
 record ClusterCrash(SweepAim kind, String moment, long nanos, List<String> powerless, Map<String, CrashedDisk> disks) {
-    /** Returns a phrase such as "power cut of n2 (prefix)". */
+    /** Returns a phrase such as "power cut of n2 (it kept nothing that was not synced)". */
     String fault() {
-        return powerless.isEmpty() ? "kill" : "power cut of " + String.join(", ", powerless) + " ("
-                + disk(powerless.get(0)).state().text() + ")";
+        return powerless.isEmpty() ? "kill" : "power cut of " + String.join(", ", powerless)
+                + (powerless.size() == 1 ? " (it kept " : " (each kept ") + disk(powerless.get(0)).state().kept() + ")";
     }
 
     /** Returns whether a node may have to repair a file, since it has kept only a part of its unsynced changes. */

@@ -165,8 +165,8 @@ final class SweepResult {
         List<String> kept = crash.disks().values().stream().flatMap(disk -> disk.keptByExt4().stream()).toList();
         int dropped = crash.disks().values().stream().mapToInt(disk -> disk.dropped().size()).sum();
         if (!kept.isEmpty()) {
-            note("State " + (size() + 1) + " drops " + Quantity.of(dropped, "change") + ", and ext4 may keep "
-                    + kept.size() + " by default, such as " + kept.get(0) + ".");
+            note("Crash state " + (size() + 1) + " loses " + Quantity.of(dropped, "unsynced change")
+                    + ". With its default options, ext4 may keep " + kept.size() + " of them, such as " + kept.get(0) + ".");
         }
     }
 
@@ -222,13 +222,14 @@ final class SweepResult {
 
     String sentence() {
         long seconds = Math.max(1, Duration.ofNanos(System.nanoTime() - startNanos).toSeconds());
-        return String.format(Locale.ROOT, "%sThe cluster recovered from %,d of %s, at %,d of %s, in %,d s.%s",
+        return String.format(Locale.ROOT,
+                "%sThe cluster recovered from %,d of %s, taken at %,d of %s, in %,d s.%s",
                 findings.isEmpty() ? "" : triage().fresh().stream().limit(1)
                         .map(item -> TriageText.sentence(item.finding()) + " ").collect(Collectors.joining())
                         + "Findings: " + triage().sentence() + " ",
                 states.stream().filter(state -> state.verdict() == Verdict.VALID).count(),
                 Quantity.of(size(), "crash state"), states.stream().map(State::point).distinct().count(),
-                Quantity.of(points, "point"), seconds,
+                Quantity.of(points, "crash point"), seconds,
                 undecided.isEmpty() ? "" : " " + undecidedCount() + " stayed undecided.")
                 + (toConfirm.isEmpty() ? "" : " An exit or a hang may be a bug: " + toConfirm.get(0) + ".")
                 + (allowsLosses ? LOSSES_ALLOWED : "") + doubts.stream().map(" "::concat).collect(Collectors.joining());
