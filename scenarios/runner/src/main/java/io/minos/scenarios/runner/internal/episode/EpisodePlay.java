@@ -169,7 +169,7 @@ public final class EpisodePlay {
         require(scheduler.until(episode.optional() ? OPTIONAL_TARGET_WITHIN : TARGET_WITHIN, QUERY_MILLIS,
                 () -> scheduler.hasTarget(spec)), spec.kind().text() + " found no target that runs and is free of such faults");
         state = "";
-        faults.add(scheduler.begin(spec, stage.clients()::writes));
+        faults.add(stage.begin(spec));
         return faults.get(faults.size() - 1);
     }
 
@@ -210,6 +210,7 @@ public final class EpisodePlay {
             leaders = Stream.concat(leaders.stream().filter(one -> !leader.equals(Optional.of(one))), Stream.of(node))
                     .toList();
             leader = Optional.of(node);
+            stage.clients().readAt(node);
         }
     }
 

@@ -12,7 +12,6 @@ import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.runner.internal.schedule.ScheduledFault;
 import io.minos.scenarios.runner.internal.schedule.Sensor;
 import io.minos.scenarios.scenario.internal.Odds;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,9 +23,6 @@ import java.util.stream.Stream;
 
 /** Knows a storm's leaders and its faults in force, and aims each further fault. For one lane. */
 final class StormTargets {
-    /** A read has reached its node by then, ahead of the messages that the heal lets through. */
-    private static final Duration HEAD_START = Duration.ofMillis(3);
-
     private final EpisodeStage stage;
     private final FaultScheduler scheduler;
     private final boolean mayLoseMajority;
@@ -121,10 +117,7 @@ final class StormTargets {
     Optional<ScheduledFault> beginAimed(FaultSpec aimed) {
         if (!scheduler.hasTarget(aimed)) return Optional.empty();
         List<String> away = role(aimed.kind()) == DrawRule.Role.OUTAGE ? aimed.target().named().toList() : List.of();
-        ScheduledFault begun = scheduler.begin(aimed, stage.clients()::writes, () -> {
-            away.forEach(stage.clients()::readAt);
-            if (!away.isEmpty()) scheduler.rest(HEAD_START);
-        });
+        ScheduledFault begun = stage.begin(aimed);
         faults.add(begun);
         if (!away.isEmpty()) lastHit = away;
         return Optional.of(begun);
