@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds when one node was in each state, by the signs in its log and by those that every history has. */
-final class StateVisits {
+public final class StateVisits {
     private static final String STARTING = GeneralState.STARTING.text();
     private static final String ELECTED = GeneralState.JUST_ELECTED.text();
     private static final String DEPOSED = GeneralState.JUST_DEPOSED.text();
@@ -42,7 +42,7 @@ final class StateVisits {
     }
 
     /** A sign of the profile replaces the general one of the same name. */
-    static Map<String, NavigableMap<Long, Long>> of(History history, String node, Supplier<Stream<String>> log,
+    public static Map<String, NavigableMap<Long, Long>> of(History history, String node, Supplier<Stream<String>> log,
             Map<String, StateSign> signs) {
         var visits = new StateVisits(history, node);
         visits.fromHistory();

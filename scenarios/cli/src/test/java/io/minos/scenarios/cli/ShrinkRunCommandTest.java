@@ -13,6 +13,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,19 @@ class ShrinkRunCommandTest {
         FileTrees.delete(temporary.resolve("out"));
         shrinkCrashes("--matching", "out of range");
         assertThat(Files.readString(temporary.resolve("out/issue.md")).lines().findFirst().orElseThrow()).contains("out of range");
+    }
+
+    @Test
+    void a_sweep_stands_for_its_first_state_that_failed() throws IOException {
+        for (String state : List.of("recording", "states/2", "states/9", "states/10")) {
+            Path directory = temporary.resolve("run").resolve(state);
+            LostWriteRun.write(directory, state.matches(".*/(9|10)"), "e1", "");
+            Files.writeString(directory.resolve("scenario.yaml"), "{name: mine, workloads: [{kind: set}]}");
+        }
+
+        assertRefused(shrink("--finding", "leak"), "no crash state of the sweep");
+        assertThat(shrink()).isEqualTo(Verdict.UNKNOWN.exitCode());
+        assertThat(temporary.resolve("out/shrink.json")).content().contains("\"run\" : \"../run/states/9\"");
     }
 
     @Test

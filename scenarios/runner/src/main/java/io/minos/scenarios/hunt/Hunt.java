@@ -7,6 +7,7 @@ import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.Triage;
+import io.minos.scenarios.cluster.internal.FreeProcessors;
 import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.logs.internal.Brief;
 import io.minos.scenarios.scenario.Scenario;

@@ -6,6 +6,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.events.RunHeader;
+import io.minos.checker.internal.evidence.ShapeEvidence;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.liveness.StuckKeys;
 import io.minos.checker.internal.liveness.VanishingWorkload;
@@ -19,7 +20,7 @@ import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.FaultRecord;
-import io.minos.checker.verdict.Verdict;
+import io.minos.checker.verdict.Prelude;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Reports;
@@ -33,9 +34,11 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.SweepAim;
 import io.minos.scenarios.shrink.Observation.Injection;
+import io.minos.scenarios.shrink.internal.episode.Timeline;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -113,8 +116,23 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
     /** Returns another run if it shows what shrinking preserves of this one. */
     Optional<FailingRun> recurrenceIn(Path other, Scenario itsScenario, Judgement itsJudgement) {
         return !byIdentity ? of(other, itsScenario, itsJudgement, symptom) : RunFindings.of(itsJudgement).stream()
-                .filter(finding::recursAs).findFirst()
+                .filter(again -> isSameKind(finding, again)).findFirst()
                 .flatMap(again -> ofFinding(other, itsScenario, itsJudgement, again.id()));
+    }
+
+    /** Many bugs share a name. One that makes a compare-and-set wrong is another than one that makes only reads wrong. */
+    static boolean isSameKind(RunFinding finding, RunFinding other) {
+        return finding.recursAs(other) && !Collections.disjoint(operations(finding), operations(other));
+    }
+
+    private static List<String> operations(RunFinding finding) {
+        return finding.fingerprints().stream().map(each -> Fingerprint.of(each).operation()).toList();
+    }
+
+    /** Returns the run with its gravest finding. */
+    static Optional<FailingRun> ofAny(Path directory, Scenario scenario, Judgement judgement) {
+        return RunFindings.of(judgement).stream().findFirst()
+                .flatMap(finding -> ofFinding(directory, scenario, judgement, finding.id()));
     }
 
     private static RunEvents events(Path directory, Judgement judgement) {
@@ -219,9 +237,19 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
     }
 
     @Override
-    public List<Amplifications.Variant> variants() {
-        return Amplifications.of(scenario, Strike.in(this, seenNanos(first()).orElse(Long.MAX_VALUE)), observation(),
-                SweepAim.ofRun(judgement.run()));
+    public Timeline timeline() {
+        return RunTimeline.of(this);
+    }
+
+    /** The violation arose after the last observation that was right, and before the first that was wrong. */
+    record Onset(long rightNanos, long wrongNanos) {}
+
+    Onset onset() {
+        Anomaly first = first();
+        long seen = Math.min(crashNanos(), seenNanos(first).orElse(events.lastNanos()));
+        return Optional.ofNullable(first.prelude()).map(Prelude::origin)
+                .map(origin -> new Onset(Math.min(seen, origin.rightNanos()), Math.min(seen, origin.wrongNanos())))
+                .orElse(new Onset(0, seen));
     }
 
     /** Returns the earliest violation of those that shrinking preserves. */
@@ -259,12 +287,11 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
     public Observation observation() {
         Anomaly first = first();
         OptionalLong seen = crashNanos() == Long.MAX_VALUE ? seenNanos(first) : OptionalLong.of(crashNanos());
-        boolean isFirst = seen.isPresent() && judgement.checks().stream()
-                .filter(other -> other.verdict() == Verdict.INVALID).flatMap(other -> other.anomalies().stream())
-                .allMatch(other -> seenNanos(other).orElse(Long.MAX_VALUE) >= seen.getAsLong());
         return new Observation(planned().flatMap(this::injection).toList(),
                 seen.stream().mapToObj(this::loadTime).findFirst(),
-                workloads(first), isFirst, episodeAt(seen.orElse(Long.MAX_VALUE)));
+                workloads(first), judgement.run().get(ShapeEvidence.DRAWN) instanceof List<?> drawn
+                        ? drawn.stream().map(String::valueOf).toList() : List.of(),
+                episodeAt(seen.orElse(Long.MAX_VALUE)), SweepAim.ofRun(judgement.run()));
     }
 
     private boolean is(long operation, String f) {
@@ -288,7 +315,7 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
     }
 
     /** The nodes of {@code minos maelstrom} may have any names, and those of a scenario are n1, n2 and so on. */
-    private String renamed(String text) {
+    String renamed(String text) {
         List<?> nodes = judgement.run().get("nodes") instanceof List<?> names ? names : List.of();
         return WORD.matcher(text).replaceAll(word ->
                 nodes.contains(word.group()) ? "n" + (nodes.indexOf(word.group()) + 1) : word.group());

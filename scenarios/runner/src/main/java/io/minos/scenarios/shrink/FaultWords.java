@@ -151,6 +151,10 @@ record FaultWords(EventIndex events) {
             case "partition" -> "a partition";
             case "power-cut" -> "a power cut";
             case "disk-full" -> "a full disk";
+            case "partition-one-way" -> "a one-way partition";
+            case "clog" -> "a clogged link";
+            case "latency" -> "latency";
+            case "reset" -> "a reset connection";
             default -> "the fault " + kind;
         };
     }

@@ -84,7 +84,7 @@ final class GuaranteeBounds {
                 .map(store -> store.documentedPromises(scenario.cluster().flags())).orElse(Guarantees.UNSTATED);
     }
 
-    private static Optional<StoreProgram> program(String target) {
+    static Optional<StoreProgram> program(String target) {
         try {
             return Optional.of(Stores.program(target));
         } catch (IOException notInstalled) {

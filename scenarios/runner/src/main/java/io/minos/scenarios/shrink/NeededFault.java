@@ -6,6 +6,8 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.internal.Episode;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,27 +15,47 @@ import java.util.stream.Stream;
 /**
  * How often a finding recurred with a kind of fault, and how often with the same other kinds but without that one.
  *
- * @param displaced the further runs without the kind that ended at another violation, which the same bug may cause
+ * @param loadWith how long the load ran with the kind, each time until the violation
+ * @param displaced the runs without the kind that ended at another violation, which the same bug may cause
  */
-record NeededFault(FaultKind kind, RepeatRate with, RepeatRate without, int displaced) {
-    /** So seldom would all runs without the fault have passed if the fault made no difference. */
+record NeededFault(FaultKind kind, RepeatRate with, Duration loadWith, RepeatRate without, Duration loadWithout,
+        int displaced) {
+    /** So seldom would all failures have come with the fault if the fault made no difference. */
     private static final double LUCK_MAX = 0.1;
 
-    boolean isProved() {
-        return with.failed() > 1 && without.failed() == 0 && with.chanceToMiss(without.runs()) <= LUCK_MAX;
+    static <R> NeededFault of(FaultKind kind, Trial<R> best, List<Trial<R>> controls) {
+        return new NeededFault(kind, best.everyRun(), best.exposure(),
+                new RepeatRate(controls.stream().mapToInt(control -> control.record.failed()).sum(),
+                        controls.stream().mapToInt(control -> control.stints).sum()),
+                controls.stream().map(Trial::exposure).reduce(Duration.ZERO, Duration::plus),
+                controls.stream().mapToInt(control -> control.displaced).sum());
     }
 
-    /** Returns "It needs a pause of the leader: 7 of 8 runs failed with that fault, and 0 of 3 without." */
+    /** If the fault made no difference, each failure would fall on the two loads in proportion to their times. */
+    boolean isProved() {
+        double share = (double) loadWith.toNanos() / Math.max(1, loadWith.plus(loadWithout).toNanos());
+        return with.failed() > 1 && !isRefuted() && without.runs() > 0 && Math.pow(share, with.failed()) <= LUCK_MAX;
+    }
+
+    boolean isRefuted() {
+        return without.failed() > 0;
+    }
+
     String sentence(Scenario scenario) {
         Set<Target> targets = Stream.concat(scenario.faults().stream(), scenario.episodes().stream()
                 .flatMap(one -> one.retargeted(target -> target.equals(Episode.NODE) ? one.node() : target).faults()))
                 .filter(fault -> fault.kind() == kind).map(FaultSpec::target).collect(Collectors.toSet());
-        String fault = FaultWords.noun(kind.text())
-                + (targets.equals(Set.of(new Target.Leader())) ? " of the leader" : "");
-        return (isProved() ? "It needs " : without.failed() > 0 ? "It does not need "
-                : "Too few runs tell whether it needs ") + fault + ": " + with.text() + " failed with that fault, and "
-                + (without.runs() == 0 ? "no comparable run was made" : without.failed() + " of " + without.runs())
-                + " without." + (displaced == 0 || without.failed() > 0 ? "" : " However, another violation ended "
-                        + Quantity.of(displaced, "further run") + " without that fault, and may have the same cause.");
+        String fault = FaultWords.noun(kind.text());
+        if (isRefuted()) return "It also happened without " + fault + ", but less often.";
+        String other = displaced == 0 ? "" : " However, " + Quantity.of(displaced, "run")
+                + " without that fault showed another violation, which may have the same cause.";
+        if (!isProved()) return "Minos ran too little without " + fault + " to tell whether the bug needs that fault." + other;
+        return "It needs " + fault + (targets.equals(Set.of(new Target.Leader())) ? " of the leader" : "")
+                + ": it happened " + with.failed() + " times in " + seconds(loadWith)
+                + " of load with that fault, and never in " + seconds(loadWithout) + " without." + other;
+    }
+
+    private static String seconds(Duration time) {
+        return Math.max(1, time.plusMillis(500).toSeconds()) + " s";
     }
 }

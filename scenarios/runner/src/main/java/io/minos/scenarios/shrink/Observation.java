@@ -1,6 +1,7 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.scenario.internal.SweepAim;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +16,12 @@ import java.util.Set;
  * @param injections the faults that took effect, in order
  * @param seen when the violation showed, which may be after the load; empty if that is not known
  * @param workloads the kinds of the workloads that the violation involves; empty if that is not known
- * @param isFirst whether no other violation showed before it, so that fail-fast would not have hidden it
+ * @param shapes the shapes that the run drew
  * @param episode the number of the last episode that began before the violation showed
+ * @param crash the crash state that failed, if the run is of a sweep
  */
-record Observation(List<Injection> injections, Optional<Duration> seen, Set<String> workloads, boolean isFirst,
-        OptionalInt episode) {
+record Observation(List<Injection> injections, Optional<Duration> seen, Set<String> workloads, List<String> shapes,
+        OptionalInt episode, Optional<SweepAim> crash) {
     /**
      * @param targets named as in a scenario file
      * @param leader the node that was last seen to lead before the injection

@@ -51,7 +51,7 @@ final class RunEvents {
             events.followWatches(event);
             events.findLoad(event);
             if (event.process().equals(Event.NEMESIS) || event.f().equals(F.PHASE) || event.f().equals(F.NODE_STATE)
-                    || event.f().equals(F.FAIL_FAST) || event.f().equals(F.RUN)) {
+                    || event.f().equals(F.FAIL_FAST) || event.f().equals(F.RUN) || event.f().equals(F.LEADER)) {
                 events.notes.add(event);
                 events.index.observe(event);
             } else if (event.f().equals(F.COMPACT) && event.type() == Event.Type.OK) {
@@ -99,6 +99,11 @@ final class RunEvents {
     /** Returns a new clock for a node's log. */
     LogClock clock(String node) {
         return LogClock.of(History.part(Stream.concat(notes(F.RUN), notes(F.NODE_STATE)).toList()), node);
+    }
+
+    /** Returns what Minos did and saw, without the clients' operations. */
+    History history() {
+        return History.part(notes);
     }
 
     EventIndex index() {

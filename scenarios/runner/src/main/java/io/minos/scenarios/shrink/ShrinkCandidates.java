@@ -11,7 +11,6 @@ import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,17 +28,10 @@ final class ShrinkCandidates {
     /** The load that is left before, between and after the faults. */
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
-    /**
-     * @param step what it leaves out, in words
-     * @param chance that it still has the violation's cause, from 0 to 1; a guess that only orders the attempts
-     * @param gain by how much its {@linkplain ScenarioSize#weight weight} is lower
-     */
-    record Candidate(String step, Scenario scenario, double chance, double gain) {}
-
     private final Scenario scenario;
     private final double weight;
     private final Observation observed;
-    private final Map<Scenario, Candidate> candidates = new LinkedHashMap<>();
+    private final Map<Scenario, Variant> candidates = new LinkedHashMap<>();
 
     private ShrinkCandidates(Scenario scenario, Observation observed) {
         this.scenario = scenario;
@@ -51,10 +43,12 @@ final class ShrinkCandidates {
      * @param observed a failing run of the scenario
      * @param optionalFlags see {@link GuaranteeBounds#optionalFlags}
      */
-    static List<Candidate> of(Scenario scenario, Observation observed, List<Set<String>> optionalFlags) {
+    static List<Variant> of(Scenario scenario, Observation observed, List<Set<String>> optionalFlags) {
         var all = new ShrinkCandidates(scenario, observed);
         all.addFromEvidence();
+        all.addAllAtOnce(optionalFlags);
         all.addFewerEpisodes();
+        all.addFewerShapes();
         all.addBlind(optionalFlags);
         return List.copyOf(all.candidates.values());
     }
@@ -71,21 +65,38 @@ final class ShrinkCandidates {
         return ScenarioReductions.with(scenario, "workloads", Stream.of(involved)).stream().findFirst();
     }
 
-    /** Steps go only from the last episodes that are left. A step that waits for a sign stays, to aim the next one. */
+    /** Most bugs need none of the extras, and one run can show that. */
+    private void addAllAtOnce(List<Set<String>> optionalFlags) {
+        Scenario small = withInvolvedWorkloads(scenario, observed).orElse(scenario);
+        if (!observed.shapes().isEmpty()) small = small.withShapes(Optional.of(List.of()));
+        small = ScenarioReductions.withCluster(small, "connections", Connections.DEFAULT).stream().findFirst().orElse(small);
+        small = ScenarioReductions.noCompaction(small).stream().findFirst().orElse(small);
+        add("a plain load", 0.7, List.of(small));
+        if (scenario.hasStorm()) return;
+        small = ScenarioReductions.changed(small,
+                Map.of("concurrency", Math.min(scenario.concurrency(), 2 * scenario.cluster().nodes())));
+        add("a plain load with few clients", 0.6, List.of(small));
+        add("a plain load and no settings", 0.4,
+                ScenarioReductions.withoutFlags(small, optionalFlags.stream().flatMap(Set::stream).toList()));
+    }
+
     private void addFewerEpisodes() {
         List<Episode> all = scenario.episodes();
         for (List<Episode> kept : ScenarioReductions.complements(all)) {
-            add("fewer episodes", 0.2 + 0.4 * kept.size() / all.size(), List.of(scenario.withEpisodes(kept)));
-        }
-        for (int index = 0; index < all.size() && all.size() <= 2; index++) {
-            Episode episode = all.get(index);
-            for (List<EpisodeStep> steps : ScenarioReductions.complements(episode.steps())) {
-                List<Episode> changed = new ArrayList<>(all);
-                changed.set(index, episode.with(steps));
-                if (!steps.isEmpty() && changed.get(index).states().equals(episode.states())) {
-                    add("fewer steps", 0.35, List.of(scenario.withEpisodes(changed)));
-                }
+            if (!kept.isEmpty()) {
+                add("fewer episodes", 0.2 + 0.4 * kept.size() / all.size(), List.of(scenario.withEpisodes(kept)));
             }
+        }
+    }
+
+    /** A scenario that lists no shapes has all that its store accepts. Most bugs need one shape, or none. */
+    private void addFewerShapes() {
+        List<String> shapes = observed.shapes();
+        if (shapes.isEmpty()) return;
+        add("no shapes", 0.75, List.of(scenario.withShapes(Optional.of(List.of()))));
+        for (List<String> half : List.of(shapes.subList(0, shapes.size() / 2),
+                shapes.subList(shapes.size() / 2, shapes.size()))) {
+            add("fewer shapes", 0.6, List.of(scenario.withShapes(Optional.of(half))));
         }
     }
 
@@ -108,19 +119,12 @@ final class ShrinkCandidates {
             add("a single workload", 0.3,
                     ScenarioReductions.with(scenario, "workloads", scenario.workloads().stream().map(List::of)));
         }
-        add("fewer nodes", 0.35,
-                ScenarioReductions.fewerNodes(scenario).stream().flatMap(ShrinkCandidates::aimed).toList());
+        ScenarioReductions.fewerNodes(scenario).stream().flatMap(ShrinkCandidates::aimed)
+                .forEach(fewer -> add("fewer nodes", fewer.cluster().nodes() > 1 ? 0.6 : 0.25, List.of(fewer)));
         addShorter();
         for (List<Set<String>> kept : ScenarioReductions.complements(optionalFlags)) {
             add("fewer settings", 0.5, ScenarioReductions.withoutFlags(scenario,
                     optionalFlags.stream().filter(group -> !kept.contains(group)).flatMap(Set::stream).toList()));
-        }
-        List<String> shapes = scenario.shapes().orElse(List.of());
-        if (!shapes.isEmpty()) {
-            int half = shapes.size() / 2;
-            add("no shapes", 0.8, List.of(scenario.withShapes(Optional.of(List.of()))));
-            add("fewer shapes", 0.4, Stream.of(shapes.subList(0, half), shapes.subList(half, shapes.size()))
-                    .filter(any -> half > 0).map(kept -> scenario.withShapes(Optional.of(kept))).toList());
         }
         add("no compaction", 0.6, ScenarioReductions.noCompaction(scenario));
         add("no search for leaks", 0.6, ScenarioReductions.with(scenario, "leaks", Stream.of(false)));
@@ -138,7 +142,8 @@ final class ShrinkCandidates {
     }
 
     private void addShorter() {
-        if (scenario.hasStorm()) return; // A storm ends at its violation anyway.
+        // A storm ends at its violation anyway, and the load after episodes is short.
+        if (scenario.hasStorm() || !scenario.episodes().isEmpty()) return;
         add("a shorter load", 0.4, lasting(scenario, scenario.duration().dividedBy(2)).stream()
                 .filter(shorter -> shorter.faults().equals(scenario.faults())).toList());
         add("a shorter load", 0.3, lasting(scenario, scenario.duration().dividedBy(4)).stream()
@@ -168,7 +173,11 @@ final class ShrinkCandidates {
             return Stream.of(scenario);
         }
         boolean needsPeers = scenario.faultKinds().stream().anyMatch(kind -> kind.definition().needsPeers());
-        return needsPeers ? Stream.empty() : Stream.of(scenario.withFaults(scenario.faults().stream()
+        List<Episode> episodes = scenario.episodes().stream().map(episode -> new Episode(episode.name(), new Target.Any(),
+                episode.retargeted(any -> Episode.NODE).steps(), episode.optional(), episode.repeat())).toList();
+        boolean awaitsPeers = episodes.stream().flatMap(episode -> episode.steps(EpisodeStep.Await.class))
+                .anyMatch(await -> await.among().equals(Episode.PEERS) || await.among().equals(Episode.PEER));
+        return needsPeers || awaitsPeers ? Stream.empty() : Stream.of(scenario.withEpisodes(episodes).withFaults(scenario.faults().stream()
                 .map(fault -> ScenarioReductions.changed(fault, Map.of("target", new Target.All()))).toList())
                 .withoutLeader());
     }
@@ -188,11 +197,8 @@ final class ShrinkCandidates {
 
     private void add(String step, double chance, List<Scenario> scenarios) {
         for (Scenario smaller : scenarios) {
-            double gain = weight - ScenarioSize.weight(smaller);
-            // The experiment has settled the kinds of fault.
-            if (gain > 0 && FaultSelection.kinds(smaller).equals(FaultSelection.kinds(scenario))
-                    && isValid(smaller) && GuaranteeBounds.hold(scenario, smaller)) {
-                candidates.merge(smaller, new Candidate(step, smaller, chance, gain),
+            if (ScenarioSize.weight(smaller) < weight && isValid(smaller) && GuaranteeBounds.hold(scenario, smaller)) {
+                candidates.merge(smaller, new Variant(step, smaller, chance, Variant.Kinship.CUT),
                         (one, other) -> other.chance() > one.chance() ? other : one);
             }
         }

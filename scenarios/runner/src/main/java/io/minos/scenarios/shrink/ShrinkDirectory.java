@@ -8,6 +8,7 @@ import io.minos.checker.internal.origin.Suspects;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.scenarios.files.FileTrees;
@@ -15,10 +16,10 @@ import io.minos.scenarios.process.internal.ShutdownHook;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.shrink.ShrinkSearch.Attempt;
+import io.minos.scenarios.shrink.ShrinkSearch.Job;
 import io.minos.scenarios.shrink.ShrinkSearch.Outcome;
-import io.minos.scenarios.shrink.ShrinkSearch.Purpose;
 import io.minos.scenarios.shrink.ShrinkSearch.State;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,23 +32,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
-/** Performs the runs of a search in {@code runs/}, and keeps the files of its result up to date. */
-final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoCloseable {
+/** Keeps the runs of a search in {@code runs/}, and the files of its result up to date. For one thread. */
+final class ShrinkDirectory implements AutoCloseable {
     private static final int FORMAT_VERSION = 1;
-    private static final int FAILURES_IN_ROW_MAX = 3;
-    private static final int CAUSES_MAX = 10;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path directory;
     private final FailingRun original;
-    private final ScenarioRunner runner;
     private final Duration budget;
     private final LongSupplier nanos;
     private final long startNanos;
@@ -60,22 +57,16 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
     private final Guarantees documented;
     private State<FailingRun> state;
     private Optional<String> failure = Optional.empty();
-    /** What the last run showed instead, if it missed the violation and was no pass. */
-    private Optional<String> otherCrash = Optional.empty();
-    private int failuresInRow;
-    private int begun;
     private int judged;
     /** This much time is kept for saving the last run, whose logs may be long. */
     private long saveNanosMax;
-    private boolean abandonedRun;
     private boolean timedOut;
     private volatile boolean stopped;
 
-    ShrinkDirectory(Path directory, FailingRun original, ScenarioRunner runner, Duration budget, LongSupplier nanos,
+    ShrinkDirectory(Path directory, FailingRun original, Duration budget, LongSupplier nanos,
             long startNanos, Consumer<String> progress) {
         this.directory = directory;
         this.original = original;
-        this.runner = runner;
         this.budget = budget;
         this.nanos = nanos;
         this.startNanos = startNanos;
@@ -96,100 +87,88 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
         }
     }
 
-    private boolean isStopped() {
-        return stopped || abandonedRun || Thread.currentThread().isInterrupted();
+    boolean isStopped() {
+        return stopped || Thread.currentThread().isInterrupted();
     }
 
-    @Override
-    public Duration timeLeft() {
+    /** Returns zero once the search has to stop. */
+    Duration timeLeft() {
         return isStopped() || failure.isPresent() ? Duration.ZERO
                 : budget.minusNanos(nanos.getAsLong() - startNanos + saveNanosMax);
     }
 
-    @Override
-    public Attempt<FailingRun> run(Scenario scenario, Purpose purpose, String step, boolean failFast) {
-        Path run = directory.resolve("runs").resolve(Integer.toString(++begun));
+    /** Ends the search, because Minos cannot perform its runs. */
+    void fail(String reason) {
+        failure = Optional.of(reason);
+    }
+
+    /** Any thread may ask for the directory of a run. */
+    Path run(int number) {
+        return directory.resolve("runs").resolve(Integer.toString(number));
+    }
+
+    /** Returns the file of a run's scenario. The report names that file, so it stays. */
+    Path prepare(int number, Scenario scenario) {
         try {
-            Files.createDirectories(run);
-            // The report names the file that was run, so that file has to stay.
-            Path file = purpose == Purpose.MEASUREMENT ? result().scenario() : run.resolveSibling(begun + ".yaml");
-            if (purpose != Purpose.MEASUREMENT) {
-                Reports.replace(file, ScenarioCopy.text(scenario));
-            }
-            Attempt<FailingRun> attempt;
-            var deadline = new RunDeadline(timeLeft());
-            try (deadline) {
-                attempt = attempt(scenario, file, run, purpose, failFast);
-            }
-            if (deadline.hasExpired()) {
-                abandonedRun = true;
-                progress.accept("        run " + begun + " was abandoned at the time limit");
-            }
-            if (isStopped()) {
-                if (!stopped) {
-                    FileTrees.delete(run); // at a shutdown, its nodes may still be stopping
-                }
-                return new Attempt<>(Outcome.REFUSED, Optional.empty());
-            }
-            if (attempt.failure().isPresent()) {
-                failingRuns.add(run);
-            } else if (failuresInRow == 0 || attempt.outcome() == Outcome.REFUSED) {
-                FileTrees.delete(run);
-            }
-            note(scenario, purpose, step, attempt.outcome());
-            return attempt;
+            Path file = Files.createDirectories(run(number)).resolveSibling(number + ".yaml");
+            Reports.replace(file, ScenarioCopy.text(scenario));
+            return file;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private Attempt<FailingRun> attempt(Scenario scenario, Path file, Path run, Purpose purpose, boolean failFast) {
+    /** Lists a run that has ended, and keeps its files if they show the violation or a failure of Minos. */
+    void note(int number, Job<FailingRun> job, Attempt<FailingRun> attempt, Optional<Judgement> judgement,
+            String problem) {
+        judged += judgement.isPresent() ? 1 : 0;
+        judgement.filter(any -> any.verdict() != Verdict.INVALID).ifPresent(any -> passing.add(run(number)));
+        if (attempt.failure().isPresent()) {
+            failingRuns.add(run(number));
+        } else if (attempt.outcome() != Outcome.INCONCLUSIVE) {
+            discard(run(number));
+        }
+        ObjectNode row = list(number, job, attempt.outcome().name().toLowerCase(Locale.ROOT));
+        (attempt.failure().isPresent() ? Optional.<String>empty() : judgement.map(this::instead).orElse(Optional.of(problem)))
+                .map(Passwords::masked).ifPresent(summary -> {
+                    row.put("instead", summary);
+                    progress.accept("        instead: " + summary);
+                });
+    }
+
+    /** Returns what a run has shown in place of the violation, if it was no pass. */
+    private Optional<String> instead(Judgement judgement) {
+        return new Symptom(original.fingerprint(), "").exampleIn(judgement).map(Anomaly::summary)
+                .filter(any -> !original.symptom().message().isEmpty())
+                .or(() -> Optional.of(Headline.of(judgement).line()).filter(any -> judgement.verdict() != Verdict.VALID));
+    }
+
+    /** @param atTimeLimit whether the time limit has ended the run, and not the user */
+    void abandon(int number, Job<FailingRun> job, boolean atTimeLimit) {
+        if (atTimeLimit) list(number, job, "abandoned");
+        if (!stopped) discard(run(number)); // At a shutdown, its nodes may still be stopping.
+    }
+
+    /** A file that cannot be deleted only takes space. */
+    private void discard(Path run) {
         try {
-            Judgement judgement = runner.run(file, run, failFast);
-            Optional<FailingRun> failing = original.recurrenceIn(run, scenario, judgement);
-            if (judgement.verdict() != Verdict.INVALID) {
-                passing.add(run);
-            }
-            otherCrash = failing.isPresent() ? Optional.empty()
-                    : new Symptom(original.fingerprint(), "").exampleIn(judgement).map(Anomaly::summary)
-                            .filter(any -> !original.symptom().message().isEmpty())
-                            .or(() -> Optional.of(Headline.of(judgement).line())
-                                    .filter(any -> judgement.verdict() != Verdict.VALID));
-            failuresInRow = 0;
-            judged += isStopped() ? 0 : 1;
-            boolean endedByAnother = (failFast || scenario.hasStorm()) && judgement.verdict() == Verdict.INVALID;
-            return new Attempt<>(failing.isPresent() ? Outcome.RECURRED
-                    : endedByAnother ? Outcome.DISPLACED : Outcome.MISSED, failing);
-        } catch (RuntimeException e) {
-            if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause).limit(CAUSES_MAX)
-                    .anyMatch(InterruptedException.class::isInstance)) {
-                Thread.currentThread().interrupt();
-            }
-            boolean refused = e instanceof ScenarioException;
-            if (!isStopped() && (refused ? purpose != Purpose.CANDIDATE : ++failuresInRow >= FAILURES_IN_ROW_MAX)) {
-                failure = Optional.of(Passwords.masked(String.valueOf(e.getMessage()).lines().findFirst().orElse("")));
-            }
-            return new Attempt<>(refused ? Outcome.REFUSED : Outcome.INCONCLUSIVE, Optional.empty());
+            FileTrees.delete(run);
+        } catch (IOException e) {
+            progress.accept("        " + run + " could not be deleted");
         }
     }
 
-    private void note(Scenario scenario, Purpose purpose, String step, Outcome outcome) {
-        ScenarioSize size = ScenarioSize.of(scenario);
-        String word = outcome.name().toLowerCase(Locale.ROOT);
-        ObjectNode attempt = attempts.addObject().put("run", begun).put("purpose", purpose.name().toLowerCase(Locale.ROOT))
-                .put("step", step).put("outcome", word).set("size", JSON.valueToTree(size));
+    private ObjectNode list(int number, Job<FailingRun> job, String outcome) {
+        ScenarioSize size = ScenarioSize.of(job.scenario());
         long seconds = Duration.ofNanos(nanos.getAsLong() - startNanos).toSeconds();
-        progress.accept(String.format(Locale.ROOT, "%3d:%02d  run %-3d %-12s  %s: %s",
-                seconds / 60, seconds % 60, begun, word, step, size.line()));
-        otherCrash.map(Passwords::masked).ifPresent(summary -> {
-            attempt.put("instead", summary);
-            progress.accept("        instead: " + summary);
-        });
-        otherCrash = Optional.empty();
+        progress.accept(String.format(Locale.ROOT, "%3d:%02d  run %-3d %-12s  %s: %s", seconds / 60, seconds % 60, number,
+                outcome, job.step(), job.shared() ? job.scenario().faultKinds().stream().map(FaultKind::text).sorted()
+                        .collect(Collectors.joining(", ")) : size.line()));
+        return attempts.addObject().put("run", number).put("purpose", job.purpose().name().toLowerCase(Locale.ROOT))
+                .put("step", job.step()).put("outcome", outcome).set("size", JSON.valueToTree(size));
     }
 
-    @Override
-    public synchronized void save(State<FailingRun> newState) {
+    synchronized void save(State<FailingRun> newState) {
         if (stopped) {
             return;
         }
@@ -201,7 +180,8 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
         try {
             Files.createDirectories(directory);
             Reports.replace(result.scenario(), "# Violates " + result.fingerprint().toString().replaceAll("\\R", " ")
-                    + "\n" + ScenarioCopy.text(state.scenario()));
+                    + "\n" + ScenarioCopy.text(state.scenario()) + (state.rate().runs() == 0 ? "" : ScenarioFile.REPEAT_RATE
+                            + ": {failed: " + state.rate().failed() + ", runs: " + state.rate().runs() + "}\n"));
             for (String page : List.of(Reports.HTML, Reports.TIMELINE)) {
                 copy(state.failure().directory().resolve(page), directory.resolve(page));
             }
@@ -232,7 +212,7 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
         return new ShrinkResult(state.failure().fingerprint(), ScenarioSize.of(original.scenario()),
                 ScenarioSize.of(state.scenario()), state.repeated(), state.finished(), state.rate(), judged,
                 Optional.ofNullable(state.failure().finding().knownBug()), failure, directory,
-                state.failure().directory(), state.repeated() && state.faults().isEmpty()
+                state.failure().directory(), state.repeated() && FaultSelection.kinds(state.scenario()).isEmpty()
                         && !state.scenario().majorityFirst() ? List.of("It needs no fault.")
                         : state.faults().stream().map(fault -> fault.sentence(state.scenario())).toList());
     }
@@ -251,7 +231,8 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
         json.set("repeatRate", JSON.valueToTree(result.repeatRate()));
         ArrayNode faults = json.putArray("faults");
         state.faults().forEach(fault -> faults.addObject().put("kind", fault.kind().text())
-                .put("needed", fault.isProved()).<ObjectNode>set("with", JSON.valueToTree(fault.with()))
+                .put("needed", fault.isProved()).put("millisWith", fault.loadWith().toMillis())
+                .put("millisWithout", fault.loadWithout().toMillis()).<ObjectNode>set("with", JSON.valueToTree(fault.with()))
                 .set("without", JSON.valueToTree(fault.without())));
         state.failure().events().index().faults().stream().filter(fault -> needed().contains(fault.record().kind()))
                 .map(Suspects::family).distinct().sorted().forEach(json.putArray("neededFamilies")::add);
@@ -270,15 +251,7 @@ final class ShrinkDirectory implements ShrinkSearch.Runs<FailingRun>, AutoClosea
     ShrinkResult finish() {
         timedOut = result().isCutShort() && !Thread.currentThread().isInterrupted();
         save(state);
-        try {
-            for (Path run : failingRuns) {
-                if (!stopped && !run.equals(state.failure().directory())) {
-                    FileTrees.delete(run);
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        failingRuns.stream().filter(run -> !stopped && !run.equals(state.failure().directory())).forEach(this::discard);
         return result();
     }
 

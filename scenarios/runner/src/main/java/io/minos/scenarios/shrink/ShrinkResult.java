@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  *
  * @param repeated whether the violation showed in any run besides the original one
  * @param finished whether the search had tried all that was worth a run, and was not ended by the time limit
- * @param repeatRate of runs of {@link #scenario} that took no part in choosing it
+ * @param repeatRate of all runs of {@link #scenario}, also those that chose it and those without a verdict
  * @param runs how many runs were performed in all
  * @param knownBug what the violation looks like in {@code failingRun}
  * @param failure why the runs ended early, if Minos could not perform them
@@ -60,9 +60,9 @@ public record ShrinkResult(Fingerprint fingerprint, ScenarioSize before, Scenari
                 .orElse(isCutShort() ? " The time ran out before all was tried." : "");
         if (repeated) {
             String rate = repeatRate.runs() == 0 ? "; its repeat rate was not measured."
-                    : ", which then failed in " + repeatRate.text() + ".";
-            boolean isSmaller = !after.equals(before) && after.faults() <= before.faults()
-                    && after.loadMillis() <= before.loadMillis();
+                    : ", which failed in " + repeatRate.text() + ".";
+            boolean isSmaller = !after.equals(before) && (after.repeat() > 1
+                    || (after.faults() <= before.faults() && after.loadMillis() <= before.loadMillis()));
             return (isSmaller ? "Shrunk to " : "It recurred with ") + after.line() + rate
                     + cause.stream().map(" "::concat).collect(Collectors.joining()) + ended;
         } else if (runs > 0) {

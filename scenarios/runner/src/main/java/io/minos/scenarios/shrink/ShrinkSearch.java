@@ -1,374 +1,309 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.shrink.Amplifications.Variant;
-import io.minos.scenarios.shrink.ShrinkCandidates.Candidate;
+import io.minos.scenarios.shrink.Variant.Kinship;
+import io.minos.scenarios.shrink.internal.episode.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /**
- * Finds the kinds of fault that a finding needs and a scenario in which it is frequent, and then cuts what else that
- * scenario can spare. The repeat rate comes from further runs, since those that chose the result favour it.
+ * Chooses the runs of a shrink. A scenario is worth more the simpler it is and the more often it fails, and the next
+ * run goes to the scenario that promises the greatest gain over the best one, for each second that the run takes.
+ * Scripts that have not failed yet share a cluster. The last part of the time measures the best scenario.
+ *
+ * <p>It performs nothing, and several of its runs may be under way at once. For one thread.
  *
  * @param <R> a failing run
  */
 final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     static final int MEASURED_RUNS_MIN = 5;
     static final int MEASURED_RUNS_MAX = 10;
-    /** The search keeps this time for itself, and up to half of the rest for the measurement. */
-    private static final Duration SEARCH_MIN = Duration.ofMinutes(2);
-    /** The first run without faults has one in so many parts of the time. */
-    private static final int PARTS_PER_FIRST_RUN = 20;
-    private static final Duration CONTROL_MIN = Duration.ofSeconds(5);
-    private static final int CONTROLS_MAX = 5;
-    /** A scenario is reliable after so many failures, and one more than that for each miss. */
-    private static final int FAILURES_MIN = 3;
-    /** Up to so many kinds, each is left out in turn before the scenario is known to be reliable. */
-    private static final int FEW_KINDS = 3;
-    private static final double SUFFICES_MIN = 0.2;
-    /** Before any run, a rate is assumed as if so many runs had shown it. */
-    private static final double PRIOR_RUNS = 3;
-    private static final double PRIOR_RATE = 0.65;
+    private static final double MEASUREMENT_SHARE_MAX = 0.4;
+    /** If the violation has not recurred in this share of the time, any scenario that repeats it will do. */
+    private static final double PATIENCE = 0.35;
+    /** A run must promise this share of the best value. */
+    private static final double GAIN_MIN = 0.004;
+    private static final int SHARED_PLAYS = 2;
+    private static final double SHARED_SECONDS = 14;
+    /** A script that is this likely to fail gets a cluster of its own, so that its failure counts at once. */
+    private static final double LIKELY = 0.5;
+    private static final int CONTROLS_MAX = 3;
+    private static final int DISPLACED_MAX = 3;
 
     /** A run that showed the violation. */
     interface Failure {
         Observation observation();
 
+        Timeline timeline();
+
         /** Returns how much longer than its load the run took. */
         Duration overhead();
-
-        /** Returns scenarios that may fail more often than this run's, or with fewer kinds of fault. */
-        List<Variant> variants();
     }
 
     enum Purpose { CANDIDATE, CONTROL, MEASUREMENT }
 
-    /** Another violation has ended a {@code DISPLACED} run, and Minos has failed in an {@code INCONCLUSIVE} one. */
+    /** Another violation has ended a {@code DISPLACED} run, and an {@code INCONCLUSIVE} one has no verdict. */
     enum Outcome { RECURRED, MISSED, DISPLACED, INCONCLUSIVE, REFUSED }
 
-    record Attempt<R>(Outcome outcome, Optional<R> failure) {}
+    /**
+     * The part of a run that one script had, or the whole run of any other scenario.
+     *
+     * @param missed the plays before the violation can have arisen
+     * @param suspected the plays in which it can have arisen
+     * @param time of the load, until the violation
+     */
+    record Stint(double missed, double suspected, Duration time) {}
 
-    /** The best failing scenario so far; {@code finished} is true once no cut is left to try. */
+    /** @param stints one for each trial of the job, unless the run has no verdict */
+    record Attempt<R>(Outcome outcome, Optional<R> failure, List<Stint> stints, Duration took) {}
+
+    /** One run. If it is {@code shared}, the trials are its episodes. */
+    record Job<R>(Scenario scenario, List<Trial<R>> trials, boolean shared, Purpose purpose, String step,
+            boolean failFast) {}
+
+    /** The best failing scenario so far; {@code finished} is true once nothing else is worth a run. */
     record State<R>(Scenario scenario, R failure, RepeatRate rate, boolean repeated, boolean finished,
             List<NeededFault> faults) {}
 
-    /** Performs the runs, and keeps the result. */
-    interface Runs<R> {
-        Attempt<R> run(Scenario scenario, Purpose purpose, String step, boolean failFast);
-
-        /** Is called after each run. */
-        void save(State<R> state);
-
-        /** Returns zero once the search has to stop. */
-        Duration timeLeft();
-    }
-
-    /** A scenario with its runs so far. */
-    private final class Trial {
-        final Scenario scenario;
-        final String step;
-        final Set<FaultKind> kinds;
-        double guess;
-        RepeatRate record = RepeatRate.NONE;
-        int displaced;
-        boolean refused;
-        /** Its last failing run, or until it has one the run from which it comes. */
-        R failure;
-
-        Trial(Scenario scenario, String step, R failure) {
-            this.scenario = scenario;
-            this.step = step;
-            this.failure = failure;
-            kinds = FaultSelection.kinds(scenario);
-        }
-
-        /** Returns the chance that it can fail at all. The flakier the bug, the less its misses say. */
-        double suffices() {
-            if (record.failed() > 0) return 1;
-            // Kinds that have only missed in other scenarios are likely to miss in this one.
-            List<Trial> alike = ran.stream().filter(other -> other != this && other.kinds.equals(kinds)).toList();
-            double misses = misses() + (alike.stream().anyMatch(Trial::hasFailed) ? 0 : alike.size() / 2.0);
-            double unlucky = guess * Math.pow(1 - usualRate(), misses);
-            return unlucky / (unlucky + 1 - guess);
-        }
-
-        /** Returns the chance that its next run fails. A few runs say little, so it is near the usual rate at first. */
-        double estimate() {
-            return hasFailed() ? (record.failed() + PRIOR_RUNS * usualRate()) / (record.runs() + PRIOR_RUNS)
-                    : suffices() * usualRate();
-        }
-
-        /** Each kind of fault and a long load make a scenario worth less than its rate. */
-        double simplicity() {
-            return Math.pow(0.85, Math.min(kinds.size(), 2 * FEW_KINDS))
-                    / load(scenario).plus(FaultSelection.LOAD).toMillis();
-        }
-
-        double worth() {
-            return estimate() * simplicity();
-        }
-
-        boolean hasFailed() {
-            return record.failed() > 0;
-        }
-
-        int misses() {
-            return record.runs() - record.failed();
-        }
-
-        boolean isReliable() {
-            return record.failed() >= FAILURES_MIN + (FAILURES_MIN + 1) * misses();
-        }
-
-        Duration seen() {
-            return failure.observation().seen().filter(any -> scenario.episodes().isEmpty())
-                    .filter(seen -> seen.compareTo(scenario.duration()) < 0).orElse(scenario.expectedLoadTime());
-        }
-    }
-
-    private final Runs<R> runs;
-    private final Duration budget;
-    private final Map<Scenario, Trial> trials = new LinkedHashMap<>();
-    /** The trial of each run so far. */
-    private final List<Trial> ran = new ArrayList<>();
-    /** The kinds of fault in each run that another violation has ended. */
-    private final List<Set<FaultKind>> displacedKinds = new ArrayList<>();
-    private Trial best;
-    /** The scenario on which the kinds of fault were tested, and the earliest time at which it has failed. */
-    private Trial tested;
-    private final Map<Scenario, Duration> earliest = new HashMap<>();
-    private RepeatRate measured = RepeatRate.NONE;
-    private boolean failFast;
+    private final R original;
+    private final Variants variants;
+    private final double budget;
+    private final Map<Scenario, Trial<R>> trials = new LinkedHashMap<>();
+    private final Trial<R> root;
+    private Optional<Trial<R>> opening;
+    /** The last failure on a shared cluster, which is the result if no scenario fails alone. */
+    private Optional<State<R>> sharedFailure = Optional.empty();
+    private Trial<R> best;
+    private double overhead;
+    private double left;
+    private int lanes = 1;
+    private int judged;
+    /** Of the runs that stop at their first violation, so many have shown the right one, and so many another. */
+    private int recurred;
+    private int displaced;
     private boolean finished;
 
     /** @param scenario with a seed */
-    ShrinkSearch(Scenario scenario, R failure, Runs<R> runs) {
-        this.runs = runs;
-        budget = runs.timeLeft();
-        failFast = failure.observation().isFirst();
-        best = new Trial(scenario, "the same again", failure);
-        tested = best;
-        best.guess = 0.4;
-        trials.put(scenario, best);
+    ShrinkSearch(Scenario scenario, R failure, Duration budget) {
+        original = failure;
+        variants = new Variants(scenario, failure);
+        this.budget = Trial.seconds(budget);
+        left = this.budget;
+        overhead = Trial.seconds(failure.overhead());
+        root = new Trial<>(new Variant("the original", scenario, 0.95, Kinship.NEW), Optional.empty());
+        trials.put(scenario, root);
+        best = root;
+        expand(root, failure);
+        Observation observed = failure.observation();
+        Duration seen = observed.seen().orElse(scenario.expectedLoadTime());
+        boolean precedesFaults = observed.crash().isEmpty()
+                && observed.injections().stream().allMatch(fault -> fault.at().compareTo(seen) > 0);
+        Trial<R> plain = trial(new Variant("no faults", Variants.withoutFaults(scenario, precedesFaults
+                ? seen.multipliedBy(2) : Duration.ZERO), precedesFaults ? 0.95 : 0.2, Kinship.NEW), root);
+        // With little time, the first run must repeat the violation.
+        opening = Optional.of(plain).filter(any -> 4 * (plain.loadSeconds() + overhead) <= this.budget);
     }
 
-    void search() {
-        save();
-        addVariants(best);
-        Observation observed = best.failure.observation();
-        boolean precedesFaults = best.scenario.sweep().isZero()
-                && observed.injections().stream().allMatch(fault -> fault.at().compareTo(best.seen()) > 0);
-        Trial plain = withoutFaults(precedesFaults ? best.seen().multipliedBy(2)
-                : Collections.min(List.of(best.seen(), budget.dividedBy(PARTS_PER_FIRST_RUN))));
-        plain.guess = precedesFaults ? 0.95 : 0.3;
-        // With time for a single run, that run must repeat the violation.
-        boolean isSpare = next().map(this::length).orElse(Duration.ZERO).plus(length(plain)).compareTo(budget) <= 0;
-        for (Optional<Trial> next = isSpare ? Optional.of(plain) : next(); next.isPresent(); next = next()) {
-            Trial trial = next.get();
-            if (run(trial, trial == best ? Purpose.CONTROL : Purpose.CANDIDATE)) addVariants(trial);
-            best = trials.values().stream().filter(one -> one.hasFailed() && !hasNeedlessKind(one))
-                    .max(Comparator.comparingDouble(Trial::worth)).orElse(best);
-            tested = best;
-            save();
+    private Trial<R> trial(Variant variant, Trial<R> parent) {
+        Trial<R> trial = trials.computeIfAbsent(variant.scenario(), absent -> new Trial<>(variant, Optional.of(parent)));
+        if (trial != parent) trial.derive(variant, parent);
+        return trial;
+    }
+
+    private void expand(Trial<R> parent, R failure) {
+        // A failure on a shared cluster may be another script's, so the cuts wait until it has come again.
+        variants.of(parent.scenario, failure).stream()
+                .filter(variant -> variant.kinship() != Kinship.CUT || parent == root || parent.failure.isPresent())
+                .forEach(variant -> trial(variant, parent));
+    }
+
+    /**
+     * Returns the next run, or nothing if none is worth starting now.
+     *
+     * @param running how many of the earlier jobs are under way
+     */
+    Optional<Job<R>> next(Duration timeLeft, int running) {
+        left = Trial.seconds(timeLeft);
+        lanes = Math.max(lanes, running + 1);
+        Optional<Job<R>> job = opening.map(trial -> alone(trial, Purpose.CANDIDATE));
+        opening = Optional.empty();
+        if (job.isEmpty() && !isTimeToMeasure()) job = search();
+        if (job.isEmpty() && best.failure.isPresent()) job = measure();
+        job.ifPresent(chosen -> chosen.trials().forEach(trial -> trial.running++));
+        return job;
+    }
+
+    /** A scenario that seldom fails needs no exact rate, so the search for a better one goes on for longer. */
+    private boolean isTimeToMeasure() {
+        int runs = best.rate().within(best.playsPerRun()) < LIKELY ? MEASURED_RUNS_MIN - 1 : MEASURED_RUNS_MAX - 2;
+        return best.failure.isPresent() && left <= Math.min(MEASUREMENT_SHARE_MAX * budget, timeFor(runs, best));
+    }
+
+    private double timeFor(int runs, Trial<R> trial) {
+        return runs <= 0 ? 0 : (Math.ceil((double) runs / lanes) + 0.5) * trial.expectedSeconds(overhead);
+    }
+
+    /** A run is begun if it is likely to end in time. */
+    private boolean fits(Trial<R> trial) {
+        double whole = trial.loadSeconds() + overhead;
+        return !trial.isRefused && trial.unjudged() < CONTROLS_MAX && left >= Math.min(whole,
+                failsFast(trial) ? 1.25 * trial.expectedSeconds(overhead) : whole);
+    }
+
+    private Optional<Job<R>> search() {
+        double bar = best.failure.isPresent() ? best.value() : 0;
+        Map<Trial<R>, Double> promise = new LinkedHashMap<>();
+        finished = true;
+        for (Trial<R> trial : trials.values()) {
+            double gain = trial.isRefused ? 0 : gain(trial, trial.playsPerRun(), bar);
+            boolean isSettled = trial.everyRun().runs() + trial.running >= MEASURED_RUNS_MAX;
+            if (isSettled || gain < GAIN_MIN * (bar > 0 ? bar : 1)) continue;
+            finished = false;
+            double worth = !shares(trial) ? (fits(trial) ? gain / trial.expectedSeconds(overhead) : 0)
+                    : gain(trial, SHARED_PLAYS, bar) / (SHARED_PLAYS * trial.playSeconds() + overhead / 3);
+            // Further runs of the best scenario improve nothing, and the measurement has its own time.
+            if (trial == best && trial.failure.isPresent()) worth /= 1 + 2 * trial.record.runs();
+            if (worth > 0 && (trial.running == 0 || trial.isSuspect)) {
+                promise.put(trial, worth / Math.pow(1 + trial.running, 2));
+            }
         }
-        if (best.hasFailed()) cut();
-        else measured = best.record; // These runs have chosen nothing.
-        measure();
+        List<Trial<R>> ranked = promise.keySet().stream().sorted(Comparator.comparing(promise::get).reversed()).toList();
+        return ranked.stream().map(first -> shares(first) ? shared(first, ranked)
+                : Optional.of(alone(first, Purpose.CANDIDATE))).flatMap(Optional::stream).findFirst();
     }
 
-    private Trial trial(Scenario scenario, String step, Trial parent) {
-        return trials.computeIfAbsent(scenario, absent -> new Trial(scenario, step, parent.failure));
+    /** Returns the expected gain over the best value, if so many plays are all that the trial gets to show a failure. */
+    private double gain(Trial<R> trial, double plays, double bar) {
+        double playsOfRun = trial.playsPerRun();
+        boolean isDesperate = best.failure.isEmpty() && budget - left >= PATIENCE * budget;
+        return trial.rate().expected(hazard -> FailureRate.within(plays, hazard)
+                * (isDesperate ? 1 : Math.max(0, trial.value(playsOfRun, hazard) - bar)));
     }
 
-    private void addVariants(Trial parent) {
-        for (Variant variant : parent.failure.variants()) {
-            Trial one = trial(variant.scenario(), variant.step(), parent);
-            if (one.record.runs() == 0) one.guess = Math.max(one.guess, variant.chance());
+    /** A script that shares a cluster needs a second run to count, for which there must be time. */
+    private boolean shares(Trial<R> trial) {
+        return trial.isScript && !trial.mustRunAlone && trial.failure.isEmpty() && failsFast(trial)
+                && trial.rate().within(trial.playsPerRun()) < LIKELY && left > 2 * overhead + SHARED_SECONDS;
+    }
+
+    private Optional<Job<R>> shared(Trial<R> first, List<Trial<R>> ranked) {
+        Scenario stage = first.scenario.withEpisodes(List.of());
+        List<Trial<R>> scripts = new ArrayList<>();
+        double seconds = 0;
+        for (Trial<R> trial : ranked) {
+            if (seconds >= SHARED_SECONDS) break;
+            if (!shares(trial) || !trial.scenario.withEpisodes(List.of()).equals(stage)) continue;
+            scripts.add(trial);
+            seconds += SHARED_PLAYS * trial.playSeconds();
         }
+        if (scripts.size() < 2) return Optional.of(first).filter(this::fits).map(one -> alone(one, Purpose.CANDIDATE));
+        int plays = (int) Math.max(SHARED_PLAYS, Math.min(2 * SHARED_PLAYS, SHARED_PLAYS * SHARED_SECONDS / seconds));
+        return Optional.of(new Job<>(stage.withEpisodes(scripts.stream()
+                .map(script -> script.scenario.episodes().get(0).repeated(plays)).toList()),
+                scripts, true, Purpose.CANDIDATE, scripts.size() + " scripts in turn", true));
     }
 
-    /** Returns how often those scenarios fail that have failed at all, apart from the runs that showed this. */
-    private double usualRate() {
-        List<RepeatRate> rates = ran.stream().distinct().filter(Trial::hasFailed).map(one -> one.record).toList();
-        return (rates.stream().mapToInt(one -> one.failed() - 1).sum() + PRIOR_RUNS * PRIOR_RATE)
-                / (rates.stream().mapToInt(one -> one.runs() - 1).sum() + PRIOR_RUNS);
+    private Job<R> alone(Trial<R> trial, Purpose purpose) {
+        String step = purpose == Purpose.MEASUREMENT ? "repeat rate"
+                : trial.step() + (trial.record.runs() + trial.running > 0 ? ", again" : "");
+        return new Job<>(trial.whole(), List.of(trial), false, purpose, step, failsFast(trial));
     }
 
-    private boolean hasNeedlessKind(Trial trial) {
-        return ran.stream().anyMatch(other -> other.hasFailed()
-                && other.kinds.size() < trial.kinds.size() && trial.kinds.containsAll(other.kinds)
-                && (other.kinds.isEmpty() || other.estimate() >= 0.75 * trial.estimate()));
+    /** A run that stops at its first violation is quicker, but another violation may come first. */
+    private boolean failsFast(Trial<R> trial) {
+        return trial.displaced <= trial.record.failed() && displaced < DISPLACED_MAX + 2 * recurred;
     }
 
-    /** Returns the run without a kind of fault that is still in doubt, or else that of the most promising scenario. */
-    private Optional<Trial> next() {
-        boolean isSettled = best.isReliable() || best.record.runs() >= MEASURED_RUNS_MAX;
-        // The search for a higher rate has its share of the time. After that, only a simpler scenario is of use.
-        boolean isLate = best.hasFailed() && budget.minus(runs.timeLeft())
-                .compareTo(ObservedFaults.max(SEARCH_MIN, budget.dividedBy(4))) > 0 && best.misses() > 0;
-        Optional<Trial> promising = trials.values().stream()
-                .filter(one -> one.suffices() >= SUFFICES_MIN && !hasNeedlessKind(one) && fits(one))
-                .filter(one -> !(isSettled || isLate) || (best.kinds.containsAll(one.kinds)
-                        && one.simplicity() > 1.3 * best.simplicity() && one.record.runs() < CONTROLS_MAX))
-                .max(Comparator.comparing((Trial one) -> one == best && one.hasFailed() && one.misses() == 0
-                        && one.kinds.size() <= FEW_KINDS).thenComparingDouble(Trial::worth));
-        int controls = promising.isEmpty() ? CONTROLS_MAX
-                : best.kinds.size() == 1 || best.kinds.size() > FEW_KINDS ? 0 : 1;
-        return faults().stream()
-                .filter(one -> !one.isProved() && one.without().failed() == 0 && one.without().runs() < controls)
-                .sorted(Comparator.comparingInt(one -> one.without().runs())).map(one -> without(one.kind()))
-                .filter(one -> promising.isEmpty() || !one.kinds.equals(Set.of(FaultKind.LATENCY)))
-                .filter(one -> one.record.runs() < controls && fits(one)).findFirst().or(() -> promising);
+    private Optional<Job<R>> measure() {
+        int runs = best.everyRun().runs() + best.running;
+        Optional<Job<R>> control = faults().stream().filter(fault -> !fault.isProved() && !fault.isRefuted())
+                .map(fault -> control(fault.kind()))
+                .filter(trial -> trial.running == 0 && trial.record.runs() < CONTROLS_MAX && fits(trial)).findFirst()
+                .filter(any -> runs >= MEASURED_RUNS_MIN).map(trial -> alone(trial, Purpose.CONTROL));
+        boolean isDue = runs < MEASURED_RUNS_MAX && fits(best);
+        // Further failures strengthen the evidence for a fault too, so the controls come last if there is time for both.
+        return isDue && (control.isEmpty() || left > timeFor(MEASURED_RUNS_MAX - runs + 2, best))
+                ? Optional.of(alone(best, Purpose.MEASUREMENT)) : control;
     }
 
-    private Trial without(FaultKind kind) {
-        Set<FaultKind> others = new TreeSet<>(best.kinds);
-        others.remove(kind);
-        Trial control = others.isEmpty() ? withoutFaults(fairLoad())
-                : trial(FaultSelection.only(others, best.scenario), "without " + kind.text(), best);
-        control.guess = Math.max(control.guess, SUFFICES_MIN);
-        return control;
+    private Trial<R> control(FaultKind kind) {
+        Scenario without = Variants.without(kind, best.scenario, best.earliest());
+        return trial(new Variant(best.kinds.size() == 1 ? "no faults" : "without " + kind.text(), without, 0.2,
+                Kinship.CUT), best);
     }
 
-    /** A storm leaves the processors to its faults, so the load is heavier without it. */
-    private Trial withoutFaults(Duration load) {
-        Scenario plain = ScenarioReductions.changed(FaultSelection.only(Set.of(), best.scenario), Map.of("rate",
-                Math.max(best.scenario.rate(), best.scenario.hasStorm() ? 2 * ShrinkCandidates.USUAL_RATE : 0)));
-        return trial(ShrinkCandidates.lasting(plain, ObservedFaults.max(CONTROL_MIN, load)).get(0), "no faults", best);
+    /** Takes the result of a job. */
+    void record(Job<R> job, Attempt<R> attempt, Duration timeLeft) {
+        left = Trial.seconds(timeLeft);
+        job.trials().forEach(trial -> trial.running--);
+        if (attempt.stints().isEmpty()) {
+            for (Trial<R> trial : job.trials()) {
+                trial.mustRunAlone = true;
+                trial.isRefused |= !job.shared() && attempt.outcome() == Outcome.REFUSED;
+                if (!job.shared() && !trial.isRefused) trial.count(attempt);
+            }
+            return;
+        }
+        attempt.failure().filter(any -> job.shared()).ifPresent(run -> sharedFailure =
+                Optional.of(new State<>(job.scenario(), run, new RepeatRate(1, 1), true, false, List.of())));
+        recurred += job.failFast() && attempt.failure().isPresent() ? 1 : 0;
+        displaced += job.failFast() && attempt.outcome() == Outcome.DISPLACED ? 1 : 0;
+        double load = attempt.stints().stream().mapToDouble(stint -> Trial.seconds(stint.time())).sum();
+        overhead += (Math.max(0, Trial.seconds(attempt.took()) - load) - overhead) / Math.min(4, ++judged + 1);
+        double suspected = attempt.stints().stream().mapToDouble(Stint::suspected).sum();
+        for (int index = 0; index < job.trials().size(); index++) {
+            Trial<R> trial = job.trials().get(index);
+            Stint stint = attempt.stints().get(index);
+            boolean isNew = !trial.isSuspect;
+            trial.add(stint, attempt.failure().isPresent(),
+                    job.shared() ? Math.min(0.9, 0.02 + 0.08 * (suspected - stint.suspected())) : 0);
+            if (!job.shared()) trial.count(attempt);
+            // Each failure of a storm has other faults before it.
+            if (stint.suspected() > 0 && (isNew || !job.shared())) attempt.failure().ifPresent(run -> expand(trial, run));
+        }
+        trials.values().forEach(Trial::forgetRate);
+        choose();
     }
 
-    /** A shorter run without a fault might pass only for lack of time. */
-    private Duration fairLoad() {
-        return earliest.getOrDefault(tested.scenario, Duration.ZERO);
+    /** A scenario takes the place of the best one only if there is time to measure it. */
+    private void choose() {
+        best = trials.values().stream().filter(trial -> trial.failure.isPresent())
+                .filter(trial -> best.failure.isEmpty() || trial.everyRun().runs() >= best.everyRun().runs()
+                        || left >= timeFor(runsToAdopt(trial) - trial.everyRun().runs() - trial.running, trial))
+                .max(Comparator.comparingDouble(Trial::value)).orElse(root);
+    }
+
+    private int runsToAdopt(Trial<R> rival) {
+        return rival.value() > 2 * best.value() ? MEASURED_RUNS_MIN - 1 : MEASURED_RUNS_MIN + 1;
     }
 
     private List<NeededFault> faults() {
+        List<Trial<R>> lineage = best.lineage().toList();
         List<NeededFault> faults = new ArrayList<>();
-        for (FaultKind kind : tested.hasFailed() ? best.kinds : Set.<FaultKind>of()) {
-            // Any failure without the kind counts, but a miss only if nothing else was changed.
-            List<Trial> controls = ran.stream().distinct()
-                    .filter(one -> !one.kinds.contains(kind) && tested.kinds.containsAll(one.kinds))
-                    .filter(one -> one.hasFailed() || isControl(one)).toList();
-            faults.add(new NeededFault(kind, tested.record,
-                    new RepeatRate(controls.stream().mapToInt(one -> one.record.failed()).sum(),
-                            controls.stream().mapToInt(one -> one.record.runs() - one.displaced).sum()),
-                    (int) displacedKinds.stream().filter(kinds -> !kinds.contains(kind)).count()));
+        for (FaultKind kind : best.failure.isPresent() ? best.kinds : Set.<FaultKind>of()) {
+            Set<FaultKind> others = new TreeSet<>(best.kinds);
+            others.remove(kind);
+            // Any failure without the kind counts, but a miss only if the run had all else that the best one has.
+            Stream<Trial<R>> controls = trials.values().stream().filter(trial -> others.containsAll(trial.kinds))
+                    .filter(trial -> trial.failure.isPresent() || (trial.kinds.equals(others) && (others.isEmpty()
+                            ? trial.scenario.duration().compareTo(best.earliest()) >= 0 : trial.isCutOf(lineage))));
+            faults.add(NeededFault.of(kind, best, controls.toList()));
         }
         return faults;
     }
 
-    private boolean isControl(Trial trial) {
-        if (trial.kinds.size() != tested.kinds.size() - 1) return false;
-        return trial.kinds.isEmpty() ? load(trial.scenario).compareTo(fairLoad()) >= 0
-                : trial.scenario.equals(FaultSelection.only(trial.kinds, tested.scenario));
-    }
-
-    /** Tries each cut once, the most promising first. A cut stays if it fails twice about as readily as before. */
-    private void cut() {
-        Set<Set<String>> tried = new HashSet<>();
-        List<Set<String>> flags = GuaranteeBounds.optionalFlags(best.scenario);
-        int missesMax = best.isReliable() ? 0 : 2;
-        while (true) {
-            Optional<Candidate> next = ShrinkCandidates.of(best.scenario, best.failure.observation(), flags).stream()
-                    .filter(one -> !tried.contains(change(best.scenario, one.scenario())))
-                    .max(Comparator.comparingDouble(one -> one.chance() * one.gain()));
-            finished = next.isEmpty();
-            if (finished) return;
-            tried.add(change(best.scenario, next.get().scenario()));
-            var cut = new Trial(next.get().scenario(), next.get().step(), best.failure);
-            int late = 0;
-            while (cut.record.failed() < 2 && cut.misses() + late <= missesMax && !cut.refused) {
-                if (!fits(cut)) return;
-                // A storm that fails only near its end would often pass.
-                if (run(cut, Purpose.CANDIDATE) && cut.scenario.hasStorm()
-                        && cut.seen().multipliedBy(2).compareTo(cut.scenario.duration()) > 0) {
-                    late++;
-                }
-                if (cut.record.failed() == 2 && late <= missesMax) best = cut;
-                save();
-            }
-        }
-    }
-
-    /** Returns whether the violation recurred. */
-    private boolean run(Trial trial, Purpose purpose) {
-        boolean endsEarly = failFast && purpose != Purpose.MEASUREMENT;
-        Attempt<R> attempt = runs.run(trial.scenario, purpose, purpose == Purpose.MEASUREMENT ? "repeat rate"
-                : trial.step, endsEarly);
-        trial.refused = attempt.outcome() == Outcome.REFUSED
-                || (attempt.outcome() == Outcome.INCONCLUSIVE && purpose == Purpose.CANDIDATE);
-        if (attempt.outcome() == Outcome.DISPLACED) displacedKinds.add(trial.kinds);
-        if (attempt.outcome() == Outcome.DISPLACED && endsEarly && !trial.scenario.hasStorm()) {
-            failFast = false;
-            return fits(trial) && run(trial, purpose);
-        } else if (!trial.refused && attempt.outcome() != Outcome.INCONCLUSIVE) {
-            trial.record = trial.record.and(attempt.failure().isPresent());
-            ran.add(trial);
-            if (attempt.outcome() == Outcome.DISPLACED) trial.displaced++;
-            if (purpose == Purpose.MEASUREMENT) measured = measured.and(attempt.failure().isPresent());
-        }
-        attempt.failure().ifPresent(failure -> {
-            trial.failure = failure;
-            earliest.merge(trial.scenario, trial.seen(), BinaryOperator.minBy(Comparator.naturalOrder()));
-        });
-        return attempt.failure().isPresent();
-    }
-
-    private void measure() {
-        save();
-        while (measured.runs() < MEASURED_RUNS_MAX && !best.refused && length(best).compareTo(runs.timeLeft()) <= 0) {
-            run(best, Purpose.MEASUREMENT);
-            if (best != tested && tested.isReliable() && measured.runs() - measured.failed() > 1
-                    && length(tested).multipliedBy(MEASURED_RUNS_MIN).compareTo(runs.timeLeft()) <= 0) {
-                best = tested; // The cuts have made the violation rarer.
-                measured = RepeatRate.NONE;
-            }
-            save();
-        }
-    }
-
-    private static Duration load(Scenario scenario) {
-        return scenario.expectedLoadTime().plus(scenario.sweepAt().isPresent() ? Duration.ZERO : scenario.sweep());
-    }
-
-    private Duration length(Trial trial) {
-        return load(trial.scenario).plus(trial.failure.overhead());
-    }
-
-    /** Once the violation has recurred, some time is kept for its repeat rate. */
-    private boolean fits(Trial trial) {
-        Duration reserve = best.record.failed() == 0 ? Duration.ZERO : Collections.min(
-                List.of(ObservedFaults.max(length(best), length(trial)).multipliedBy(MEASURED_RUNS_MIN),
-                        ObservedFaults.max(length(best), budget.minus(SEARCH_MIN).dividedBy(2))));
-        return !trial.refused && length(trial).plus(reserve).compareTo(runs.timeLeft()) <= 0;
-    }
-
-    private void save() {
-        runs.save(new State<>(best.scenario, best.failure, measured, best.hasFailed(), finished, faults()));
-    }
-
-    /** Returns the parts that only one of two scenarios has, so that a cut is not tried afresh after each other one. */
-    private static Set<String> change(Scenario before, Scenario after) {
-        Set<String> parts = new HashSet<>();
-        for (Record each : List.of(before, before.cluster(), after, after.cluster())) {
-            Components.of(each).forEach((name, value) -> (value instanceof Map<?, ?> map ? map.entrySet()
-                    : value instanceof List<?> list ? list : List.of(value)).forEach(part -> {
-                        if (!name.equals("cluster") && !parts.add(name + part)) parts.remove(name + part);
-                    }));
-        }
-        return parts;
+    State<R> state() {
+        if (best.failure.isEmpty() && sharedFailure.isPresent()) return sharedFailure.get();
+        return new State<>(best.failure.isPresent() ? best.whole() : root.scenario, best.failure.orElse(original),
+                best.everyRun(), best.failure.isPresent(), finished, faults());
     }
 }

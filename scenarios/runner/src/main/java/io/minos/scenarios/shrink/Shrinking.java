@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -42,6 +43,7 @@ public final class Shrinking {
     private final FailingRun original;
     private Duration budget = DEFAULT_BUDGET;
     private Consumer<String> progress = line -> { };
+    private IntPredicate hasRoom = running -> false;
     private LongSupplier nanos = System::nanoTime;
     /** How long reading the original run took, which counts towards the time limit. */
     private long readingNanos;
@@ -159,6 +161,12 @@ public final class Shrinking {
         return this;
     }
 
+    /** Sets who says whether a run may begin beside so many others. By default, there is one run at a time. */
+    public Shrinking sideBySide(IntPredicate mayBegin) {
+        hasRoom = mayBegin;
+        return this;
+    }
+
     Shrinking withClock(LongSupplier nanoTime) {
         nanos = nanoTime;
         readingNanos = 0;
@@ -166,15 +174,15 @@ public final class Shrinking {
     }
 
     /**
-     * Performs the runs, one at a time.
+     * Performs the runs, each on a thread of its own.
      *
      * @param directory new or empty
      * @throws UncheckedIOException if the result cannot be written
      */
     public ShrinkResult into(Path directory, ScenarioRunner runner) {
         long startNanos = nanos.getAsLong() - readingNanos;
-        try (var runs = new ShrinkDirectory(directory, original, runner, budget, nanos, startNanos, progress)) {
-            new ShrinkSearch<>(original.scenario(), original, runs).search();
+        try (var runs = new ShrinkDirectory(directory, original, budget, nanos, startNanos, progress)) {
+            new ShrinkLoop(original, runs, runner, nanos).perform(hasRoom);
             return runs.finish();
         }
     }

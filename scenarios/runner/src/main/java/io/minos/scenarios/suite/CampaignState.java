@@ -129,8 +129,8 @@ public record CampaignState(int formatVersion, String suite, String suiteSha256,
         endings.values().removeIf(all -> all.contains(Ending.INVALID) || !all.contains(Ending.VALID));
         return endings.entrySet().stream().map(each -> {
             int passed = Collections.frequency(each.getValue(), Ending.VALID);
-            return "The regression " + String.join(" on ", each.getKey()) + " passed " + Quantity.of(passed, "run")
-                    + ". " + Repeats.assurance(repeatRates.get(each.getKey().get(0)), passed);
+            return "The regression " + String.join(" on ", each.getKey()) + " "
+                    + Repeats.comparison(repeatRates.get(each.getKey().get(0)), new RepeatRate(0, passed));
         }).toList();
     }
 

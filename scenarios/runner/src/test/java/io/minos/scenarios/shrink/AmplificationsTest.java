@@ -2,15 +2,11 @@ package io.minos.scenarios.shrink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minos.checker.internal.state.PlayedEpisode;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.crash.CrashState;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.internal.SweepAim;
-import io.minos.scenarios.shrink.Amplifications.Variant;
-import io.minos.scenarios.shrink.Observation.Injection;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,24 +33,14 @@ class AmplificationsTest {
                   - {kind: power-cut, for: 100ms}
               - {name: third, steps: [{kind: kill}]}
             """);
-    private static final Optional<PlayedEpisode> SECOND =
-            Optional.of(new PlayedEpisode(2, "second", true, 0, 1, List.of(), List.of(), "", false));
 
-    private static Injection hit(FaultKind kind, String node, int fromSeconds, int toSeconds) {
-        return new Injection(kind, List.of(node), Map.of(), Duration.ofSeconds(fromSeconds),
-                Duration.ofSeconds(toSeconds), Optional.of("n1"));
-    }
-
-    private static List<Variant> variants(Scenario scenario, Optional<SweepAim> crash, Strike... strikes) {
-        var observed = new Observation(List.of(), Optional.of(Duration.ofSeconds(9)), Set.of(), true,
-                OptionalInt.of(2));
-        return Amplifications.of(scenario, List.of(strikes), observed, crash);
+    private static List<Variant> variants(Scenario scenario, Optional<SweepAim> crash) {
+        return Amplifications.of(scenario, new Observation(List.of(), Optional.of(Duration.ofSeconds(9)), Set.of(),
+                List.of(), OptionalInt.of(2), crash));
     }
 
     private static List<Variant> ofHunted(Scenario scenario) {
-        return variants(scenario, Optional.empty(),
-                new Strike(hit(FaultKind.PARTITION, "n2", 0, 1), SECOND, Optional.empty()),
-                new Strike(hit(FaultKind.POWER_CUT, "n2", 2, 3), SECOND, Optional.of("names")));
+        return variants(scenario, Optional.empty());
     }
 
     private static String text(List<Variant> variants, String step) {
@@ -68,15 +54,7 @@ class AmplificationsTest {
     }
 
     @Test
-    void the_last_episode_is_repeated_with_the_role_and_the_crash_state_that_it_drew() {
-        assertThat(text(ofHunted(HUNTED), "repeated")).doesNotContain("first", "third")
-                .contains("node: follower optional: true repeat: 5", "{wait: 300ms}", "parameters: {state: names}");
-    }
-
-    @Test
-    void each_kind_is_tried_alone_in_its_episode_and_in_a_storm() {
-        assertThat(text(ofHunted(HUNTED), "repeated, only power-cut")).contains("catching-up")
-                .doesNotContain("partition");
+    void each_kind_is_tried_alone_in_a_storm() {
         assertThat(text(ofHunted(HUNTED), "a busy storm, only kill")).contains("storm:", "kind: kill", "rate: 600")
                 .doesNotContain("episodes", "pause");
     }

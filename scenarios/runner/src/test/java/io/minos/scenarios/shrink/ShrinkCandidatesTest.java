@@ -11,7 +11,6 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.shrink.Observation.Injection;
-import io.minos.scenarios.shrink.ShrinkCandidates.Candidate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class ShrinkCandidatesTest {
     private static final Observation NOTHING =
-            new Observation(List.of(), Optional.empty(), Set.of(), false, OptionalInt.empty());
+            new Observation(List.of(), Optional.empty(), Set.of(), List.of(), OptionalInt.empty(), Optional.empty());
 
     private static Scenario scenario(String rest) {
         return ScenarioFile.parse("test.yaml", "name: test\nworkloads: [{kind: register}]\n" + rest);
@@ -30,7 +29,7 @@ class ShrinkCandidatesTest {
 
     private static List<Scenario> smaller(String rest) {
         return ShrinkCandidates.of(scenario(rest), NOTHING, GuaranteeBounds.optionalFlags(scenario(rest))).stream()
-                .map(Candidate::scenario).toList();
+                .map(Variant::scenario).toList();
     }
 
     private static List<Integer> nodesUnder(String rest) {
@@ -44,7 +43,7 @@ class ShrinkCandidatesTest {
     }
 
     @Test
-    void episodes_are_dropped_whole_and_no_kind_of_fault_goes_with_them() {
+    void episodes_are_dropped_whole() {
         Scenario run = ScenarioFile.parse("s", """
                 name: s
                 workloads: [{kind: register}]
@@ -53,7 +52,7 @@ class ShrinkCandidatesTest {
                   - {name: b, steps: [{kind: partition}, {await: just-elected}, {kind: kill}]}
                   - {name: c, steps: [{kind: kill}]}
                 """);
-        var observed = new Observation(List.of(), Optional.empty(), Set.of(), true, OptionalInt.of(2));
+        var observed = new Observation(List.of(), Optional.empty(), Set.of(), List.of(), OptionalInt.of(2), Optional.empty());
         assertThat(ShrinkCandidates.of(run, observed, List.of())).map(candidate -> candidate.scenario().episodes())
                 .contains(run.episodes().subList(0, 2)).allMatch(run.episodes()::containsAll);
     }

@@ -4,81 +4,67 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.nemesis.fault.Trigger;
+import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
+import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.shrink.Observation.Injection;
 import io.minos.scenarios.shrink.ShrinkSearch.Attempt;
+import io.minos.scenarios.shrink.ShrinkSearch.Job;
 import io.minos.scenarios.shrink.ShrinkSearch.Outcome;
-import io.minos.scenarios.shrink.ShrinkSearch.Purpose;
 import io.minos.scenarios.shrink.ShrinkSearch.State;
+import io.minos.scenarios.shrink.ShrinkSearch.Stint;
+import io.minos.scenarios.shrink.internal.episode.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.Predicate;
+import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The search against a store that fails, by a seeded chance, if a scenario has the cause of its bug. */
+/** The search in virtual time, against a store whose plays fail by a seeded chance. */
 class ShrinkSearchTest {
-    private static final Duration OVERHEAD = Duration.ofSeconds(6);
-    private static final Scenario LARGE = ScenarioFile.parse("large.yaml", """
-            name: large
-            cluster: {nodes: 5, flags: {snapshot-count: 50, max-txn-ops: 64, election-timeout: 500}}
-            workloads: [{kind: register, keys: 9}, {kind: txn}, {kind: set}, {kind: lease}, {kind: watch}]
-            concurrency: 12
-            compactEvery: 5s
-            duration: 40s
+    private static final Duration OVERHEAD = Duration.ofSeconds(4);
+    private static final Duration PLAY = Duration.ofMillis(1_500);
+    private static final Duration THREE_MINUTES = Duration.ofMinutes(3);
+    private static final List<String> SHAPES = List.of("deletes", "decrements", "128KiB-values", "64B-keys");
+    private static final Scenario STORM = ScenarioFile.parse("storm.yaml", """
+            name: storm
+            cluster: {nodes: 5, flags: {snapshot-count: 50, election-timeout: 500}}
+            workloads: [{kind: register}, {kind: txn}, {kind: set}, {kind: lease}]
+            concurrency: 24
+            duration: 26s
             seed: 1
-            faults:
-              - {kind: kill, target: random, at: 2s, every: 8s, for: 2s}
-              - {kind: latency, target: all, at: 5s, for: 3s}
-              - {kind: pause, target: leader, at: 22s, for: 3s}
-              - {kind: partition, target: follower, at: 31s, for: 4s}
+            storm: {kinds: [kill, pause, partition]}
             """);
-
-    /** The bug needs a pause of 2 s, leases and a setting. */
-    private static boolean hasCause(Scenario scenario) {
-        return scenario.faults().stream()
-                .anyMatch(fault -> fault.kind() == FaultKind.PAUSE && fault.duration().toSeconds() >= 2)
-                && scenario.workloads(Workload.Lease.class).findAny().isPresent()
-                && scenario.cluster().flags().containsKey("election-timeout") && scenario.cluster().nodes() >= 3;
-    }
 
     private record FakeFailure(Scenario scenario) implements ShrinkSearch.Failure {
         @Override
-        public List<Amplifications.Variant> variants() {
-            Observation observed = observation();
-            return Amplifications.of(scenario, observed.injections().stream()
-                    .filter(one -> one.at().compareTo(observed.seen().orElse(scenario.duration())) <= 0)
-                    .map(one -> new Strike(one, Optional.empty(), Optional.empty())).toList(),
-                    observed, Optional.empty());
+        public Observation observation() {
+            List<Injection> injections = scenario.allFaults().stream().map(fault -> new Injection(fault.kind(),
+                    List.of("n1"), Map.of(), Duration.ofSeconds(1), Duration.ofSeconds(2), Optional.of("n1"))).toList();
+            return new Observation(injections, Optional.of(Duration.ofSeconds(9)), Set.of("set"),
+                    scenario.shapes().orElse(SHAPES), OptionalInt.empty(), Optional.empty());
         }
 
         @Override
-        public Observation observation() {
-            List<Injection> injections = new ArrayList<>();
-            for (FaultSpec fault : scenario.faults()) {
-                Duration period = fault.isOfStorm() ? scenario.duration()
-                        : fault.trigger().repetition().map(Trigger.Every::period).orElse(scenario.duration());
-                Duration first = fault.trigger().first();
-                for (Duration at = first; at.compareTo(scenario.duration()) < 0; at = at.plus(period)) {
-                    injections.add(new Injection(fault.kind(), List.of("n1"), fault.parameters(), at,
-                            at.plus(fault.duration()), Optional.of("n1")));
-                }
+        public Timeline timeline() {
+            List<Timeline.Fault> faults = new ArrayList<>();
+            for (FaultSpec fault : scenario.allFaults()) {
+                long nanos = Duration.ofSeconds(2L * faults.size() + 1).toNanos();
+                faults.add(new Timeline.Fault(fault.kind(), Map.of(), List.of("n2"), nanos, nanos + 500_000_000));
             }
-            injections.sort(Comparator.comparing(Injection::at));
-            Optional<Duration> seen = injections.stream().filter(each -> each.kind() == FaultKind.PAUSE)
-                    .map(Injection::end).findFirst();
-            return new Observation(injections, seen, Set.of("lease"), true, OptionalInt.empty());
+            return new Timeline(List.of("n1", "n2", "n3", "n4", "n5"), faults, List.of(),
+                    new TreeMap<>(Map.of(0L, "n1")), List.of(), 0, Duration.ofMillis(300), 30);
         }
 
         @Override
@@ -87,193 +73,209 @@ class ShrinkSearchTest {
         }
     }
 
-    private record Performed(Scenario scenario, Purpose purpose, boolean failFast, boolean failed) {}
+    private record Performed(Job<FakeFailure> job, Attempt<FakeFailure> attempt, Duration end) {}
 
-    private static class FlakyStore implements ShrinkSearch.Runs<FakeFailure> {
+    private static class FlakyStore {
         final List<Performed> performed = new ArrayList<>();
-        final List<State<FakeFailure>> saved = new ArrayList<>();
-        private final ToDoubleFunction<Scenario> rate;
         private final SplittableRandom random;
-        private Duration left;
-        Predicate<Scenario> cause = ShrinkSearchTest::hasCause;
+        private final ToDoubleFunction<Scenario> chanceOfPlay;
+        int clustersMax;
 
-        FlakyStore(long seed, Duration budget, ToDoubleFunction<Scenario> rate) {
-            this.random = new SplittableRandom(seed);
-            this.left = budget;
-            this.rate = rate;
+        FlakyStore(long seed, ToDoubleFunction<Scenario> chanceOfPlay) {
+            random = new SplittableRandom(seed);
+            this.chanceOfPlay = chanceOfPlay;
         }
 
-        @Override
-        public Attempt<FakeFailure> run(Scenario scenario, Purpose purpose, String step, boolean failFast) {
-            left = left.minus(scenario.duration()).minus(OVERHEAD);
-            boolean failed = cause.test(scenario) && random.nextDouble() < rate.applyAsDouble(scenario);
-            performed.add(new Performed(scenario, purpose, failFast, failed));
-            return failed ? new Attempt<>(Outcome.RECURRED, Optional.of(new FakeFailure(scenario)))
-                    : new Attempt<>(Outcome.MISSED, Optional.empty());
+        Attempt<FakeFailure> run(Job<FakeFailure> job) {
+            Scenario scenario = job.scenario();
+            List<Stint> stints = new ArrayList<>();
+            boolean failed = false;
+            for (int index = 0; index < job.trials().size(); index++) {
+                Trial<FakeFailure> trial = job.trials().get(index);
+                long plays = trial.isScript ? scenario.episodes().get(index).repeat()
+                        : scenario.duration().dividedBy(PLAY);
+                int missed = 0;
+                int suspected = 0;
+                while (!failed && missed < plays) {
+                    failed = random.nextDouble() < chanceOfPlay.applyAsDouble(trial.scenario);
+                    missed += failed ? 0 : 1;
+                    suspected += failed ? 1 : 0;
+                }
+                stints.add(new Stint(missed, suspected, PLAY.multipliedBy(missed + suspected)));
+            }
+            return new Attempt<>(failed ? Outcome.RECURRED : Outcome.MISSED,
+                    failed ? Optional.of(new FakeFailure(scenario)) : Optional.empty(), stints,
+                    stints.stream().map(Stint::time).reduce(OVERHEAD, Duration::plus));
         }
 
-        @Override
-        public void save(State<FakeFailure> state) {
-            saved.add(state);
-        }
-
-        @Override
-        public Duration timeLeft() {
-            return left;
-        }
-
-        State<FakeFailure> shrink() {
-            new ShrinkSearch<>(LARGE, new FakeFailure(LARGE), this).search();
-            return saved.get(saved.size() - 1);
+        State<FakeFailure> shrink(Duration budget, int lanes) {
+            var search = new ShrinkSearch<>(STORM, new FakeFailure(STORM), budget);
+            var running = new PriorityQueue<Performed>(Comparator.comparing(Performed::end));
+            Duration now = Duration.ZERO;
+            while (true) {
+                while (running.size() < lanes) {
+                    Optional<Job<FakeFailure>> job = search.next(budget.minus(now), running.size());
+                    if (job.isEmpty()) break;
+                    Attempt<FakeFailure> attempt = run(job.get());
+                    running.add(new Performed(job.get(), attempt, now.plus(attempt.took())));
+                }
+                clustersMax = Math.max(clustersMax, running.size());
+                if (running.isEmpty() || running.peek().end().compareTo(budget) > 0) return search.state();
+                Performed ended = running.remove();
+                now = ended.end();
+                performed.add(ended);
+                search.record(ended.job(), ended.attempt(), budget.minus(now));
+            }
         }
     }
 
-    private static boolean isSmall(State<FakeFailure> result) {
-        ScenarioSize size = ScenarioSize.of(result.scenario());
-        return size.faults() <= 3 && size.loadMillis() <= 15_000;
+    /** A storm meets any bug of its kinds now and then. A script must aim at the leader, with the set's load. */
+    private static double ofLeader(FaultKind kind, double chance, Scenario scenario) {
+        if (!scenario.faultKinds().contains(kind) || scenario.workloads(Workload.Set.class).findAny().isEmpty()) return 0;
+        return scenario.hasStorm() ? 0.03 : scenario.episodes().stream()
+                .anyMatch(episode -> episode.node() instanceof Target.Leader) ? chance : 0;
+    }
+
+    private static double partitionOfLeader(Scenario scenario) {
+        return ofLeader(FaultKind.PARTITION, 0.6, scenario);
     }
 
     @Test
-    void a_bug_that_always_shows_is_shrunk_to_its_cause() {
-        var store = new FlakyStore(1, Duration.ofMinutes(10), scenario -> 1);
-        State<FakeFailure> result = store.shrink();
-        assertThat(ScenarioSize.of(result.scenario())).isEqualTo(new ScenarioSize(1, 5_000, 3, 1, 3, 1));
-        assertThat(result.scenario().compactEvery()).isZero();
+    void a_storm_becomes_one_fault_against_the_leader_with_a_plain_load() {
+        var store = new FlakyStore(1, ShrinkSearchTest::partitionOfLeader);
+        State<FakeFailure> result = store.shrink(Duration.ofMinutes(10), 2);
+
+        Episode episode = result.scenario().episodes().get(0);
+        assertThat(episode.faults()).map(FaultSpec::kind).containsExactly(FaultKind.PARTITION);
+        assertThat(episode.node()).isEqualTo(new Target.Leader());
+        assertThat(result.scenario().faults()).isEmpty();
+        assertThat(result.scenario().shapes()).contains(List.of());
+        assertThat(ScenarioSize.of(result.scenario()).line()).contains("3 nodes, 1 workload,", "0 settings");
         assertThat(result.finished()).isTrue();
-        assertThat(result.rate()).isEqualTo(new RepeatRate(10, 10));
-        assertThat(store.performed.get(0).scenario().allFaults()).isEmpty();
-        assertThat(result.faults()).singleElement().extracting(fault -> fault.sentence(result.scenario())).isEqualTo(
-                "It needs a pause of the leader: 3 of 3 runs failed with that fault, and 0 of 2 without.");
+        assertThat(result.rate().runs()).isEqualTo(ShrinkSearch.MEASURED_RUNS_MAX);
+        assertThat(result.faults()).singleElement().extracting(fault -> fault.sentence(result.scenario())).asString()
+                .matches("It needs a partition of the leader: it happened \\d+ times in \\d+ s of load with that fault,"
+                        + " and never in \\d+ s without.");
+        assertThat(store.performed).anyMatch(run -> run.job().shared() && run.job().trials().size() > 3);
+        assertThat(store.clustersMax).isEqualTo(2);
     }
 
     @Test
-    void the_cause_mentions_another_violation_in_a_run_without_the_fault() {
-        var store = new FlakyStore(1, Duration.ofMinutes(10), scenario -> 1) {
+    void three_minutes_give_a_measured_script_even_if_few_plays_fail() {
+        for (long seed = 1; seed <= 10; seed++) {
+            State<FakeFailure> result = new FlakyStore(seed, scenario -> ofLeader(FaultKind.PAUSE, 0.25, scenario))
+                    .shrink(THREE_MINUTES, 2);
+
+            assertThat(result.scenario().episodes()).as("seed %d", seed).singleElement()
+                    .matches(episode -> Math.pow(0.75, episode.repeat()) < 0.2 && episode.faults().count() <= 2);
+            assertThat(result.rate().runs()).as("seed %d", seed).isGreaterThanOrEqualTo(4);
+        }
+    }
+
+    @Test
+    void the_rate_counts_every_run_of_the_result() {
+        var store = new FlakyStore(3, scenario -> ofLeader(FaultKind.KILL, 0.06, scenario));
+        State<FakeFailure> result = store.shrink(Duration.ofMinutes(10), 1);
+
+        List<Performed> own = store.performed.stream().filter(run -> run.job().scenario().equals(result.scenario()))
+                .toList();
+        assertThat(result.rate()).isEqualTo(new RepeatRate(
+                (int) own.stream().filter(run -> run.attempt().failure().isPresent()).count(), own.size()));
+        assertThat(result.rate().failed()).isLessThan(result.rate().runs());
+    }
+
+    @Test
+    void a_run_without_a_verdict_counts_against_the_rate() {
+        var store = new FlakyStore(1, ShrinkSearchTest::partitionOfLeader) {
             @Override
-            public Attempt<FakeFailure> run(Scenario scenario, Purpose purpose, String step, boolean failFast) {
-                Attempt<FakeFailure> attempt = super.run(scenario, purpose, step, failFast);
-                return performed.size() == 1 ? new Attempt<>(Outcome.DISPLACED, Optional.empty()) : attempt;
+            Attempt<FakeFailure> run(Job<FakeFailure> job) {
+                return job.trials().get(0).record.runs() != 3 || job.trials().get(0).unjudged() > 0 ? super.run(job)
+                        : new Attempt<>(Outcome.INCONCLUSIVE, Optional.empty(), List.of(), OVERHEAD);
             }
         };
-        State<FakeFailure> result = store.shrink();
+        State<FakeFailure> result = store.shrink(Duration.ofMinutes(20), 1);
 
-        assertThat(result.faults().get(0).sentence(result.scenario())).startsWith("It needs a pause")
-                .endsWith("another violation ended 1 further run without that fault, and may have the same cause.");
+        assertThat(result.rate().runs()).isEqualTo(ShrinkSearch.MEASURED_RUNS_MAX).isGreaterThan(result.rate().failed());
     }
 
-    private static State<FakeFailure> shrunk(long seed, Predicate<Scenario> cause, double rate) {
-        var store = new FlakyStore(seed, Duration.ofMinutes(20), scenario -> rate);
-        store.cause = cause;
-        return store.shrink();
+    @Test
+    void only_the_shape_that_a_bug_needs_stays() {
+        State<FakeFailure> result = new FlakyStore(1, scenario -> scenario.faultKinds().contains(FaultKind.KILL)
+                && scenario.shapes().orElse(SHAPES).contains("128KiB-values") ? 0.8 : 0).shrink(Duration.ofMinutes(10), 2);
+
+        assertThat(result.scenario().shapes()).contains(List.of("128KiB-values"));
+        assertThat(ScenarioSize.of(result.scenario()).line()).startsWith("1 fault repeated").contains("1 workload,");
     }
 
     @Test
     void a_bug_that_needs_no_fault_is_seldom_blamed_on_one_even_if_it_is_flaky() {
-        assertThat(shrunk(1, scenario -> true, 1).scenario().allFaults()).isEmpty();
-        assertThat(LongStream.rangeClosed(1, 20).mapToObj(seed -> shrunk(seed, scenario -> true, 0.6))
-                .filter(result -> result.faults().stream().anyMatch(NeededFault::isProved))).hasSizeLessThan(3);
+        assertThat(new FlakyStore(1, scenario -> 0.9).shrink(THREE_MINUTES, 1).scenario().allFaults()).isEmpty();
+        assertThat(LongStream.rangeClosed(1, 10).mapToObj(seed -> new FlakyStore(seed, scenario -> 0.15)
+                .shrink(Duration.ofMinutes(5), 2))
+                .filter(result -> result.faults().stream().anyMatch(NeededFault::isProved))).hasSizeLessThan(2);
     }
 
     @Test
     void each_of_two_needed_kinds_is_confirmed_by_runs_without_it() {
         List<FaultKind> both = List.of(FaultKind.KILL, FaultKind.PAUSE);
+        State<FakeFailure> result = new FlakyStore(1, scenario -> scenario.faultKinds().containsAll(both) ? 0.5 : 0)
+                .shrink(Duration.ofMinutes(15), 2);
 
-        assertThat(shrunk(1, scenario -> scenario.faultKinds().containsAll(both), 1).faults())
-                .allMatch(NeededFault::isProved).map(NeededFault::kind).containsExactlyInAnyOrderElementsOf(both);
+        assertThat(result.scenario().hasStorm()).isFalse();
+        assertThat(result.faults()).allMatch(NeededFault::isProved).map(NeededFault::kind)
+                .containsExactlyInAnyOrderElementsOf(both);
     }
 
     @Test
-    void a_bug_that_only_a_storm_repeats_gets_a_storm_of_its_kind() {
-        State<FakeFailure> result = shrunk(1, scenario -> hasCause(scenario) && scenario.hasStorm(), 1);
+    void a_bug_that_only_a_storm_repeats_gets_a_storm() {
+        State<FakeFailure> result = new FlakyStore(1, scenario ->
+                scenario.hasStorm() && scenario.faultKinds().contains(FaultKind.PAUSE) ? 0.3 : 0).shrink(THREE_MINUTES, 2);
 
-        assertThat(result.scenario().faultKinds()).containsExactly(FaultKind.PAUSE);
-        assertThat(result.rate()).isEqualTo(new RepeatRate(10, 10));
+        assertThat(result.repeated()).isTrue();
+        assertThat(result.scenario().hasStorm()).isTrue();
     }
 
     @Test
-    @Tag("long")
-    void a_bug_that_shows_in_half_of_the_runs_is_shrunk_within_the_time() {
-        int small = 0;
-        for (long seed = 1; seed <= 20; seed++) {
-            var store = new FlakyStore(seed, Duration.ofMinutes(10), scenario -> 0.5);
-            State<FakeFailure> result = store.shrink();
-            assertThat(store.saved).allMatch(state -> hasCause(state.scenario()));
-            assertThat(store.timeLeft().isNegative()).isFalse();
-            assertThat(result.rate().runs()).as("seed %d: %s", seed, ScenarioSize.of(result.scenario()))
-                    .isGreaterThanOrEqualTo(ShrinkSearch.MEASURED_RUNS_MIN);
-            small += isSmall(result) ? 1 : 0;
-        }
-        assertThat(small).isGreaterThanOrEqualTo(18);
-    }
-
-    @Test
-    void the_repeat_rate_counts_only_whole_runs_of_the_result_after_it_was_chosen() {
-        var store = new FlakyStore(3, Duration.ofMinutes(10), scenario -> 0.6);
-        State<FakeFailure> result = store.shrink();
-        List<Performed> last = store.performed.subList(store.performed.size() - result.rate().runs(),
-                store.performed.size());
-        assertThat(last).isNotEmpty()
-                .allMatch(run -> run.purpose() == Purpose.MEASUREMENT && !run.failFast()
-                        && run.scenario().equals(result.scenario()));
-        assertThat(last.stream().filter(Performed::failed)).hasSize(result.rate().failed());
-        assertThat(store.performed.get(0).failFast()).isTrue();
-    }
-
-    @Test
-    @Tag("long")
     void a_cut_that_makes_the_bug_much_rarer_is_not_kept() {
-        int keptByLuck = 0;
-        for (long seed = 1; seed <= 30; seed++) {
-            var store = new FlakyStore(seed, Duration.ofMinutes(20),
-                    scenario -> scenario.concurrency() < 12 ? 0.15 : 0.95);
-            boolean kept = store.shrink().scenario().concurrency() < 12;
-            keptByLuck += kept ? 1 : 0;
-        }
-        assertThat(keptByLuck).isLessThanOrEqualTo(1);
+        assertThat(LongStream.rangeClosed(1, 10).mapToObj(seed -> new FlakyStore(seed, scenario ->
+                        ofLeader(FaultKind.PARTITION, scenario.concurrency() < 12 ? 0.03 : 0.6, scenario))
+                .shrink(Duration.ofMinutes(6), 2).scenario().concurrency())).allMatch(clients -> clients >= 12);
     }
 
     @Test
     void a_bug_that_never_shows_again_leaves_the_scenario_as_it_was() {
-        var store = new FlakyStore(1, Duration.ofHours(5), scenario -> 0);
-        State<FakeFailure> result = store.shrink();
+        var store = new FlakyStore(1, scenario -> 0);
+        State<FakeFailure> result = store.shrink(Duration.ofMinutes(10), 2);
+
         assertThat(result.repeated()).isFalse();
-        assertThat(result.scenario()).isEqualTo(LARGE);
-        assertThat(result.rate()).isEqualTo(new RepeatRate(0, 10));
-        assertThat(store.performed.stream().filter(run -> run.scenario().equals(LARGE))).hasSize(10);
-    }
-
-    @Test
-    void small_cuts_leave_time_to_repeat_the_violation() {
-        Scenario small = new FlakyStore(1, Duration.ofMinutes(10), scenario -> 1).shrink().scenario();
-        for (int tenths = 10; tenths <= 30; tenths++) {
-            Duration budget = small.duration().plus(OVERHEAD).multipliedBy(tenths).dividedBy(10);
-            var store = new FlakyStore(1, budget, scenario -> 1);
-
-            new ShrinkSearch<>(small, new FakeFailure(small), store).search();
-
-            assertThat(store.performed.stream().anyMatch(Performed::failed)).as("repeated within " + budget).isTrue();
-        }
+        assertThat(result.scenario()).isEqualTo(STORM);
+        assertThat(result.rate().runs()).isPositive()
+                .isEqualTo(store.performed.stream().filter(run -> run.job().scenario().equals(STORM)).count());
     }
 
     @Test
     void without_time_for_a_run_the_original_is_the_result() {
-        var store = new FlakyStore(1, Duration.ofSeconds(5), scenario -> 1);
-        assertThat(store.shrink())
-                .isEqualTo(new State<>(LARGE, new FakeFailure(LARGE), RepeatRate.NONE, false, false, List.of()));
+        var store = new FlakyStore(1, scenario -> 1);
+
+        assertThat(store.shrink(Duration.ofSeconds(3), 2))
+                .isEqualTo(new State<>(STORM, new FakeFailure(STORM), RepeatRate.NONE, false, false, List.of()));
         assertThat(store.performed).isEmpty();
     }
 
     @Test
-    void fail_fast_is_given_up_when_another_violation_ends_the_load() {
-        var store = new FlakyStore(1, Duration.ofMinutes(10), scenario -> 1) {
+    void fail_fast_is_given_up_when_another_violation_keeps_ending_the_load() {
+        var store = new FlakyStore(1, ShrinkSearchTest::partitionOfLeader) {
             @Override
-            public Attempt<FakeFailure> run(Scenario scenario, Purpose purpose, String step, boolean failFast) {
-                Attempt<FakeFailure> attempt = super.run(scenario, purpose, step, failFast);
-                return failFast ? new Attempt<>(Outcome.DISPLACED, Optional.empty()) : attempt;
+            Attempt<FakeFailure> run(Job<FakeFailure> job) {
+                return !job.failFast() ? super.run(job) : new Attempt<>(Outcome.DISPLACED, Optional.empty(),
+                        job.trials().stream().map(trial -> new Stint(0, trial == job.trials().get(0) ? 1 : 0, PLAY))
+                                .toList(), OVERHEAD);
             }
         };
-        assertThat(isSmall(store.shrink())).isTrue();
-        assertThat(store.performed.stream().filter(Performed::failFast)).hasSize(1);
-        assertThat(store.performed.get(1).scenario()).isEqualTo(store.performed.get(0).scenario());
+        State<FakeFailure> result = store.shrink(Duration.ofMinutes(10), 1);
+
+        assertThat(result.scenario().faultKinds()).containsExactly(FaultKind.PARTITION);
+        assertThat(store.performed.stream().filter(run -> run.job().failFast())).hasSize(3);
+        assertThat(result.faults().get(0).sentence(result.scenario())).contains("showed another violation");
     }
 }

@@ -1,6 +1,7 @@
 package io.minos.scenarios.shrink;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,8 +11,8 @@ import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.nemesis.fault.Target;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.RunFinding;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -25,6 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -83,7 +85,7 @@ class ShrinkingTest {
     void the_result_has_the_scenario_one_failing_run_of_it_and_the_repeat_rate() throws IOException {
         ShrinkResult result = shrink(ShrinkingTest::losesUnderPartitions);
         Scenario small = ScenarioFile.read(result.scenario());
-        assertThat(small.faults()).singleElement().extracting(FaultSpec::target).isEqualTo(new Target.Leader());
+        assertThat(small.allFaults()).map(FaultSpec::kind).containsExactly(FaultKind.PARTITION);
         assertThat(small.workloads()).extracting(Workload::kind).containsExactly("set");
         assertThat(result.after()).isEqualTo(ScenarioSize.of(small));
         assertThat(result.repeatRate().failed()).isEqualTo(result.repeatRate().runs()).isGreaterThanOrEqualTo(5);
@@ -113,12 +115,13 @@ class ShrinkingTest {
     @Test
     void an_interrupted_run_does_not_count_and_the_step_before_it_is_kept() throws IOException {
         var runs = new AtomicInteger();
+        Thread caller = Thread.currentThread();
         ShrinkResult result;
         try {
             result = shrink((file, directory, failFast) -> {
                 Judgement judgement = losesUnderPartitions(file, directory, failFast);
                 if (runs.incrementAndGet() == 3) {
-                    Thread.currentThread().interrupt();
+                    caller.interrupt();
                 }
                 return judgement;
             });
@@ -127,8 +130,8 @@ class ShrinkingTest {
         }
         assertThat(runs).hasValue(3);
         assertThat(result.runs()).isEqualTo(2);
-        assertThat(ScenarioFile.read(result.scenario()).faults()).hasSize(1);
-        assertThat(Files.readString(result.issue())).contains("how often it recurs was not measured");
+        assertThat(ScenarioFile.read(result.scenario()).allFaults()).hasSize(1);
+        assertThat(Files.readString(result.issue())).contains("1 of 1 run");
     }
 
     @Test
@@ -289,27 +292,47 @@ class ShrinkingTest {
     @Test
     void a_run_that_outlasts_the_time_limit_is_abandoned_and_the_result_says_so() throws IOException {
         Path run = original("e1", LostWriteRun.SCENARIO);
-        Scenario scenario = ScenarioFile.read(run.resolve(ScenarioCopy.FILE));
-        FailingRun failing = FailingRun.ofFinding(run, scenario, Shrinking.judgement(run), "lost-write").orElseThrow();
-        ScenarioRunner hangs = (file, directory, failFast) -> {
-            try {
-                new CountDownLatch(1).await(1, TimeUnit.MINUTES);
-                throw new AssertionError("the run was not interrupted");
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        };
+        ShrinkResult result = Shrinking.ofFinding(run, "lost-write").within(Duration.ofMinutes(3)).withClock(nanos::get)
+                .into(temporary.resolve("out"), (file, directory, failFast) -> {
+                    nanos.addAndGet(Duration.ofMinutes(3).toNanos());
+                    try {
+                        new CountDownLatch(1).await(1, TimeUnit.MINUTES);
+                        throw new AssertionError("the run was not interrupted");
+                    } catch (InterruptedException e) {
+                        throw new IllegalStateException(e);
+                    }
+                });
 
-        try (var runs = new ShrinkDirectory(temporary.resolve("out"), failing, hangs, Duration.ofMillis(50), nanos::get,
-                0, line -> { })) {
-            runs.run(scenario, ShrinkSearch.Purpose.CONTROL, "again", false);
-            ShrinkResult result = runs.finish();
+        assertThat(Thread.interrupted()).isFalse();
+        assertThat(result.runs()).isZero();
+        assertThat(result.directory().resolve(ShrinkResult.FILE)).content().contains("abandoned");
+        assertThat(result.issue()).content().contains("ran out of its time limit of 180s");
+    }
 
-            assertThat(Thread.interrupted()).isFalse();
-            assertThat(runs.timeLeft()).isZero();
-            assertThat(result.runs()).isZero();
-            assertThat(result.issue()).content().contains("ran out of its time limit of 50ms");
-        }
+    @Test
+    void runs_are_performed_side_by_side_if_there_is_room() throws IOException {
+        var both = new CountDownLatch(2);
+        ShrinkResult result = Shrinking.ofFinding(original("e1", LostWriteRun.SCENARIO), "lost-write")
+                .within(Duration.ofMinutes(3)).withClock(nanos::get).sideBySide(running -> running < 2)
+                .into(temporary.resolve("out"), (file, directory, failFast) -> {
+                    both.countDown();
+                    await().until(() -> both.getCount() == 0);
+                    nanos.addAndGet(Duration.ofSeconds(20).toNanos());
+                    return losesUnderPartitions(file, directory, failFast);
+                });
+
+        assertThat(result.failure()).isEmpty();
+        assertThat(result.repeated()).isTrue();
+    }
+
+    @Test
+    void a_wrong_compare_and_set_does_not_recur_as_a_wrong_read() {
+        Function<String, RunFinding> shownBy = operation -> RunFinding.ofFingerprint("mine",
+                Fingerprint.of("linearizable-register/" + operation + "/nonlinearizable"), "no order explains it");
+
+        assertThat(shownBy.apply("cas").recursAs(shownBy.apply("read"))).isTrue();
+        assertThat(FailingRun.isSameKind(shownBy.apply("cas"), shownBy.apply("read"))).isFalse();
+        assertThat(FailingRun.isSameKind(shownBy.apply("cas"), shownBy.apply("cas"))).isTrue();
     }
 
     @Test

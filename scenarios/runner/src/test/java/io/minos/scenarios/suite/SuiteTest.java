@@ -138,7 +138,8 @@ class SuiteTest {
         Files.writeString(directory.resolve("campaign.json"), new ObjectMapper().writeValueAsString(passed));
 
         assertThat(CampaignState.read(directory.resolve("campaign.json")).assurances()).singleElement().asString()
-                .startsWith("The regression lost on reference passed 2 runs.").contains("through 2 runs in 8% of jobs");
+                .startsWith("The regression lost on reference failed 8 of 10 runs before, and 0 of 2 now.")
+                .contains("in 8% of tries", "too often to call it fixed");
         assertThat(passed.with(run -> run.name().startsWith("4") ? run.ended(Ending.INVALID, "") : run).assurances())
                 .isEmpty();
         Files.writeString(file, "{name: lost, repeatRate: {failed: 11, runs: 10}, workloads: [{kind: set}]}");

@@ -32,6 +32,7 @@ class RegressionFileTest {
                 cluster: {target: "%s", nodes: 3}
                 workloads: [%s]
                 seed: 7
+                repeatRate: {failed: 5, runs: 10}
                 """.formatted(target, workload));
         return new RegressionFile(shrunk, root);
     }
@@ -81,6 +82,14 @@ class RegressionFileTest {
         assertThat(Repeats.assurance(new RepeatRate(0, 10), 20)).endsWith("a pass may prove nothing.");
         assertThat(Repeats.shortfall(new RepeatRate(1, 10), 20).orElseThrow()).contains("set repeat to 37");
         assertThat(Repeats.shortfall(new RepeatRate(2, 10), 18)).isEmpty();
+    }
+
+    @Test
+    void the_evidence_for_a_fix_has_both_rates() {
+        assertThat(Repeats.comparison(new RepeatRate(8, 10), new RepeatRate(0, 12))).isEqualTo("failed 8 of 10 runs before,"
+                + " and 0 of 12 now. If the bug were still there, that would happen in less than 1% of tries.");
+        assertThat(Repeats.comparison(new RepeatRate(2, 10), new RepeatRate(0, 3))).endsWith("run it more often.");
+        assertThat(Repeats.comparison(new RepeatRate(8, 10), new RepeatRate(1, 3))).endsWith("and 1 of 3 now.");
     }
 
     @ParameterizedTest

@@ -3,8 +3,6 @@ package io.minos.scenarios.launch.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.internal.assertion.TestCommandsWorkload;
-import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Verdict;
@@ -92,7 +90,6 @@ public final class DrawnRuns implements HuntRunner {
     /** Without a file, the cluster is that of this built-in scenario. */
     private static final String PLAIN = "smoke";
     private static final Duration DEFAULT_TIME = Duration.ofMinutes(30);
-    private static final int JOBS_MAX = 32;
     /** Leaves room for all seeds that follow the first. */
     private static final long SEED_MAX = 1_000_000_000_000_000_000L;
 
@@ -254,7 +251,7 @@ public final class DrawnRuns implements HuntRunner {
         boolean measures = limits.runs() == Suite.RUNS_MAX && FirstRun.read(directory).isEmpty() && !hunt.hasAdopted();
         if ((learns || measures) && hunt.hasTimeToPrepare()) {
             boolean clean = new FirstRun(environment, subject, directory, terminal)
-                    .perform(hunt, draw, learns, !isBuiltIn() && canObserveClusters());
+                    .perform(hunt, draw, learns, !isBuiltIn() && SideBySide.canObserve(environment, subject));
             // A violation may have cut the run short, and the next hunt must be able to find it too.
             if (clean && learns && Files.exists(file) && cache.isPresent()) cache.get().write(IoPoints.read(file));
         } else if (learns) {
@@ -321,7 +318,7 @@ public final class DrawnRuns implements HuntRunner {
         running.add(seed);
         Runnable stopped = () -> {
             if (running.remove(seed) && clustersBegun.get() != begun) alone.set(false);
-            if (!usesOtherHosts()) nodesStopped.run();
+            if (!SideBySide.usesOtherHosts(subject)) nodesStopped.run();
         };
         try (var transcript = PlainText.on(Console.on(Files.newOutputStream(directory.resolve(TRANSCRIPT)), UTF_8))) {
             run.perform(directory, transcript,
@@ -340,32 +337,16 @@ public final class DrawnRuns implements HuntRunner {
 
     /** A hunt that fails fast wants its first verdict. */
     private boolean canShareMachine(Path directory, PrintWriter terminal) {
-        if (failFast || environment.hold().isPresent() || usesOtherHosts()) return false;
-        if (isBuiltIn() || !canObserveClusters()) return isBuiltIn();
+        if (failFast || environment.hold().isPresent() || SideBySide.usesOtherHosts(subject)) return false;
+        if (isBuiltIn() || !SideBySide.canObserve(environment, subject)) return isBuiltIn();
         Optional<String> whyAlone = FirstRun.read(directory).map(FirstRun.Result::whyAlone);
-        whyAlone.filter(why -> !why.isEmpty()).ifPresent(why -> terminal.println(PlainText.line("One cluster runs at a time, because "
-                + why + ". If its clusters cannot disturb each other, give " + environment.parameter("--jobs") + ".")));
+        whyAlone.filter(why -> !why.isEmpty())
+                .ifPresent(why -> terminal.println(PlainText.line(SideBySide.whyAlone(why, environment))));
         return whyAlone.filter(String::isEmpty).isPresent();
     }
 
     private boolean isBuiltIn() {
-        return nodeCounts.isEmpty() && StoreProfile.bundled(subject.cluster().target().split(":", 2)[0]).isPresent();
-    }
-
-    /** Minos does not see what containers, Java code and the commands of faults and tests touch. */
-    private boolean canObserveClusters() {
-        String target = subject.cluster().target();
-        if (subject.cluster().isMaelstrom() || usesOtherHosts() || subject.faultKinds().contains(FaultKind.COMMAND)
-                || TestCommandsWorkload.in(subject.definitions()).isPresent()) {
-            return false;
-        }
-        return !target.startsWith(Programs.TARGET) ? StoreProfile.bundled(target.split(":", 2)[0]).isPresent()
-                : !(environment.program(target) instanceof ComposeProgram);
-    }
-
-    /** The ports, files and packet filters of other hosts belong to one run until its very end. */
-    private boolean usesOtherHosts() {
-        return subject.cluster().hosts().filter(hosts -> !hosts.areNamespaces()).isPresent();
+        return nodeCounts.isEmpty() && SideBySide.isBuiltIn(subject);
     }
 
     /**
@@ -374,13 +355,7 @@ public final class DrawnRuns implements HuntRunner {
      * @throws ScenarioException if the number is out of range, or the clusters would share other hosts
      */
     public DrawnRuns jobs(int count) {
-        String option = environment.parameter("--jobs");
-        if (count < 1 || count > JOBS_MAX) {
-            throw new ScenarioException(option + " must be from 1 to " + JOBS_MAX + ", not " + count);
-        } else if (count > 1 && usesOtherHosts()) {
-            throw new ScenarioException(option + " needs nodes on this machine, since a fault on a host would hit "
-                    + "every cluster there; leave it out, and give each shard its own hosts");
-        }
+        SideBySide.requireJobs(count, environment, subject);
         jobs = OptionalInt.of(count);
         return this;
     }

@@ -2,6 +2,7 @@ package io.minos.scenarios.launch.internal;
 
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.cluster.internal.ClusterFootprint;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.maelstrom.cluster.MaelstromScenario;
 import io.minos.scenarios.plan.Plan;
@@ -18,9 +19,13 @@ import java.util.Optional;
 public record ShrinkRuns(RunEnvironment environment) implements ScenarioRunner {
     @Override
     public Judgement run(Path file, Path directory, boolean failFast) {
+        return run(file, directory, failFast, Optional.empty());
+    }
+
+    Judgement run(Path file, Path directory, boolean failFast, Optional<ClusterFootprint> footprint) {
         RunRequest request = new RunRequest(environment).failFast(failFast);
         return request.unsegmented(file.toString(), request.scenario(file.toString()).seed().orElseThrow())
-                .perform(directory, new PrintWriter(Writer.nullWriter()), RunControl.abandonable(Optional.empty()));
+                .perform(directory, new PrintWriter(Writer.nullWriter()), RunControl.abandonable(footprint));
     }
 
     /** @throws ScenarioException if the store of a run is no longer here, or is another version now */

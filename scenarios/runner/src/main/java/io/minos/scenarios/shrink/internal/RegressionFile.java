@@ -102,8 +102,8 @@ public final class RegressionFile {
         String body = portableText(directory.toAbsolutePath().normalize(), choices.target());
         Scenario scenario = ScenarioFile.parse(file.toString(), head + body);
         create(file, head + body);
-        List<String> lines = new ArrayList<>(List.of("Wrote " + file + ": " + Quantity.of(repeat, "run") + " with "
-                + scenario.expectedLoadTime().toSeconds() + " s of load on " + scenario.cluster().target() + "."));
+        List<String> lines = new ArrayList<>(List.of("Wrote " + file + ": " + Quantity.of(repeat, "run") + " on "
+                + scenario.cluster().target() + "."));
         lines.addAll(odds);
         ConfiguredFile.ofTarget(scenario.cluster().target()).filter(target -> !target.values().isEmpty())
                 .ifPresent(target -> lines.add("It keeps the parameters of the failing run. If your fix is one of "
@@ -121,7 +121,7 @@ public final class RegressionFile {
     private String portableText(Path directory, Optional<String> chosenTarget) {
         Path file = shrunk.resolve(ScenarioCopy.FILE);
         JsonNode scenario = tree(new YAMLMapper(), file);
-        String text = ScenarioFile.text(file).replaceAll("(?m)^(#|name:|description:).*\\R", "");
+        String text = ScenarioFile.text(file).replaceAll("(?m)^(#|name:|description:|repeatRate:).*\\R", "");
         String before = scenario.at("/cluster/target").asText();
         String target = chosenTarget.orElseGet(() -> checkout.target(before));
         text = replaced(text, "{target: ", before, target);

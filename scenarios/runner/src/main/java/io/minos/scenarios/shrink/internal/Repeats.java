@@ -23,7 +23,7 @@ public final class Repeats {
     }
 
     /** Says how sure it is that the bug is gone if so many runs pass. */
-    public static String assurance(RepeatRate rate, int runs) {
+    static String assurance(RepeatRate rate, int runs) {
         if (rate.failed() == 0) {
             return (rate.runs() == 0 ? "Its repeat rate was not measured" : "The bug showed in " + rate.text())
                     + ", so a pass may prove nothing.";
@@ -32,6 +32,16 @@ public final class Repeats {
         return "The bug showed in " + rate.text() + ", so it would slip through " + Quantity.of(runs, "run") + " in "
                 + percent(rate.chanceToMiss(runs)) + " of jobs. That sample allows a rate as low as " + percent(lowest)
                 + ", at which it would slip through in " + percent(Math.pow(1 - lowest, runs)) + ".";
+    }
+
+    /** Says how strong the evidence for a fix is, as the rest of a sentence about the scenario. */
+    public static String comparison(RepeatRate before, RepeatRate now) {
+        String rates = "failed " + before.text() + " before, and " + now.failed() + " of " + now.runs() + " now";
+        if (now.failed() > 0) return rates + ".";
+        if (before.failed() == 0) return rates + ", so a pass may prove nothing.";
+        double luck = before.chanceToMiss(now.runs());
+        return rates + ". If the bug were still there, that would happen in " + percent(luck) + " of tries."
+                + (luck <= MISS_MAX ? "" : " That is too often to call it fixed: run it more often.");
     }
 
     /** Says how many runs 95% would take, if that is more than {@link #needed} asks for. */

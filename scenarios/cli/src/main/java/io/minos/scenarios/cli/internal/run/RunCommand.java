@@ -10,6 +10,7 @@ import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.cli.internal.maelstrom.MaelstromCommand;
 import io.minos.scenarios.console.internal.RunLine;
+import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.console.internal.TimeLine;
 import io.minos.scenarios.launch.internal.AttachedRun;
 import io.minos.scenarios.launch.internal.Preloading;
@@ -17,6 +18,7 @@ import io.minos.scenarios.launch.internal.ReportedExperiment;
 import io.minos.scenarios.launch.internal.RunPlanner;
 import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.launch.internal.RunSeries;
+import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.maelstrom.workload.Workloads;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Rate;
@@ -197,15 +199,18 @@ public final class RunCommand extends StoreCommand {
             return 0;
         }
         Preloading.network();
-        List<RunSeries.Part> runs = planned(request);
+        List<RegressionTally> tallies = new ArrayList<>();
+        List<RunSeries.Part> runs = planned(request, tallies);
         Map<Scenario, AttachedRun> attached = new LinkedHashMap<>();
         runs.stream().filter(AttachedRun.class::isInstance).map(AttachedRun.class::cast)
                 .forEach(run -> attached.putIfAbsent(run.plan().scenario(), run));
         attached.values().forEach(AttachedRun::checkHosts);
         attach.confirm(List.copyOf(attached.keySet()), terminal);
         runs.replaceAll(ReportedExperiment::of);
-        return RunSeries.run(runs, out, Optional.ofNullable(budget).map(Overrides::duration),
+        int code = RunSeries.run(runs, out, Optional.ofNullable(budget).map(Overrides::duration),
                 failFast || hold.isGiven(), terminal);
+        tallies.forEach(tally -> tally.sentence().ifPresent(line -> Screen.remark(terminal, PlainText.line(line))));
+        return code;
     }
 
     RunRequest request() {
@@ -243,7 +248,7 @@ public final class RunCommand extends StoreCommand {
     }
 
     /** Everything that can be wrong is found out here, before anything starts. */
-    private List<RunSeries.Part> planned(RunRequest request) {
+    private List<RunSeries.Part> planned(RunRequest request, List<RegressionTally> tallies) {
         if (seed != null && seeds != null) {
             throw new ScenarioException("--seed and --seeds are mutually exclusive");
         }
@@ -252,7 +257,13 @@ public final class RunCommand extends StoreCommand {
             List<Long> all = seeds != null ? RunSeries.seeds(SeedRange.parse(seeds))
                     : seed != null ? List.of(seed) : request.defaultSeeds(name);
             RunPlanner.RunFactory run = request.plan(name, terminal()::println).run();
-            all.forEach(used -> runs.add(run.with(used, request.command(name, used))));
+            Optional<RegressionTally> tally = RegressionTally.of(name);
+            tally.ifPresent(tallies::add);
+            for (long used : all) {
+                RunSeries.Part part = run.with(used, request.command(name, used));
+                // A run on an existing cluster must stay recognizable, so that the user is asked first.
+                runs.add(tally.isEmpty() || part instanceof AttachedRun ? part : tally.get().counting(part));
+            }
         }
         return runs;
     }

@@ -1,13 +1,16 @@
 package io.minos.scenarios.cli.internal.run;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
+import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.reports.internal.NextCommands;
 import io.minos.reports.internal.finding.RunFinding;
+import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cli.internal.StoreCommand;
@@ -19,7 +22,9 @@ import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.launch.internal.PlantedBugOfRun;
 import io.minos.scenarios.launch.internal.RunSeries;
 import io.minos.scenarios.launch.internal.ShrinkRuns;
+import io.minos.scenarios.launch.internal.SideBySide;
 import io.minos.scenarios.logs.internal.Brief;
+import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Overrides;
@@ -32,6 +37,8 @@ import io.minos.scenarios.shrink.ScenarioSize;
 import io.minos.scenarios.shrink.ShrinkResult;
 import io.minos.scenarios.shrink.Shrinking;
 import io.minos.scenarios.shrink.Symptom;
+import io.minos.scenarios.sweep.internal.RecoverySweep;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,8 +48,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -53,8 +62,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "shrink",
         description = {
             "Shrinks an INVALID run to a smaller scenario.",
-            "It reruns the scenario on real processes, makes it fail as often as it can, measures how often the "
-                    + "result reproduces the violation, and drafts a bug report."
+            "It looks for a few explicit faults that bring the violation about on real processes, measures how often "
+                    + "they do, and drafts a bug report."
         },
         footer = {
             "  minos shrink runs/20260101-120000-default-7",
@@ -64,7 +73,7 @@ import picocli.CommandLine.Parameters;
             "  255 harness error."
         })
 public final class ShrinkRunCommand extends StoreCommand {
-    @Parameters(index = "0", paramLabel = "RUN", description = "Directory of an INVALID run.")
+    @Parameters(index = "0", paramLabel = "RUN", description = "Directory of an INVALID run or sweep.")
     private Path run;
 
     @Option(names = "--finding", paramLabel = "NAME",
@@ -85,6 +94,11 @@ public final class ShrinkRunCommand extends StoreCommand {
                     + "(default: ${DEFAULT-VALUE}).")
     private String timeLimit;
 
+    @Option(names = "--jobs", paramLabel = "N",
+            description = "Run this many clusters at once, up to 32 (default: one more while a processor is idle, if "
+                    + "the clusters keep to their own ports and directories).")
+    private @Nullable Integer jobs;
+
     @Option(names = "--out", paramLabel = "DIR",
             description = "New or empty directory for the result (default: runs/<time>-shrink-<scenario>).")
     private @Nullable Path out;
@@ -102,10 +116,32 @@ public final class ShrinkRunCommand extends StoreCommand {
 
     @Override
     protected int perform() throws Exception {
+        run = stateOfSweep().orElse(run);
         Judgement judgement = Shrinking.judgement(run);
         try (var bug = PlantedBugOfRun.of(judgement)) {
             return shrink(judgement);
         }
+    }
+
+    /** The directory of a sweep stands for its first INVALID run, or for the first that has the wanted finding. */
+    private Optional<Path> stateOfSweep() throws IOException {
+        Path states = run.resolve(RecoverySweep.STATES);
+        if (Files.exists(run.resolve(Reports.RESULT)) || !Files.isDirectory(run.resolve(RecoverySweep.RECORDING))) {
+            return Optional.empty();
+        }
+        try (Stream<Path> all = Files.isDirectory(states) ? Files.list(states) : Stream.empty()) {
+            return Optional.of(Stream.concat(Stream.of(run.resolve(RecoverySweep.RECORDING)), all.sorted(
+                            Comparator.comparing((Path state) -> state.toString().length()).thenComparing(state -> state)))
+                    .filter(state -> Files.exists(state.resolve(Reports.RESULT)))
+                    .filter(state -> RunFindings.of(JudgementFile.read(state.resolve(Reports.RESULT))).stream()
+                            .anyMatch(this::isWanted))
+                    .findFirst().orElseThrow(() -> new ScenarioException("no crash state of the sweep " + run + " has "
+                            + (finding == null ? "a violation" : "the finding " + finding) + "; its report lists them")));
+        }
+    }
+
+    private boolean isWanted(RunFinding one) {
+        return finding == null || one.id().contains(finding) || one.aliases().contains(finding);
     }
 
     private int shrink(Judgement judgement) {
@@ -113,8 +149,9 @@ public final class ShrinkRunCommand extends StoreCommand {
         Subject subject = wanted.isEmpty() && matching == null ? byFinding(judgement) : bySymptom(judgement);
         Scenario scenario = scenario(judgement);
         Shrinking shrinking = subject.shrinking().apply(scenario);
-        var runs = new ShrinkRuns(ENVIRONMENT);
-        runs.requireRunnable(scenario, judgement);
+        new ShrinkRuns(ENVIRONMENT).requireRunnable(scenario, judgement);
+        var runs = new SideBySide(ENVIRONMENT, scenario, jobs == null ? OptionalInt.empty() : OptionalInt.of(jobs),
+                notice -> terminal().println(PlainText.line(notice)));
         Path directory = RunSeries.directory("shrink-" + scenario.name(), out);
         PrintWriter terminal = terminal();
         Screen.row(terminal, "", "shrinking " + subject.name() + " for up to " + timeLimit + ": "
@@ -123,7 +160,8 @@ public final class ShrinkRunCommand extends StoreCommand {
         ShrinkResult result;
         try (var interruption = new Interruption(terminal, () -> "the smallest scenario so far is in " + directory);
                 var progress = ProgressLine.of("repeating the run", terminal)) {
-            result = shrinking.within(budget).reportingTo(line -> show(line, progress)).into(directory, runs);
+            result = shrinking.within(budget).sideBySide(runs).reportingTo(line -> show(line, progress))
+                    .into(directory, runs);
         }
         Screen.brief(terminal).ifPresentOrElse(screen -> screen.show(brief -> conclude(result, subject, brief)),
                 () -> conclude(result, subject, terminal));
@@ -147,8 +185,7 @@ public final class ShrinkRunCommand extends StoreCommand {
     private Subject byFinding(Judgement judgement) {
         List<RunFinding> all = Triage.of(judgement).all().stream().map(Triage.Item::finding).toList();
         String ids = all.stream().map(each -> RunFacts.quoted(each.id())).collect(Collectors.joining(", "));
-        String id = all.stream().filter(each -> finding == null || each.id().contains(finding)
-                        || each.aliases().contains(finding))
+        String id = all.stream().filter(this::isWanted)
                 .min(Comparator.comparing(each -> !each.id().equals(finding)))
                 .orElseThrow(() -> new ScenarioException(run + " has no finding " + finding + "; it has " + ids)).id();
         return new Subject(id, "--finding " + RunFacts.quoted(id),

@@ -1,4 +1,4 @@
-package io.minos.scenarios.hunt;
+package io.minos.scenarios.cluster.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.minos.scenarios.hunt;
+package io.minos.scenarios.cluster.internal;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
@@ -7,8 +7,8 @@ import java.util.function.DoubleSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 
-/** Lets a hunt start a further cluster when half a processor has been idle for a while. For one thread. */
-final class FreeProcessors implements IntPredicate {
+/** Lets a hunt or a shrink start a further cluster when half a processor has been idle for a while. For one thread. */
+public final class FreeProcessors implements IntPredicate {
     /** A new cluster has begun its load by then. */
     private static final long WINDOW_NANOS = Duration.ofSeconds(3).toNanos();
     private static final long HEAP_PER_CLUSTER = 1L << 30;
@@ -36,7 +36,7 @@ final class FreeProcessors implements IntPredicate {
         sinceNanos = nanos.getAsLong();
     }
 
-    static FreeProcessors ofThisMachine() {
+    public static FreeProcessors ofThisMachine() {
         int processors = Runtime.getRuntime().availableProcessors();
         long byHeap = Runtime.getRuntime().maxMemory() / HEAP_PER_CLUSTER;
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);

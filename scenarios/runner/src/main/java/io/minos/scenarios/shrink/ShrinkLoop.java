@@ -1,0 +1,181 @@
+package io.minos.scenarios.shrink;
+
+import io.minos.checker.internal.state.PlayedEpisode;
+import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.scenarios.scenario.Passwords;
+import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.shrink.ShrinkSearch.Attempt;
+import io.minos.scenarios.shrink.ShrinkSearch.Job;
+import io.minos.scenarios.shrink.ShrinkSearch.Outcome;
+import io.minos.scenarios.shrink.ShrinkSearch.Purpose;
+import io.minos.scenarios.shrink.ShrinkSearch.Stint;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
+
+/** Performs the runs that a search asks for, each on a thread of its own, until the search or the time is over. */
+final class ShrinkLoop {
+    private static final long POLL_MILLIS = 250;
+    /** An abandoned run only has to kill its nodes. */
+    private static final Duration ABANDONED_WITHIN = Duration.ofMinutes(1);
+    private static final int FAILURES_IN_ROW_MAX = 3;
+
+    private record Begun(int number, Job<FailingRun> job, Thread thread) {}
+
+    /** A run has either a judgement, or the reason why it has none. */
+    private record Ended(int number, Attempt<FailingRun> attempt, Optional<Judgement> judgement, String problem) {}
+
+    private final FailingRun original;
+    private final ShrinkSearch<FailingRun> search;
+    private final ShrinkDirectory directory;
+    private final ScenarioRunner runner;
+    private final LongSupplier nanos;
+    private final Map<Integer, Begun> running = new TreeMap<>();
+    private final BlockingQueue<Ended> ended = new LinkedBlockingQueue<>();
+    private int begun;
+    private int failuresInRow;
+
+    ShrinkLoop(FailingRun original, ShrinkDirectory directory, ScenarioRunner runner, LongSupplier nanos) {
+        this.original = original;
+        this.directory = directory;
+        this.runner = runner;
+        this.nanos = nanos;
+        search = new ShrinkSearch<>(original.scenario(), original, directory.timeLeft());
+    }
+
+    /** @param hasRoom says whether a cluster may start beside so many others */
+    void perform(IntPredicate hasRoom) {
+        directory.save(search.state());
+        try {
+            boolean mayHaveJob = true;
+            while (directory.timeLeft().compareTo(Duration.ZERO) > 0) {
+                while (mayHaveJob && (running.isEmpty() || hasRoom.test(running.size()))) {
+                    Optional<Job<FailingRun>> job = search.next(directory.timeLeft(), running.size());
+                    job.ifPresent(this::begin);
+                    mayHaveJob = job.isPresent();
+                }
+                if (running.isEmpty()) break;
+                Ended run = ended.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                if (run != null && !directory.isStopped()) {
+                    record(run);
+                    mayHaveJob = true;
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            abandon();
+        }
+        directory.save(search.state());
+    }
+
+    private void begin(Job<FailingRun> job) {
+        int number = ++begun;
+        Path file = directory.prepare(number, job.scenario());
+        running.put(number, new Begun(number, job, Daemons.start("shrink-" + number, () -> {
+            Ended run = unjudged(number, Outcome.INCONCLUSIVE, "its thread has died");
+            try {
+                run = perform(number, job, file);
+            } finally {
+                ended.add(run);
+            }
+        })));
+    }
+
+    private Ended perform(int number, Job<FailingRun> job, Path file) {
+        long beganNanos = nanos.getAsLong();
+        try {
+            Path run = directory.run(number);
+            Judgement judgement = runner.run(file, run, job.failFast());
+            Optional<FailingRun> failing = original.recurrenceIn(run, job.scenario(), judgement);
+            boolean isInvalid = judgement.verdict() == Verdict.INVALID;
+            boolean endsEarly = job.failFast() || job.scenario().hasStorm() || !job.scenario().episodes().isEmpty();
+            Outcome outcome = failing.isPresent() ? Outcome.RECURRED
+                    : isInvalid && endsEarly ? Outcome.DISPLACED : Outcome.MISSED;
+            Optional<FailingRun> ending = outcome == Outcome.DISPLACED ? FailingRun.ofAny(run, job.scenario(), judgement)
+                    : failing;
+            return new Ended(number, new Attempt<>(outcome, failing, stints(job, judgement, ending),
+                    Duration.ofNanos(nanos.getAsLong() - beganNanos)), Optional.of(judgement), "");
+        } catch (RuntimeException e) {
+            return unjudged(number, e instanceof ScenarioException ? Outcome.REFUSED : Outcome.INCONCLUSIVE,
+                    Passwords.masked(String.valueOf(e.getMessage()).lines().findFirst().orElse("")));
+        }
+    }
+
+    private static Ended unjudged(int number, Outcome outcome, String problem) {
+        return new Ended(number, new Attempt<>(outcome, Optional.empty(), List.of(), Duration.ZERO), Optional.empty(),
+                problem);
+    }
+
+    /** Divides a run among its scripts. The violation arose between the last right and the first wrong observation. */
+    private static List<Stint> stints(Job<FailingRun> job, Judgement judgement, Optional<FailingRun> violation) {
+        if (!job.trials().get(0).isScript) {
+            Duration whole = job.scenario().expectedLoadTime();
+            return List.of(violation.map(run -> new Stint(0, 1, run.observation().seen()
+                    .filter(seen -> seen.compareTo(whole) < 0).orElse(whole))).orElse(new Stint(1, 0, whole)));
+        }
+        FailingRun.Onset onset = violation.map(FailingRun::onset)
+                .orElse(new FailingRun.Onset(Long.MAX_VALUE, Long.MAX_VALUE));
+        List<PlayedEpisode> plays = PlayedEpisode.in(judgement.run()).stream()
+                .filter(play -> play.beganNanos() <= onset.wrongNanos()).toList();
+        int missed = (int) plays.stream().takeWhile(play -> play.endedNanos() < onset.rightNanos()).count();
+        if (violation.isPresent()) missed = Math.min(missed, plays.size() - 1);
+        List<Stint> stints = new ArrayList<>();
+        for (int number = 1; number <= job.trials().size(); number++) {
+            int[] counts = new int[2];
+            Duration time = Duration.ZERO;
+            for (int index = 0; index < plays.size(); index++) {
+                PlayedEpisode play = plays.get(index);
+                if (play.number() != number) continue;
+                counts[index < missed ? 0 : 1]++;
+                time = time.plusNanos(play.endedNanos() - play.beganNanos());
+            }
+            // A run without a play still counts, or the search would ask for it again and again.
+            if (plays.isEmpty()) counts[violation.isPresent() ? 1 : 0] = 1;
+            stints.add(new Stint(counts[0], counts[1], time));
+        }
+        return stints;
+    }
+
+    private void record(Ended run) {
+        Job<FailingRun> job = running.remove(run.number()).job();
+        Outcome outcome = run.attempt().outcome();
+        failuresInRow = outcome == Outcome.INCONCLUSIVE ? failuresInRow + 1
+                : outcome == Outcome.REFUSED ? failuresInRow : 0;
+        if (failuresInRow >= FAILURES_IN_ROW_MAX || (outcome == Outcome.REFUSED && (job.purpose() == Purpose.MEASUREMENT
+                || job.scenario().equals(original.scenario())))) {
+            directory.fail(run.problem());
+        }
+        directory.note(run.number(), job, run.attempt(), run.judgement(), run.problem());
+        search.record(job, run.attempt(), directory.timeLeft());
+        directory.save(search.state());
+    }
+
+    /** The runs that the time limit cuts off are those that have not failed so far, so they count against the rate. */
+    private void abandon() {
+        boolean interrupted = Thread.interrupted();
+        running.values().forEach(run -> run.thread().interrupt());
+        try {
+            for (Begun run : running.values()) {
+                run.thread().join(ABANDONED_WITHIN.toMillis());
+                boolean counts = !interrupted && !directory.isStopped();
+                directory.abandon(run.number(), run.job(), counts);
+                if (counts) search.record(run.job(), unjudged(0, Outcome.INCONCLUSIVE, "").attempt(), Duration.ZERO);
+            }
+        } catch (InterruptedException again) {
+            interrupted = true;
+        }
+        if (interrupted) Thread.currentThread().interrupt();
+    }
+}

@@ -1,0 +1,225 @@
+package io.minos.scenarios.shrink;
+
+import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.internal.EpisodeStep;
+import io.minos.scenarios.shrink.ShrinkSearch.Attempt;
+import io.minos.scenarios.shrink.ShrinkSearch.Outcome;
+import io.minos.scenarios.shrink.ShrinkSearch.Stint;
+import io.minos.scenarios.shrink.Variant.Kinship;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * One scenario of a search, with all that its runs have shown. It is counted in plays. A script's play is one
+ * repetition, a storm or a load without faults has a play for each two seconds, and any other run is a single play.
+ *
+ * @param <R> a failing run
+ */
+final class Trial<R> {
+    /** A script is repeated for at most so long, which leaves a small store time to start and be read in 30 s. */
+    static final double SCRIPT_SECONDS = 17;
+    private static final double SECONDS_PER_PLAY = 2;
+    private static final double RELIABLE = 0.985;
+    private static final int REPEAT_MIN = 2;
+    private static final double STEP_SECONDS = 0.25;
+    /** Each unit of a scenario's weight costs it this share of its value. */
+    private static final double COST_OF_WEIGHT = 0.025;
+
+    final Scenario scenario;
+    final Set<FaultKind> kinds;
+    final boolean isScript;
+    private final boolean isContinuous;
+    private final double simplicity;
+    private Variant variant;
+    private Optional<Trial<R>> parent;
+    private FailureRate evidence = FailureRate.UNSEEN;
+    private Optional<FailureRate> rate = Optional.empty();
+    /** The repetitions of a script are fixed by its first run alone, so that all such runs are of the same file. */
+    private int repeat;
+    private double plays;
+    private double seconds;
+    private double wallSeconds;
+    private double earliestSeconds = Double.MAX_VALUE;
+    private int unjudged;
+
+    /** Its runs alone, and its last failure in one of them. */
+    RepeatRate record = RepeatRate.NONE;
+    Optional<R> failure = Optional.empty();
+    /** All runs in which it was played, also beside other scripts. */
+    int stints;
+    int running;
+    int displaced;
+    boolean isSuspect;
+    boolean isRefused;
+    boolean mustRunAlone;
+
+    Trial(Variant variant, Optional<Trial<R>> parent) {
+        this.variant = variant;
+        this.parent = parent;
+        scenario = variant.scenario();
+        kinds = FaultSelection.kinds(scenario);
+        isScript = Variants.isScript(scenario);
+        isContinuous = scenario.sweep().isZero() && (scenario.hasStorm() || kinds.isEmpty());
+        simplicity = Math.exp(-COST_OF_WEIGHT * ScenarioSize.weight(scenario));
+    }
+
+    /** Takes the guess of another scenario that has led here, unless this one has variants of its own. */
+    void derive(Variant other, Trial<R> from) {
+        if (isSuspect || parent.isEmpty() || (other.kinship() == Kinship.NEW && other.chance() <= variant.chance())) {
+            return;
+        }
+        variant = other;
+        parent = Optional.of(from);
+    }
+
+    String step() {
+        return variant.step();
+    }
+
+    /** Returns this trial, and those from which it was made by cuts. */
+    Stream<Trial<R>> lineage() {
+        return Stream.concat(Stream.of(this),
+                parent.filter(any -> variant.kinship() == Kinship.CUT).stream().flatMap(Trial::lineage));
+    }
+
+    /** Returns whether a cut has made this trial from one of these. */
+    boolean isCutOf(List<Trial<R>> others) {
+        return variant.kinship() == Kinship.CUT && parent.filter(others::contains).isPresent();
+    }
+
+    /** Must be called on every trial after any has run, because a guess follows the rate of the parent. */
+    void forgetRate() {
+        rate = Optional.empty();
+    }
+
+    FailureRate rate() {
+        if (rate.isEmpty()) {
+            rate = Optional.of(kin().map(from -> from.rate().ofVariant(variant.chance(), variant.kinship()))
+                    .orElseGet(() -> FailureRate.guess(variant.chance(), playsMax())).and(evidence));
+        }
+        return rate.get();
+    }
+
+    private Optional<Trial<R>> kin() {
+        return parent.filter(from -> variant.kinship() != Kinship.NEW && from.isScript == isScript
+                && from.isContinuous == isContinuous);
+    }
+
+    /** A script's play is measured, with the calm that follows it. */
+    double playSeconds() {
+        if (!isScript) return isContinuous ? SECONDS_PER_PLAY : loadSeconds();
+        if (plays > 0) return Math.max(STEP_SECONDS, seconds / plays);
+        return kin().map(from -> from.playSeconds() * statedSeconds() / from.statedSeconds()).orElse(statedSeconds());
+    }
+
+    private double statedSeconds() {
+        Episode episode = scenario.episodes().get(0);
+        return STEP_SECONDS * (episode.steps().size() + 2) + Stream.concat(episode.faults().map(one -> one.duration()),
+                episode.steps(EpisodeStep.Wait.class).map(EpisodeStep.Wait::time)).mapToDouble(Trial::seconds).sum();
+    }
+
+    double loadSeconds() {
+        return isScript ? playsPerRun() * playSeconds() : seconds(scenario.expectedLoadTime()
+                .plus(scenario.sweepAt().isPresent() ? Duration.ZERO : scenario.sweep()));
+    }
+
+    private double playsMax() {
+        return !isScript ? Math.max(1, loadSeconds() / playSeconds())
+                : Math.max(REPEAT_MIN, Math.min(Episode.REPEAT_MAX, Math.floor(SCRIPT_SECONDS / playSeconds())));
+    }
+
+    /** A script is repeated until it would hardly ever pass, as far as the time allows. */
+    double playsPerRun() {
+        if (repeat > 0 || !isScript) return isScript ? repeat : playsMax();
+        double most = playsMax();
+        int enough = REPEAT_MIN;
+        while (enough < most && rate().within(enough) < RELIABLE * rate().chanceAtAll()) enough += 1 + enough / 4;
+        return Math.min(most, enough);
+    }
+
+    /** Returns the scenario of a run of this trial alone. */
+    Scenario whole() {
+        if (!isScript) return scenario;
+        repeat = (int) playsPerRun();
+        return scenario.withEpisodes(List.of(scenario.episodes().get(0).repeated(repeat)));
+    }
+
+    /** Returns what the scenario is worth as a result, if a run of so many plays has this hazard in each. */
+    double value(double playsOfRun, double hazard) {
+        return simplicity * Math.pow(FailureRate.within(playsOfRun, hazard), 2);
+    }
+
+    double value() {
+        double playsOfRun = playsPerRun();
+        return rate().expected(hazard -> value(playsOfRun, hazard));
+    }
+
+    /** @param otherwise the chance that something else in the run would have caused a failure during the stint */
+    void add(Stint stint, boolean recurred, double otherwise) {
+        double missed = isContinuous ? seconds(stint.time()) / SECONDS_PER_PLAY : stint.missed();
+        double suspected = isContinuous ? Math.min(1, stint.suspected()) : stint.suspected();
+        if (isContinuous) missed = Math.max(0, missed - suspected / 2);
+        if (missed + suspected == 0) return;
+        // Another violation ends a run early, so a scenario that causes one must not share its runs.
+        mustRunAlone |= !recurred && suspected > 0;
+        evidence = evidence.afterMisses(recurred ? missed : missed + suspected);
+        if (recurred && suspected > 0) {
+            evidence = evidence.afterFailure(suspected, otherwise);
+            isSuspect = true;
+        }
+        plays += missed + suspected;
+        seconds += seconds(stint.time());
+        stints++;
+    }
+
+    /** Counts a run of this trial alone. */
+    void count(Attempt<R> attempt) {
+        if (attempt.outcome() == Outcome.INCONCLUSIVE) {
+            unjudged++;
+            return;
+        }
+        record = record.and(attempt.failure().isPresent());
+        wallSeconds += seconds(attempt.took());
+        displaced += attempt.outcome() == Outcome.DISPLACED ? 1 : 0;
+        if (attempt.failure().isPresent()) {
+            failure = attempt.failure();
+            earliestSeconds = Math.min(earliestSeconds, seconds(attempt.stints().get(0).time()));
+        }
+    }
+
+    /** Once the scenario has failed, a run without a verdict counts as one that did not. */
+    RepeatRate everyRun() {
+        return new RepeatRate(record.failed(), record.runs() + (failure.isPresent() ? unjudged : 0));
+    }
+
+    int unjudged() {
+        return unjudged;
+    }
+
+    /** Returns for how long its load has run, until a violation if one came. */
+    Duration exposure() {
+        return Duration.ofMillis(Math.round(1_000 * seconds));
+    }
+
+    /** Returns the shortest load with which it has failed. */
+    Duration earliest() {
+        return Duration.ofMillis(failure.isEmpty() ? 0 : Math.round(1_000 * earliestSeconds));
+    }
+
+    /** Returns how long a run of it alone is likely to take, if a violation ends the run. */
+    double expectedSeconds(double overheadSeconds) {
+        double playsOfRun = playsPerRun();
+        double untilFailure = rate().expected(hazard -> hazard == 0 ? playsOfRun
+                : FailureRate.within(playsOfRun, hazard) / FailureRate.within(1, hazard));
+        return (wallSeconds + overheadSeconds + untilFailure * playSeconds()) / (record.runs() + 1);
+    }
+
+    static double seconds(Duration time) {
+        return time.toMillis() / 1e3;
+    }
+}

@@ -1,0 +1,80 @@
+package io.minos.scenarios.shrink.internal.episode;
+
+import io.minos.checker.internal.events.FaultTrait;
+import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.internal.CrashParameters;
+import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.internal.EpisodeStep;
+import io.minos.scenarios.shrink.internal.episode.Timeline.Fault;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Lists what a person would try first with each outage of a failing run: against the leader, against a follower that
+ * then lags, against all nodes, and against two leaders in a row.
+ */
+public final class SimpleEpisodes {
+    private static final double CHANCE = 0.45;
+    private static final int SOME_WRITES = 10;
+    private static final Target LEADER = new Target.Leader();
+
+    private final Timeline run;
+    private final List<Suggestion> suggestions = new ArrayList<>();
+
+    private SimpleEpisodes(Timeline run) {
+        this.run = run;
+    }
+
+    public static List<Suggestion> of(Timeline run) {
+        var all = new SimpleEpisodes(run);
+        Set<List<?>> tried = new HashSet<>();
+        Set<List<?>> sorts = new HashSet<>();
+        for (int index = run.faults().size() - 1; index >= 0; index--) {
+            Fault fault = unaimed(run.faults().get(index));
+            if (!fault.isOutage() || !tried.add(List.of(fault.kind(), fault.parameters()))) continue;
+            // Faults with the same traits mostly stand in for each other.
+            boolean isFirstOfSort = sorts.add(List.of(fault.kind().definition().facts(fault.parameters()).traits(),
+                    fault.parameters().getOrDefault("direction", "both").equals("both")));
+            all.add(fault, CHANCE * (isFirstOfSort ? 1 : 0.5) * (fault.endedNanos() >= run.rightNanos() ? 1 : 0.6));
+        }
+        return all.suggestions;
+    }
+
+    private static Fault unaimed(Fault fault) {
+        Map<String, String> parameters = new TreeMap<>(fault.parameters());
+        parameters.keySet().removeAll(Set.of("links", "groups", CrashParameters.STATE.name()));
+        return new Fault(fault.kind(), parameters, fault.targets(), fault.beganNanos(), fault.endedNanos());
+    }
+
+    private void add(Fault fault, double chance) {
+        EpisodeStep hit = Steps.inject(fault, Episode.NODE);
+        EpisodeStep brief = Steps.wait(run.elections(0.2));
+        if (fault.kind().definition().has(FaultTrait.ENDS_PROCESS)) {
+            add("all nodes", chance, new Target.Any(), Steps.writes(SOME_WRITES, run),
+                    Steps.inject(fault, new Target.All()));
+        }
+        if (run.nodes().size() < 2) return;
+        add("a node that lags", chance, run.hasRoles() ? new Target.Follower() : new Target.Any(), hit,
+                Steps.writes(run.lagWrites(), run));
+        if (!run.hasRoles()) {
+            add("any node", chance, new Target.Any(), hit, Steps.wait(run.elections(3)));
+            return;
+        }
+        EpisodeStep election = Steps.election(Episode.PEERS, run);
+        add("the leader", 1.2 * chance, LEADER, hit, election, Steps.writes(SOME_WRITES, run));
+        add("the leader, briefly", 0.6 * chance, LEADER, hit, brief);
+        add("two leaders in a row", 0.7 * chance, LEADER, hit, election, Steps.writes(2, run), hit, Steps.heal(fault),
+                election, Steps.writes(SOME_WRITES, run));
+    }
+
+    private void add(String origin, double chance, Target node, EpisodeStep... steps) {
+        Episode episode = Steps.episode(node, List.of(steps));
+        suggestions.add(new Suggestion(origin, episode, chance));
+        run.condition().ifPresent(condition ->
+                suggestions.add(new Suggestion(origin, EpisodeEdits.under(condition, episode), chance)));
+    }
+}
