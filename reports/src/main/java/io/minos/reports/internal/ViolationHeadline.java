@@ -31,8 +31,8 @@ public record ViolationHeadline(String name, String clause, String expected) {
         AnomalyKind own = anomaly.wording();
         // The relaxation says what an anomaly is that its check only knows to be impossible.
         Optional<Origin> origin = Optional.ofNullable(anomaly.prelude()).map(Prelude::origin);
-        String needed = origin.map(one -> NEEDS + (one.name().isEmpty() ? String.join(" ", one.relaxations()) : one.name()))
-                .orElse("");
+        String needed = origin.map(one -> one.name().isEmpty() ? String.join(" ", one.relaxations()) : one.name())
+                .map(NEEDS::concat).orElse("");
         if (own != null && !ROWS.containsKey(needed)) {
             return new ViolationHeadline(own.name(), own.clause(), own.expected());
         }

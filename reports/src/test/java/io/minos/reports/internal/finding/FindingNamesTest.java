@@ -115,6 +115,18 @@ class FindingNamesTest {
     }
 
     @Test
+    void a_relaxation_whose_order_the_verifier_rejects_is_no_name() throws IOException {
+        // The new value is read before the expected one is written, so the comparison has seen no earlier state.
+        String request = "'key':'x','expect':'2','value':'3'";
+        Judgement run = new ScriptedRun().write("x", 1).event("1", "n1", "invoke", "cas", request).read("n1", "x", 3)
+                .write("x", 2).event("1", "n1", "ok", "cas", request + ",'succeeded':true").read("n1", "x", 2)
+                .judged(directory);
+        assertThat(anomalies(run)).anyMatch(one -> one.prelude().origin().explanations().stream()
+                .anyMatch(List.of("lost-update without a fault")::equals));
+        assertThat(ids(run)).containsExactly("linearizability-violation");
+    }
+
+    @Test
     void a_guess_from_the_last_response_is_no_name_and_its_baseline_still_holds() throws IOException {
         // Where a fault excuses violations, there is no search for relaxations.
         Judgement run = new ScriptedRun(",'promises':{'reads':'linearizable','isolation':'strict-serializable',"
