@@ -22,6 +22,7 @@ import io.minos.reports.internal.finding.CrashText;
 import io.minos.reports.internal.finding.RunFindings.Example;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
+import io.minos.reports.text.AnomalyText;
 import io.minos.reports.text.Demand;
 import io.minos.reports.text.Sighting;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
@@ -258,7 +259,8 @@ final class IssueDraft {
                 .replaceFirst("^(\\S+ (?:exited with status|died of) \\w+) at [\\d.,]+ s", "$1");
         add("## Observed", DraftText.prose(sequence.withSteps(summary)));
         // Many checks repeat their operations as steps of the explanation, and those stand above.
-        List<String> explanation = anomaly.steps().stream()
+        List<String> explanation = Stream.concat(anomaly.steps().stream(), AnomalyText.caption(anomaly).stream())
+                .distinct()
                 .filter(step -> !step.matches("(?s)(Known by |Response )?#\\d+ (process|at) .*"))
                 .limit(EXPLANATIONS_MAX).map(step -> DraftText.cut(sequence.withSteps(step), 400)).toList();
         if (!explanation.isEmpty()) {
