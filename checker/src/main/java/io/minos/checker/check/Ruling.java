@@ -50,7 +50,10 @@ public final class Ruling {
     private static final int ANOMALIES_MAX = 20;
     private static final int DOUBTS_SHOWN_MAX = 3;
     private static final Comparator<Anomaly> BEST_EXAMPLE = Comparator.comparing(Anomaly::onProbeKey).thenComparing(Ruling::lacksPremises)
-            .thenComparingInt(anomaly -> anomaly.operations().size());
+            .thenComparingInt(anomaly -> anomaly.operations().size())
+            // Of equally small examples, the earliest is the nearest to the cause.
+            .thenComparingLong(anomaly -> anomaly.operations().stream().reduce(0L, Math::max))
+            .thenComparingLong(anomaly -> anomaly.operations().stream().reduce(Long.MAX_VALUE, Math::min));
 
     private final String check;
     private final String promise;

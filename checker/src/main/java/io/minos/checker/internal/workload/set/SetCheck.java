@@ -233,18 +233,20 @@ public final class SetCheck implements Check {
     private static void missed(String key, Operation proof, Operation first, @Nullable Operation again, @Nullable Operation last, String howMany, Ruling ruling) {
         List<String> steps = new ArrayList<>(List.of("Known by " + proof.describe() + ".", "Missing in " + howMany + " reads that began later, first in " + first.describe() + "."));
         List<Long> involved = new ArrayList<>(List.of(proof.index(), first.index()));
+        List<Long> context = new ArrayList<>();
         if (again != null) {
             steps.add("There again in " + again.describe() + ".");
             involved.add(again.index());
         } else if (last != null) {
             steps.add("Last seen by " + last.describe() + ".");
+            context.add(last.index());
         }
         String known = proof.action() instanceof Action.Write ? "acknowledged" : "read";
         String summary = again != null ? "A read missed " + key + ", which was " + known + " before the read began."
                 : key + " is lost: it was " + known + (last == null ? ", and no later read contains it."
                         : (proof.action() instanceof Action.Write ? " and seen by a later read" : " more than once") + ", and then it disappeared.");
         ruling.anomaly(new Anomaly(again != null ? "stale" : "lost", summary, key, involved.stream().distinct().sorted().toList(), steps)
-                .with(new Impossible(first.index(), null, "with " + key)).ofVariant(known));
+                .with(new Impossible(first.index(), null, "with " + key, null, context)).ofVariant(known));
     }
 
     private static List<Long> indices(List<Operation> some, Operation last) {
