@@ -24,11 +24,14 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.reports.internal.CrashFiles;
 import io.minos.reports.internal.NextCommands;
 import io.minos.reports.internal.finding.Baseline;
+import io.minos.reports.internal.finding.RunFinding;
+import io.minos.reports.internal.finding.RunFindings;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -138,6 +141,14 @@ public record RunFacts(Map<String, Object> run, String directory) {
     public static Optional<String> recover(Path directory, Map<String, Object> run) {
         return Optional.of(directory).filter(CrashFiles::areIn)
                 .map(any -> NextCommands.of(run).line("recover", directory));
+    }
+
+    /** As {@link #recover(Path, Map)}, unless every finding of the run had shown before the crash. */
+    public static Optional<String> recover(Path directory, Judgement judgement) {
+        return recover(directory, judgement.run()).filter(any -> {
+            List<RunFinding> findings = RunFindings.of(judgement);
+            return findings.isEmpty() || !findings.stream().allMatch(one -> RunFindings.precedesCrash(judgement, one));
+        });
     }
 
     Optional<String> recover() {

@@ -2,6 +2,7 @@ package io.minos.reports.internal.finding;
 
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.relaxation.Relaxation;
 import io.minos.checker.internal.workload.ledger.LedgerJudge;
@@ -22,7 +23,9 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -125,6 +128,20 @@ public final class RunFindings {
                         .filter(each -> each.fingerprint().toString().equals(sign.fingerprint())
                                 && each.anomaly().summary().equals(sign.summary())).limit(1))
                 .map(each -> new Example(each.check(), each.fingerprint(), each.anomaly())).toList();
+    }
+
+    /** Returns when a finding of this run first showed; nothing if none of its examples has a time. */
+    public static OptionalLong firstSeenNanos(Judgement judgement, RunFinding finding) {
+        return examples(judgement, finding).stream().map(each -> each.anomaly().prelude()).filter(Objects::nonNull)
+                .mapToLong(Prelude::seenNanos).min();
+    }
+
+    /** Returns whether a finding had shown before the run's crash, so that the crash's files cannot explain it. */
+    public static boolean precedesCrash(Judgement judgement, RunFinding finding) {
+        long crashNanos = judgement.run().get(RunHeader.CRASH_POINT) instanceof Map<?, ?> point
+                && point.get("nanos") instanceof Number nanos ? nanos.longValue()
+                : judgement.injectedFaults().stream().mapToLong(Judgement.FaultRecord::injectedNanos).min().orElse(0);
+        return firstSeenNanos(judgement, finding).orElse(Long.MAX_VALUE) < crashNanos;
     }
 
     /** Returns why a run would be no pass even without its violations. */

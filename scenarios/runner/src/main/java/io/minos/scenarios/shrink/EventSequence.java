@@ -7,21 +7,25 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.profile.StoreTerms;
+import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.Impossible;
 import io.minos.checker.verdict.Judgement.FaultRecord;
+import io.minos.checker.verdict.Origin;
+import io.minos.checker.verdict.Prelude;
 import io.minos.reports.internal.finding.RunFindings.Example;
+import io.minos.reports.plot.Units;
 import io.minos.reports.text.Sighting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,10 +35,15 @@ import java.util.stream.Stream;
 final class EventSequence {
     private static final int CALLS_MAX = 12;
     private static final int FAULTS_MAX = 6;
+    /** A sentence with more operations only lists them. */
+    private static final int CITATIONS_MAX = 3;
     private static final int TEXT_MAX = 600;
     private static final Set<String> FINAL_CHECKS = Set.of("convergence", "durability");
     private static final Pattern REFERENCE =
             Pattern.compile("(?:[Rr]esponse )?#(\\d{1,18})(?: process \\S+ on [\\w.-]+)?");
+    /** Many checks begin an explanation with one line for each operation. */
+    private static final Pattern RESTATEMENT =
+            Pattern.compile("(?s)(?:Known by |Given: |Response )?#(\\d{1,18}) (?:process|at) .*");
 
     /** @param line the index in the history by which the anomaly's texts refer to it; -1 if they do not */
     private record Step(long nanos, long line, String text) {}
@@ -44,6 +53,8 @@ final class EventSequence {
     private final FaultWords words;
     private final long seenNanos;
     private final List<Step> steps = new ArrayList<>();
+    private final List<FaultRecord> faults;
+    private final List<Event> starts = new ArrayList<>();
     private final List<String> omissions = new ArrayList<>();
 
     EventSequence(FailingRun run) {
@@ -51,8 +62,10 @@ final class EventSequence {
         this.terms = run.terms();
         this.words = new FaultWords(run.events().index());
         this.seenNanos = run.seenNanos(run.example()).orElse(run.events().lastNanos());
+        this.faults = chooseFaults();
         addCalls();
-        addFaults();
+        faults.forEach(this::addFault);
+        addRestarts();
         long from = steps.stream().mapToLong(Step::nanos).min().orElse(run.events().loadNanos());
         addCluster(from);
         addOutcome();
@@ -63,6 +76,25 @@ final class EventSequence {
         return seenNanos;
     }
 
+    /** Returns the faults that the steps have. */
+    List<FaultRecord> faults() {
+        return faults;
+    }
+
+    /** Returns the notes of the starts that the steps have. */
+    List<Event> starts() {
+        return starts;
+    }
+
+    /** Returns when the last observation began that was right; zero if that is not known. */
+    long rightNanos() {
+        return origin().map(Origin::rightNanos).orElse(0L);
+    }
+
+    private Optional<Origin> origin() {
+        return Optional.ofNullable(run.example().prelude()).map(Prelude::origin);
+    }
+
     /** Returns the time of the first step, or zero if there is none. */
     long firstNanos() {
         return steps.isEmpty() ? 0 : steps.get(0).nanos();
@@ -70,13 +102,20 @@ final class EventSequence {
 
     String markdown() {
         return Stream.concat(IntStream.range(0, steps.size())
-                .mapToObj(i -> (i + 1) + ". **" + time(steps.get(i).nanos()) + "** " + steps.get(i).text()),
+                .mapToObj(i -> (i + 1) + ". **" + Units.moment(steps.get(i).nanos()) + "** " + steps.get(i).text()),
                 omissions.stream().map("\n"::concat)).collect(Collectors.joining("\n"));
     }
 
     /** Returns a text of the anomaly with steps in place of the numbers of the history's lines. */
     String withSteps(String text) {
-        return REFERENCE.matcher(text).replaceAll(found -> {
+        String brief = text;
+        for (Call call : run.example().calls()) {
+            if (isStep(call.index())) {
+                brief = brief.replaceAll("(#" + call.index() + ") process [^:#]*: " + Pattern.quote(call.says())
+                        + ", (?:ok|failed|indeterminate)", "$1");
+            }
+        }
+        return REFERENCE.matcher(brief).replaceAll(found -> {
             long line = Long.parseLong(found.group(1));
             return IntStream.range(0, steps.size()).filter(i -> steps.get(i).line() == line)
                     .mapToObj(i -> (found.start() == 0 ? "Step " : "step ") + (i + 1)).findFirst()
@@ -84,8 +123,14 @@ final class EventSequence {
         }).replaceAll("\\bprocess (?=\\d)", "client ");
     }
 
-    String time(long nanos) {
-        return String.format(Locale.ROOT, "%.3f s", (nanos - run.events().loadNanos()) / 1e9);
+    /** Returns whether a line of the anomaly's explanation says only what a step says. */
+    boolean repeats(String explanation) {
+        Matcher restated = RESTATEMENT.matcher(explanation);
+        return restated.matches() && isStep(Long.parseLong(restated.group(1)));
+    }
+
+    private boolean isStep(long line) {
+        return steps.stream().anyMatch(step -> step.line() == line);
     }
 
     private void addCalls() {
@@ -95,12 +140,12 @@ final class EventSequence {
         for (int i = 0; i < calls.size(); i++) {
             Call call = calls.get(i);
             boolean isWrong = impossible != null && impossible.operation() == call.index();
-            if (isWrong || i >= calls.size() - CALLS_MAX) {
+            if (isWrong || i >= calls.size() - CALLS_MAX || isCited(call)) {
                 steps.add(new Step(call.invokedNanos(), call.index(),
                         call(call) + (isWrong && impossible.line() == null ? wrong(impossible) : "")));
             }
         }
-        if (calls.size() > CALLS_MAX) {
+        if (steps.size() < calls.size()) {
             omissions.add("Earlier requests that take part in the contradiction are in the report.");
         }
         if (impossible != null) {
@@ -111,6 +156,14 @@ final class EventSequence {
                 steps.add(new Step(event.timeNanos(), event.index(), response(event) + wrong(impossible)));
             });
         }
+    }
+
+    /** Returns whether a sentence of the anomaly relies on this request. */
+    private boolean isCited(Call call) {
+        return Stream.concat(Stream.of(run.example().summary()), run.example().steps().stream())
+                .filter(text -> !RESTATEMENT.matcher(text).matches() || text.startsWith("Known by "))
+                .map(text -> REFERENCE.matcher(text).results().map(found -> found.group(1)).toList())
+                .anyMatch(lines -> lines.size() <= CITATIONS_MAX && lines.contains(Long.toString(call.index())));
     }
 
     private static String wrong(Impossible impossible) {
@@ -131,10 +184,8 @@ final class EventSequence {
         if (f.equals(F.WATCH)) {
             return sent;
         }
-        String error = run.events().line(call.completed()).map(Event::error)
-                .map(name -> " with " + DraftText.code(terms.error(name)))
-                .orElse("");
-        String when = call.completedNanos() == null ? "" : " at " + time(call.completedNanos());
+        String error = run.events().completion(call.index()).map(this::error).orElse("");
+        String when = call.completedNanos() == null ? "" : " at " + Units.moment(call.completedNanos());
         String revision = call.revision() == 0 ? "" : ", " + terms.revision() + " " + call.revision();
         return sent + switch (call.outcome()) {
             case OK -> (splits ? " The response" + when + " is " + DraftText.code(DraftText.cut(says[1], TEXT_MAX))
@@ -142,6 +193,14 @@ final class EventSequence {
             case FAIL -> " It fails" + when + error + ".";
             case INFO -> " It gets no definite response" + error + ", so it may or may not have taken effect.";
         };
+    }
+
+    /** Returns the store's own words for an error, and the error's name if they do not have it. */
+    private String error(Event completion) {
+        String name = completion.error() == null ? "" : terms.error(completion.error());
+        String text = Objects.requireNonNullElse(completion.errorText(), "");
+        String both = text.contains(name) ? text : name.contains(text) ? name : name + ": " + text;
+        return both.isEmpty() ? "" : " with " + DraftText.code(DraftText.cut(both, TEXT_MAX));
     }
 
     private String response(Event event) {
@@ -170,45 +229,97 @@ final class EventSequence {
                 .collect(Collectors.joining());
     }
 
-    private void addFaults() {
+    /**
+     * Returns the faults that were in force after the last right observation, or else the last one before it. The
+     * steps of an episode belong together, so each fault brings the others of its repetition, and of no other.
+     */
+    private List<FaultRecord> chooseFaults() {
         List<FaultRecord> before = run.injected().stream().filter(fault -> fault.effectNanos() <= seenNanos)
                 .filter(fault -> Sighting.mayMatter(fault) || FaultWords.onlyRecords(fault)).toList();
-        if (before.size() > FAULTS_MAX) {
-            omissions.add("The list omits " + Quantity.of(before.size() - FAULTS_MAX, "earlier fault") + ".");
+        List<PlayedEpisode> played = PlayedEpisode.in(run.judgement().run());
+        List<String> suspects = origin().stream().flatMap(origin -> origin.suspects().stream())
+                .map(Origin.Suspect::fault).filter(any -> played.isEmpty()).toList();
+        List<FaultRecord> inForce = before.stream().filter(fault -> suspects.contains(fault.id())
+                || fault.healedNanos() == null || fault.healedNanos() >= rightNanos()).toList();
+        List<FaultRecord> near = inForce.isEmpty() ? last(before, 1) : inForce;
+        List<FaultRecord> chosen = last(before.stream().filter(fault -> near.contains(fault) || played.stream()
+                .anyMatch(one -> has(one, fault) && near.stream().anyMatch(other -> has(one, other)))).toList(),
+                FAULTS_MAX);
+        if (chosen.size() < before.size()) {
+            long earlier = played.stream().filter(one -> before.stream().anyMatch(fault -> has(one, fault))
+                    && chosen.stream().noneMatch(fault -> has(one, fault))).count();
+            omissions.add("The list omits " + Quantity.of(before.size() - chosen.size(), "earlier fault")
+                    + (earlier == 0 || played.stream().map(PlayedEpisode::number).distinct().count() > 1 ? "."
+                            : ": the run had played the same episode " + Quantity.of(earlier, "time") + " before."));
         }
-        List<FaultRecord> listed = before.subList(Math.max(0, before.size() - FAULTS_MAX), before.size());
-        for (FaultRecord fault : listed) {
-            String who = DraftText.prose(DraftText.list(fault.target()));
-            String role = fault.target().size() == 1
-                    && run.leaderAt(fault.effectNanos()).filter(fault.target()::contains).isPresent()
-                    ? " (the " + terms.leader() + ")" : "";
-            boolean traces = words.hit(fault).isPresent();
-            steps.add(new Step(traces ? fault.injectedNanos() : fault.effectNanos(), -1, words.injected(fault, who + role)
-                    + words.details(fault)));
-            if (words.crashedAtCall(fault)) {
-                fault.target().forEach(node -> addCrash(fault, node));
-            } else if (fault.tookEffectNanos() != null) {
-                words.hit(fault).ifPresent(hit -> steps.add(new Step(fault.effectNanos(), -1, "The fault takes effect: " + DraftText.code(hit) + ".")));
-            }
-            run.events().faultNanos(F.FAULT_HEAL, fault.id()).stream().filter(nanos -> nanos <= seenNanos)
-                    .forEach(nanos -> steps.add(new Step(nanos, -1, words.healed(fault, who))));
-        }
-        // A fault that had no effect of its own may still have restarted a node.
-        (listed.size() < before.size() ? listed : run.injected()).stream().findFirst()
-                .ifPresent(first -> addRestarts(first.injectedNanos()));
+        return chosen;
     }
 
-    /** Many faults restart a node on the way, which may be all that a bug needs. */
-    private void addRestarts(long fromNanos) {
+    private static boolean has(PlayedEpisode episode, FaultRecord fault) {
+        return episode.beganNanos() <= fault.injectedNanos() && fault.injectedNanos() <= episode.endedNanos();
+    }
+
+    private static <T> List<T> last(List<T> all, int count) {
+        return all.subList(Math.max(0, all.size() - count), all.size());
+    }
+
+    private void addFault(FaultRecord fault) {
+        String who = DraftText.prose(DraftText.list(fault.target()));
+        String role = fault.target().size() == 1
+                && run.leaderAt(fault.effectNanos()).filter(fault.target()::contains).isPresent()
+                ? " (the " + terms.leader() + ")" : "";
+        boolean traces = words.hit(fault).isPresent();
+        steps.add(new Step(traces ? fault.injectedNanos() : fault.effectNanos(), -1,
+                words.injected(fault, who + role) + words.details(fault)));
+        if (words.crashedAtCall(fault)) {
+            fault.target().forEach(node -> addCrash(fault, node));
+        } else if (fault.tookEffectNanos() != null) {
+            words.hit(fault).ifPresent(hit -> steps.add(new Step(fault.effectNanos(), -1,
+                    "The fault takes effect: " + DraftText.code(hit) + ".")));
+        }
+        // A node is down until its process starts, which may be long after the heal has begun.
+        List<Event> restarts = fault.target().stream().filter(any -> words.tellsOfRestart(fault))
+                .flatMap(node -> run.events().starts().filter(start -> RunEvents.text(start, "node").equals(node)
+                        && start.timeNanos() >= downNanos(fault)).limit(1)).toList();
+        restarts.forEach(start -> addStart(start, " is started again on the same data directory."));
+        if (restarts.isEmpty()) {
+            run.events().faultNanos(F.FAULT_HEAL, fault.id()).stream().boxed().findFirst()
+                    .or(() -> Optional.ofNullable(fault.healedNanos()))
+                    .ifPresent(nanos -> steps.add(new Step(nanos, -1, words.healed(fault, who))));
+        }
+    }
+
+    private long downNanos(FaultRecord fault) {
+        return words.crashedAtCall(fault) ? fault.effectNanos() : fault.injectedNanos();
+    }
+
+    private void addStart(Event start, String predicate) {
+        if (starts.contains(start)) return;
+        starts.add(start);
+        String node = DraftText.prose(RunEvents.text(start, "node"));
+        steps.add(new Step(start.timeNanos(), -1, node + predicate));
+        run.events().servingNanos(start).filter(nanos -> nanos < seenNanos)
+                .ifPresent(nanos -> steps.add(new Step(nanos, -1, node + " is first seen to serve again.")));
+    }
+
+    /** Many faults restart a node on the way, even one without an effect of its own. That may be all a bug needs. */
+    private void addRestarts() {
+        long fromNanos = Stream.concat(faults.stream(), run.injected().stream().filter(fault -> faults.isEmpty()
+                        || (!Sighting.mayMatter(fault) && fault.injectedNanos() >= rightNanos())))
+                .mapToLong(FaultRecord::injectedNanos).min().orElse(Long.MAX_VALUE);
+        long untilNanos = Math.min(seenNanos, run.events().phaseNanos("done").orElse(Long.MAX_VALUE) - 1);
         List<FaultRecord> told = run.injected().stream().filter(words::tellsOfRestart).toList();
-        run.events().notes(F.NODE_STATE).filter(note -> note.timeNanos() >= fromNanos && note.timeNanos() <= seenNanos)
+        List<Event> notes = run.events().notes(F.NODE_STATE)
+                .filter(note -> note.timeNanos() >= fromNanos && note.timeNanos() <= untilNanos)
+                .filter(note -> !RunEvents.text(note, "state").equals("ready"))
                 .filter(note -> told.stream().noneMatch(fault -> fault.target().contains(RunEvents.text(note, "node"))
-                        && (words.crashedAtCall(fault) ? fault.effectNanos() : fault.injectedNanos()) <= note.timeNanos()
+                        && downNanos(fault) <= note.timeNanos()
                         && note.timeNanos() <= Objects.requireNonNullElse(fault.healedNanos(), Long.MAX_VALUE)))
-                .filter(note -> note.timeNanos() < run.events().phaseNanos("done").orElse(Long.MAX_VALUE))
-                .filter(note -> !followsCrash(RunEvents.text(note, "node"), note.index()))
-                .flatMap(note -> words.restart(note).map(text -> new Step(note.timeNanos(), -1, text)).stream())
-                .limit(CALLS_MAX).forEach(steps::add);
+                .filter(note -> !followsCrash(RunEvents.text(note, "node"), note.index())).limit(CALLS_MAX).toList();
+        for (Event note : notes) {
+            if (RunEvents.text(note, "state").equals("started")) addStart(note, " is started.");
+            else words.stop(note).ifPresent(text -> steps.add(new Step(note.timeNanos(), -1, text)));
+        }
     }
 
     /** Returns whether the node's last process before this event had ended by itself. */
@@ -225,17 +336,12 @@ final class EventSequence {
                         DraftText.prose(node) + " crashes: " + DraftText.code(hit) + "."))));
     }
 
-    /** Adds what shows that the damage lasts: the heals that were still to come, and a final read or comparison. */
+    /** Adds a final read or comparison that shows that the damage lasts. */
     private void addOutcome() {
         run.symptoms().stream().filter(each -> FINAL_CHECKS.contains(each.check().check())).map(Example::anomaly)
-                .filter(last -> run.seenNanos(last).orElse(0) > seenNanos).findFirst().ifPresent(last -> {
-                    run.injected().stream().filter(fault -> fault.effectNanos() <= seenNanos)
-                            .forEach(fault -> run.events().faultNanos(F.FAULT_HEAL, fault.id()).stream()
-                                    .filter(nanos -> nanos > seenNanos).forEach(nanos -> steps.add(new Step(nanos, -1,
-                                            words.healed(fault, DraftText.prose(DraftText.list(fault.target())))))));
-                    steps.add(new Step(run.seenNanos(last).orElseThrow(), -1,
-                            "The damage remains. " + DraftText.prose(Sighting.of(last))));
-                });
+                .filter(last -> run.seenNanos(last).orElse(0) > seenNanos).findFirst()
+                .ifPresent(last -> steps.add(new Step(run.seenNanos(last).orElseThrow(), -1,
+                        "The damage remains. " + DraftText.prose(Sighting.of(last)))));
     }
 
     private void addCluster(long fromNanos) {

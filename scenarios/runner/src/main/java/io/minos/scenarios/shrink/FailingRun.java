@@ -94,23 +94,9 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
         return RunFindings.of(judgement).stream().filter(finding -> finding.aliases().contains(id))
                 .min(Comparator.comparing(finding -> !finding.id().equals(id)))
                 .flatMap(finding -> RunFindings.examples(judgement, finding).stream().min(bestFirst)
-                        .map(FailingRun::earliestLike)
                         .map(best -> new FailingRun(directory, scenario, judgement,
                                 Symptom.of(best.fingerprint(), best.anomaly().summary()), best.check(), best.anomaly(),
                                 events(directory, judgement), finding, true)));
-    }
-
-    /** Of equally small violations, the one that begins first is the nearest to the cause. */
-    private static Example earliestLike(Example best) {
-        Anomaly small = best.anomaly();
-        Symptom symptom = Symptom.of(best.fingerprint(), small.summary());
-        return best.check().anomalies().stream()
-                .filter(other -> other.kind().equals(small.kind()) && Objects.equals(other.shape(), small.shape())
-                        && Objects.equals(other.looksLike(), small.looksLike()) && !other.onProbeKey()
-                        && !other.calls().isEmpty() && other.calls().size() == small.calls().size()
-                        && Symptom.of(best.fingerprint(), other.summary()).equals(symptom))
-                .min(Comparator.comparingLong(other -> other.calls().get(0).invokedNanos()))
-                .map(first -> new Example(best.check(), best.fingerprint(), first)).orElse(best);
     }
 
     /** Returns another run if it shows what shrinking preserves of this one. */

@@ -10,12 +10,14 @@ import io.minos.nemesis.fault.FaultKind;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says what a fault did, for somebody who does not know the kinds of faults. */
 record FaultWords(EventIndex events) {
     private static final int EVIDENCE_MAX = 800;
+    private static final Pattern NO_LOSS = Pattern.compile("\\S+ lost nothing");
     private static final Set<String> CRASHES = Set.of("kill", "power-cut", "torn-write");
 
     /** Returns a sentence about the injection; {@code who} names the targets. */
@@ -64,7 +66,8 @@ record FaultWords(EventIndex events) {
     String details(FaultRecord fault) {
         return events.fault(fault.id()).stream().flatMap(known -> known.evidence().stream()
                         .filter(seen -> seen.what().equals("moment")
-                                || (seen.what().equals("disk") && known.mayHave(FaultTrait.LOSES_UNSYNCED_DATA))))
+                                || (seen.what().equals("disk") && known.mayHave(FaultTrait.LOSES_UNSYNCED_DATA)
+                                        && !NO_LOSS.matcher(seen.detail()).lookingAt())))
                 .map(seen -> (seen.what().equals("moment") ? " Its timing: " : " The disk afterwards: ")
                         + DraftText.code(DraftText.cut(seen.detail(), EVIDENCE_MAX)) + ".")
                                 .collect(Collectors.joining());
@@ -102,13 +105,11 @@ record FaultWords(EventIndex events) {
         return crashedAtCall(fault) || fault.kind().equals("kill") || fault.kind().equals("power-cut");
     }
 
-    /** Returns a sentence if the note says that Minos stopped or started a node. */
-    Optional<String> restart(Event note) {
-        String node = DraftText.prose(RunEvents.text(note, "node"));
-        return RunEvents.text(note, "state").equals("started") ? Optional.of(node + " is started.")
-                : events.exits().stream().filter(exit -> exit.index() == note.index() && exit.isRequested()).findFirst()
-                        .map(exit -> exit.signal().equals("SIGKILL") ? " is killed with SIGKILL." : " is stopped.")
-                        .map(node::concat);
+    /** Returns a sentence if the note says that Minos stopped a node. */
+    Optional<String> stop(Event note) {
+        return events.exits().stream().filter(exit -> exit.index() == note.index() && exit.isRequested()).findFirst()
+                .map(exit -> exit.signal().equals("SIGKILL") ? " is killed with SIGKILL." : " is stopped.")
+                .map(DraftText.prose(RunEvents.text(note, "node"))::concat);
     }
 
     String healed(FaultRecord fault, String who) {
@@ -139,7 +140,8 @@ record FaultWords(EventIndex events) {
             case "partition", "partition-one-way" -> role + is + "partitioned";
             case "power-cut" -> "a power cut of " + role;
             case "disk-full" -> "a full disk on " + role;
-            default -> fault.kind().replace('-', ' ') + " on " + role;
+            case "clog" -> "the links of " + role + " are clogged";
+            default -> noun(fault.kind()) + " on " + role;
         };
     }
 

@@ -5,9 +5,11 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.logs.Clue;
+import io.minos.checker.internal.logs.DatedEntry;
 import io.minos.checker.internal.profile.LineKind;
 import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.profile.StoreTerms;
+import io.minos.checker.logs.LogClock;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement.FaultRecord;
@@ -19,6 +21,7 @@ import io.minos.reports.internal.NextCommands;
 import io.minos.reports.internal.ViolationHeadline;
 import io.minos.reports.internal.finding.ClueText;
 import io.minos.reports.internal.finding.CrashText;
+import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.internal.finding.RunFindings.Example;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Provenance;
@@ -140,7 +143,7 @@ final class IssueDraft {
         if (crash.wording() == null || crash.crash() == null || crash.excerpt() == null) return Optional.empty();
         String message = CrashText.message(crash);
         return Optional.of(DraftText.cut(crash.wording().clause().replace(crash.excerpt().node() + " ", "a node ")
-                + (message.isEmpty() ? "" : ": " + message), TITLE_MAX));
+                + (message.isEmpty() ? "" : ": " + message.replace('#', '…')), TITLE_MAX));
     }
 
     /** Returns the finding's worst consequence, which need not be the violation that the steps show. */
@@ -152,8 +155,8 @@ final class IssueDraft {
             boolean staysDown = run.symptoms().stream()
                     .anyMatch(each -> each.check().check().equals(RecoveryCheck.NAME));
             return DraftText.cut((message.isEmpty() ? Sighting.of(run.example())
-                    : (staysDown ? "a node cannot restart: " : "a node crashes: ") + message).replaceAll("\\.$", ""),
-                    TITLE_MAX);
+                    : (staysDown ? "a node cannot restart: " : "a node crashes: ") + message.replace('#', '…'))
+                    .replaceAll("\\.$", ""), TITLE_MAX);
         }
         Example worst = run.symptoms().get(0);
         return worst.anomaly().cycle().isEmpty() ? run.finding().symptoms().get(0).title()
@@ -179,9 +182,11 @@ final class IssueDraft {
     private String rate() {
         RepeatRate rate = result.repeatRate();
         if (!result.repeated()) {
-            return "It was seen once, and " + (result.runs() == 0 ? "no attempt was made to repeat it."
-                    : "**did not recur** in " + Quantity.of(result.runs(), "further run") + ", " + rate.runs()
-                            + " of them with the scenario below.");
+            int others = Math.max(0, result.runs() - rate.runs());
+            return "It was seen once, and " + (rate.runs() == 0 ? "the scenario below has not been run again."
+                    : "**did not recur** in " + Quantity.of(rate.runs(), "further run") + " of the scenario below.")
+                    + (others == 0 ? "" : " Minos tried " + Quantity.of(others, "run") + " with other faults or less"
+                            + " load, in which it did not show; that says nothing about how often it recurs.");
         }
         return rate.runs() == 0 ? "It was seen more than once; how often it recurs was not measured."
                 : "With the scenario below it recurred in **" + rate.text() + "**"
@@ -239,29 +244,35 @@ final class IssueDraft {
     private void events() {
         String steps = sequence.markdown();
         if (!steps.isEmpty()) {
-            String start = RunFacts.began(run.judgement().run()).map(began -> " at about "
-                    + began.plusNanos(run.events().loadNanos()).truncatedTo(ChronoUnit.MILLIS)).orElse("");
-            boolean allNeeded = faultsBefore().allMatch(fault -> result.finished() && !run.scenario().hasStorm()
-                    && context.needed().contains(fault.kind()));
-            add("## What happened",
-                    "These are the steps that matter in one failing run; other requests ran beside them."
-                            + " Times count from the start of the load" + start + "."
-                            + (allNeeded ? "" : " It is not established that each fault is needed."),
+            String start = RunFacts.began(run.judgement().run())
+                    .map(began -> " at " + began.truncatedTo(ChronoUnit.MILLIS)).orElse("");
+            boolean allNeeded = sequence.faults().stream().allMatch(fault -> context.needed().contains(fault.kind()))
+                    && (sequence.faults().size() <= 1 || (result.finished() && !run.scenario().hasStorm()));
+            boolean isRerun = run.directory().startsWith(result.directory().resolve("runs"));
+            add("## What happened", "These are the steps that matter in " + (isRerun
+                            ? "a run of the scenario below. It is not the run that first showed the bug, so its nodes,"
+                                    + " keys and times are others." : "the run that showed the bug.")
+                            + " Other requests ran beside them. All times count from the start of this run" + start
+                            + ", as in its report." + (allNeeded ? "" : " It is not established that each fault is needed.")
+                            + earlierOnset(),
                     steps, run.example().calls().isEmpty() ? "" : terms.notation());
         }
+    }
+
+    /** The faults among the steps cannot have caused what had shown before all of them. */
+    private String earlierOnset() {
+        long first = RunFindings.firstSeenNanos(run.judgement(), run.finding()).orElse(Long.MAX_VALUE);
+        return sequence.faults().isEmpty() || run.injected().get(0).injectedNanos() <= first ? ""
+                : " The bug first showed at " + Units.moment(first) + ", before any fault.";
     }
 
     private void verdict() {
         Anomaly anomaly = run.example();
         add("## Expected", DraftText.prose(Demand.of(run.check(), anomaly)));
-        // The time of an exit counts from the start of the run, and the steps have it by the draft's own clock.
-        String summary = anomaly.summary()
-                .replaceFirst("^(\\S+ (?:exited with status|died of) \\w+) at [\\d.,]+ s", "$1");
-        add("## Observed", DraftText.prose(sequence.withSteps(summary)));
-        // Many checks repeat their operations as steps of the explanation, and those stand above.
+        add("## Observed", DraftText.prose(sequence.withSteps(anomaly.summary())));
         List<String> explanation = Stream.concat(anomaly.steps().stream(), AnomalyText.caption(anomaly).stream())
                 .distinct()
-                .filter(step -> !step.matches("(?s)(Known by |Response )?#\\d+ (process|at) .*"))
+                .filter(step -> !sequence.repeats(step) && !anomaly.summary().contains(step))
                 .limit(EXPLANATIONS_MAX).map(step -> DraftText.cut(sequence.withSteps(step), 400)).toList();
         if (!explanation.isEmpty()) {
             add(anomaly.calls().isEmpty() ? DraftText.block("text", String.join("\n", explanation))
@@ -299,29 +310,32 @@ final class IssueDraft {
         LogFormat format = run.profile().logs();
         Stream.<Predicate<String>>of(symptom::isLoggedIn,
                 line -> format.is(LineKind.CRASH_REPORT, line)).map(begins -> {
-            try (Stream<String> lines = log.get()) {
-                return crashLines(lines.iterator(), begins);
+            LogClock clock = run.events().clock(run.culprit().orElseThrow());
+            try (Stream<String> lines = clock.lines(log)) {
+                return crashLines(lines.map(line -> new LogEntry(clock.nanos(line).orElse(DatedEntry.NO_TIME), line))
+                        .iterator(), begins);
             }
         }).filter(report -> !report.isEmpty()).findFirst()
                 .ifPresent(report -> add("## The crash", DraftText.block("text", report)));
     }
 
     /** Returns the lines of one process from just before its crash on. The next process only repeats them. */
-    private static String crashLines(Iterator<String> log, Predicate<String> begins) {
+    private static String crashLines(Iterator<LogEntry> log, Predicate<String> begins) {
         Deque<String> quoted = new ArrayDeque<>();
         int sinceCrash = 0;
         while (log.hasNext() && sinceCrash < CRASH_LINES_MAX) {
-            String line = log.next();
+            LogEntry entry = log.next();
+            String line = entry.text();
             if (line.startsWith(START_COMMAND)) {
                 if (sinceCrash > 0) break;
                 quoted.clear();
                 continue;
             }
-            quoted.addLast(line);
+            quoted.addLast(sinceCrash > 0 ? DraftText.lines(line) : entry.quoted()); // A trace needs only one time.
             if (sinceCrash > 0 || begins.test(line)) sinceCrash++;
             else if (quoted.size() > LINES_BEFORE_CRASH) quoted.removeFirst();
         }
-        return sinceCrash == 0 ? "" : DraftText.lines(String.join("\n", quoted));
+        return sinceCrash == 0 ? "" : String.join("\n", quoted);
     }
 
     /** Adds a section, if the violation has clues on these topics. */
@@ -329,22 +343,26 @@ final class IssueDraft {
         List<Clue> clues = run.clues().about(topics).clues();
         add(clues.isEmpty() ? "" : heading);
         for (Clue clue : clues) {
-            String lines = DraftText.lines(String.join("\n", ClueText.lines(clue, sequence::time)));
+            String lines = DraftText.lines(String.join("\n", ClueText.lines(clue, Units::moment)));
             add(DraftText.prose(clue.sentence()), lines.isEmpty() ? "" : DraftText.block("text", lines));
         }
     }
 
     private void logs() {
         List<String> excerpts = new ArrayList<>();
-        context.logs().entries(context.passing()).forEach((node, entries) -> excerpts.add(
-                DraftText.prose(node) + ":\n\n"
-                + DraftText.block("text", entries.stream().map(LogEntry::quoted).collect(Collectors.joining("\n")))));
+        String said = String.join("\n", paragraphs);
+        context.logs().entries(context.passing()).forEach((node, entries) -> {
+            String lines = entries.stream().map(LogEntry::quoted)
+                    .filter(quoted -> !said.contains(quoted.lines().findFirst().orElse("")))
+                    .collect(Collectors.joining("\n"));
+            if (!lines.isEmpty()) excerpts.add(DraftText.prose(node) + ":\n\n" + DraftText.block("text", lines));
+        });
         if (!excerpts.isEmpty()) {
             List<String> compared = new ArrayList<>(List.of("the rest of the log"));
             if (run.scenario().cluster().nodes() > 1) compared.add("the other nodes");
             if (context.passing().runs() > 0) compared.add(Quantity.of(context.passing().runs(), "passing run"));
-            add("## Log lines", "These lines from the time of the steps are rare, compared with "
-                    + DraftText.list(compared)
+            add("## Log lines", "These lines are from the time of the steps. They show a node's recovery or a change"
+                    + " of its role, or they are rare compared with " + DraftText.list(compared)
                     + ". They need not be related." + memberIds(String.join("\n", excerpts)));
             paragraphs.addAll(excerpts);
         }
@@ -383,6 +401,7 @@ final class IssueDraft {
                         + " checks the responses. The bug has recurred if it ends with `INVALID`, and names "
                         + DraftText.code(run.finding().id())
                         + ". Timing differs from run to run, so it may take several runs.");
+        if (RunFindings.precedesCrash(run.judgement(), run.finding())) return;
         RunFacts.recover(run.directory(), run.judgement().run()).ifPresent(command -> add("The failing run has kept"
                 + " the files that the crash left, in `nodes/*.crashed` of its directory; attach them. This starts the"
                 + " store on a copy:",

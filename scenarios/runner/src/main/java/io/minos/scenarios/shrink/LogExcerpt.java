@@ -1,9 +1,12 @@
 package io.minos.scenarios.shrink;
 
+import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.logs.DatedEntry;
+import io.minos.checker.internal.profile.LineKind;
+import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Origin;
 import io.minos.checker.verdict.Prelude;
@@ -23,21 +26,32 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses the log entries that are rare near the cause of a violation, without any rule about the store.
+ * Chooses the log entries that are rare near the cause of a violation.
  *
  * <p>An entry weighs less the more often its node logs the like, the more other nodes do, and the more passing runs
  * have it. Passing runs rule nothing out, because a run that misses a race logs nearly the same. Faults and heals
  * divide the time into periods, and each choice lowers the weight of its period, so that every step gets its lines.
+ *
+ * <p>What a node recovers at a restart, and a change of its role, are never rare, and are quoted all the same.
  */
 final class LogExcerpt {
     static final int TEMPLATES_MAX = 5_000;
 
     private static final int ENTRIES_MAX = 24;
+    private static final int RARE_ENTRIES_MIN = 12;
+    private static final int RECOVERY_ENTRIES_MAX = 5;
+    private static final int ROLE_ENTRIES_MAX = 8;
+    private static final Pattern RECOVERY =
+            Pattern.compile("(?i)\\b(?:replay|recover|restor|redo\\b|repair|truncat|discard|corrupt|torn\\b|loaded)");
+    private static final Pattern ROLE = Pattern.compile("(?i)\\b(?:step(?:s|ped|ping)? down|elected|promoted|demoted"
+            + "|bec(?:ame|omes?|oming) (?:the |a )?(?:leader|follower|primary|master|replica))\\b");
     private static final int ENTRIES_BEFORE_CRASH = 4;
     private static final long BEFORE_CRASH_NANOS = 3_000_000_000L;
     private static final double WEIGHT_MIN = 0.2;
@@ -55,6 +69,8 @@ final class LogExcerpt {
     private record Candidate(Period period, String template, DatedEntry entry) {}
 
     private final FailingRun run;
+    private final EventSequence sequence;
+    private final LogFormat format;
     private final long fromNanos;
     private final long untilNanos;
     /** For each node, how often it logged each template. */
@@ -62,11 +78,14 @@ final class LogExcerpt {
     /** The templates of a cluster that starts. */
     private final Set<String> beforeLoad = new HashSet<>();
     private final List<Candidate> candidates = new ArrayList<>();
+    private final List<Candidate> recoveries = new ArrayList<>();
+    private final List<Candidate> roleChanges = new ArrayList<>();
 
     /** Reads the logs of the run. */
     LogExcerpt(FailingRun run) {
-        var sequence = new EventSequence(run);
         this.run = run;
+        this.sequence = new EventSequence(run);
+        this.format = run.profile().logs();
         this.fromNanos = Math.max(run.events().loadNanos(), sequence.firstNanos() - BEFORE_NANOS);
         this.untilNanos = onsetNanos(run).orElse(sequence.seenNanos()) + AFTER_NANOS;
         logsIn(run.directory()).forEach(this::read);
@@ -95,8 +114,16 @@ final class LogExcerpt {
         });
         Map<String, Integer> own = counts.computeIfAbsent(node, absent -> new HashMap<>());
         Map<String, Candidate> latest = new HashMap<>();
+        LongPredicate isRecovering = recovering(node);
+        Map<String, Candidate> recovery = new LinkedHashMap<>();
         DatedEntry.read(log, run.events().clock(node), entry -> {
             String template = entry.template();
+            var candidate = new Candidate(new Period(node, periods.floor(entry.nanos())), template, entry);
+            if (changesRole(entry)) {
+                roleChanges.add(candidate);
+            } else if (isRecovering.test(entry.nanos()) && recovery.size() < TEMPLATES_MAX) {
+                recovery.putIfAbsent(template, candidate);
+            }
             boolean isNear = entry.nanos() == DatedEntry.NO_TIME
                     || (entry.nanos() >= fromNanos && entry.nanos() <= untilNanos);
             // Entries near the cause have room of their own, however much was logged before them.
@@ -105,16 +132,36 @@ final class LogExcerpt {
             }
             own.merge(template, 1, Integer::sum);
             if (isNear) {
-                var candidate = new Candidate(new Period(node, periods.floor(entry.nanos())), template, entry);
                 latest.merge(template, candidate, (first, next) -> first.period.equals(next.period) ? first : next);
             } else if (entry.nanos() < run.events().loadNanos()) {
                 beforeLoad.add(template);
             }
         });
+        // A store that says much as it starts is quoted for what it says about its data.
+        recovery.values().stream().sorted(Comparator.comparing(each -> !RECOVERY.matcher(each.entry.text()).find()))
+                .limit(RECOVERY_ENTRIES_MAX).forEach(recoveries::add);
         // In a log with timestamps, what precedes them is a banner.
         boolean hasTimes = latest.values().stream().anyMatch(each -> each.entry.nanos() != DatedEntry.NO_TIME);
         latest.values().stream().filter(each -> !hasTimes || each.entry.nanos() != DatedEntry.NO_TIME)
                 .sorted(Comparator.comparingInt(each -> each.entry.number())).forEach(candidates::add);
+    }
+
+    /** Tests for the time from the node's last start before the violation until the node serves. */
+    private LongPredicate recovering(String node) {
+        Optional<Event> start = sequence.starts().stream().filter(note -> RunEvents.text(note, "node").equals(node)
+                && note.timeNanos() <= sequence.seenNanos()).max(Comparator.comparingLong(Event::index));
+        if (start.isEmpty()) return nanos -> false;
+        // A process may log before its start is noted, but not before the last one has ended.
+        long from = run.events().index().exits(node).stream().filter(exit -> exit.index() < start.get().index())
+                .mapToLong(NodeExit::nanos).reduce(start.get().timeNanos() - BEFORE_NANOS, Math::max);
+        long until = Math.min(untilNanos, run.events().servingNanos(start.get()).orElse(untilNanos));
+        return nanos -> nanos > from && nanos <= until;
+    }
+
+    private boolean changesRole(DatedEntry entry) {
+        return entry.nanos() >= Math.max(fromNanos, sequence.rightNanos() - AFTER_NANOS)
+                && entry.nanos() <= untilNanos - AFTER_NANOS
+                && (ROLE.matcher(entry.text()).find() || format.is(LineKind.ELECTED, entry.text()));
     }
 
     private Stream<FaultRecord> faultsOf(String node) {
@@ -130,17 +177,22 @@ final class LogExcerpt {
         List<Candidate> chosen = run.events().index().exits().stream().filter(exit -> !exit.isOrderly())
                 .flatMap(exit -> lastBefore(exit, weights.keySet())).distinct().limit(ENTRIES_MAX / 3)
                 .collect(Collectors.toCollection(ArrayList::new));
+        roleChanges.stream().sorted(Comparator.comparingLong(each -> each.entry.nanos()))
+                .skip(Math.max(0, roleChanges.size() - ROLE_ENTRIES_MAX)).forEach(chosen::add);
+        chosen.addAll(recoveries);
         chosen.forEach(weights::remove);
-        while (chosen.size() < ENTRIES_MAX && !weights.isEmpty()) {
+        int limit = Math.max(ENTRIES_MAX, chosen.size() + RARE_ENTRIES_MIN);
+        while (chosen.size() < limit && !weights.isEmpty()) {
             // Of equal entries this takes the first, which is the nearest to the fault.
             Candidate best = Collections.max(weights.entrySet(), Map.Entry.comparingByValue()).getKey();
             chosen.add(best);
             weights.keySet().removeIf(each -> each.template.equals(best.template));
             weights.replaceAll((each, weight) -> each.period.equals(best.period) ? weight * DECAY_IN_PERIOD : weight);
         }
-        return chosen.stream().sorted(Comparator.comparingInt(each -> each.entry.number()))
+        return chosen.stream().distinct().sorted(Comparator.comparingInt(each -> each.entry.number()))
                 .collect(Collectors.groupingBy(each -> each.period.node, TreeMap::new,
-                        Collectors.mapping(each -> new LogEntry(each.entry.text()), Collectors.toList())));
+                        Collectors.mapping(each -> new LogEntry(each.entry.nanos(), each.entry.text()),
+                                Collectors.toList())));
     }
 
     /** Returns the last rare entries before a crash, which say what it has interrupted. */

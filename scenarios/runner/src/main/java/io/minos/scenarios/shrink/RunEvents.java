@@ -30,6 +30,12 @@ final class RunEvents {
     /** By watch, and by whether it was a progress notification. */
     private final Map<String, Map<Boolean, Event>> lastResponses = new HashMap<>();
     private final Map<Long, List<Event>> earlierResponses = new HashMap<>();
+    /** The chosen requests that have no completion yet, by process. */
+    private final Map<String, Long> pending = new HashMap<>();
+    private final Map<Long, Event> completions = new HashMap<>();
+    /** The note of each node's last start, until the node serves. */
+    private final Map<String, Event> starting = new HashMap<>();
+    private final Map<Long, Long> servingNanosByStart = new HashMap<>();
     private long lastNanos;
     private long loadNanos;
     private boolean isConnecting;
@@ -49,6 +55,8 @@ final class RunEvents {
                 events.chosen.put(event.index(), event);
             }
             events.followWatches(event);
+            events.followRequests(event);
+            events.followStarts(event);
             events.findLoad(event);
             if (event.process().equals(Event.NEMESIS) || event.f().equals(F.PHASE) || event.f().equals(F.NODE_STATE)
                     || event.f().equals(F.FAIL_FAST) || event.f().equals(F.RUN) || event.f().equals(F.LEADER)) {
@@ -70,6 +78,42 @@ final class RunEvents {
             loadNanos = event.type() == Event.Type.INVOKE ? event.timeNanos() : loadNanos;
             isConnecting = false;
         }
+    }
+
+    private void followRequests(Event event) {
+        if (event.type() == Event.Type.INVOKE) {
+            pending.compute(event.process(), (process, old) -> chosen.containsKey(event.index()) ? event.index() : null);
+        } else if (!event.f().equals(F.WATCH_RESPONSE) && pending.containsKey(event.process())) {
+            completions.put(pending.remove(event.process()), event);
+        }
+    }
+
+    private void followStarts(Event event) {
+        boolean isState = event.f().equals(F.NODE_STATE);
+        String state = isState ? text(event, "state") : "";
+        String node = isState ? text(event, "node") : event.node();
+        if (state.equals("started")) {
+            starting.put(node, event);
+        } else if (state.equals("exited")) {
+            starting.remove(node);
+        } else if ((state.equals("ready") || event.type() == Event.Type.OK) && starting.containsKey(node)) {
+            servingNanosByStart.put(starting.remove(node).index(), event.timeNanos());
+        }
+    }
+
+    /** Returns the completion of a chosen request, also if it is indeterminate. */
+    Optional<Event> completion(long invocation) {
+        return Optional.ofNullable(completions.get(invocation));
+    }
+
+    /** Returns the notes of the nodes' starts. */
+    Stream<Event> starts() {
+        return notes(F.NODE_STATE).filter(note -> text(note, "state").equals("started"));
+    }
+
+    /** Returns when the process of this start was first seen to serve; nothing if it never was. */
+    Optional<Long> servingNanos(Event start) {
+        return Optional.ofNullable(servingNanosByStart.get(start.index()));
     }
 
     /** Remembers what the chosen watches had received last when a chosen response came. */

@@ -97,7 +97,7 @@ class FailedStartTest {
 
         assertThat(Files.readString(issue)).startsWith("# kv: a node cannot start after a power cut: cannot read")
                 .contains("n1 crashed 2 times", ".snap (1 write from byte 0), wal", "saving a snapshot",
-                        "04.200 loading\n2026-01-01 10:00:04.250 cannot read <b>.snap\n```")
+                        "04.200 loading\n4.250 s  2026-01-01 10:00:04.250 cannot read <b>.snap\n```")
                 .containsOnlyOnce("exits by itself");
     }
 }

@@ -99,7 +99,8 @@ class ShrinkingTest {
         assertThat(json.path("attempts")).hasSize(result.runs());
         assertThat(json.path("neededFamilies")).hasToString("[\"isolation\"]");
         assertThat(Files.readString(result.issue())).contains("recurred in **" + result.repeatRate().text() + "**",
-                "is lost after the leader is partitioned", "It needs a partition of the leader: ");
+                "is lost after the leader is partitioned", "It needs a partition of the leader: ",
+                "It is not the run that first showed the bug").doesNotContain("not established");
     }
 
     @Test
@@ -109,7 +110,8 @@ class ShrinkingTest {
         assertThat(result.after()).isEqualTo(result.before());
         assertThat(result.failingRun().resolve(Reports.HISTORY)).exists();
         assertThat(Files.readString(result.issue()))
-                .contains("**did not recur** in " + result.runs() + " further runs");
+                .contains("has not been run again", "tried " + result.runs() + " runs with other faults")
+                .doesNotContain("did not recur");
     }
 
     @Test
@@ -148,12 +150,14 @@ class ShrinkingTest {
     void the_draft_tells_the_events_in_the_words_of_the_store() throws IOException {
         assertThat(draft("e1", LostWriteRun.SCENARIO)).startsWith("# etcd 3.6.1: an acknowledged write is lost\n")
                 .contains("""
-                        3. **12.000 s** n1 (the leader) is cut off from the other nodes; clients still reach it.
-                        4. **12.500 s** Client 0 sends `write s/0/1=e1` (Put) to n1. It succeeds at 12.600 s, \
+                        1. **14.000 s** n1 (the leader) is cut off from the other nodes; clients still reach it.
+                        2. **14.500 s** Client 0 sends `write s/0/1=e1` (Put) to n1. It succeeds at 14.600 s, \
                         header revision 2.
-                        5. **14.000 s** n2 is first seen as the new leader.
-                        6. **15.000 s** Client 1 sends `range s/0/*` (Range) to n2.""")
-                .contains("`snapshot-count=200`", "etcd \\\n  --name=n1", "became follower at term 2", "n1 is `8e9e`",
+                        3. **16.000 s** n2 is first seen as the new leader.
+                        4. **17.000 s** Client 1 sends `range s/0/*` (Range) to n2.""")
+                .contains("`snapshot-count=200`", "etcd \\\n  --name=n1", "n1 is `8e9e`",
+                        "15.500 s  2026-01-01 10:00:15.500 I | raft: 8e9e became follower at term 2",
+                        "5. **18.000 s** The partition of n1 ends.", "omits 1 earlier fault", "the run that showed the bug",
                         "minos run scenario.yaml")
                 .containsOnlyOnce("failed to reach").doesNotContain("before the load", "SIGKILL")
                 .doesNotContainPattern("#\\d");
@@ -217,7 +221,7 @@ class ShrinkingTest {
     }
 
     @Test
-    void steps_count_from_the_first_request_and_show_the_restart_that_heals_a_fault() throws IOException {
+    void steps_count_from_the_start_of_the_run_and_show_the_restart_that_heals_a_fault() throws IOException {
         Path run = Files.createDirectory(temporary.resolve("slow"));
         Judgement judgement = LostWriteRun.judged(run, """
                 0 "process":"runner","type":"info","f":"run","value":{"historyVersion":1,"target":"mine"}
@@ -236,8 +240,8 @@ class ShrinkingTest {
         FailingRun failing = FailingRun.of(run, ScenarioFile.parse("f", LostWriteRun.SCENARIO), judgement, LostWriteRun.LOST).orElseThrow();
 
         assertThat(failing.observation().injections()).extracting(each -> each.at().toString()).containsExactly("PT2S");
-        assertThat(new EventSequence(failing).markdown()).containsSubsequence("**0.000 s** Client 0", "**2.000 s** The fault",
-                "**3.100 s** n1 is killed with SIGKILL.", "**3.200 s** n1 is started.");
+        assertThat(new EventSequence(failing).markdown()).containsSubsequence("**12.000 s** Client 0", "**14.000 s** The fault",
+                "**15.100 s** n1 is killed with SIGKILL.", "**15.200 s** n1 is started.");
     }
 
     @Test
@@ -259,7 +263,8 @@ class ShrinkingTest {
 
         assertThat(result.repeated()).isTrue();
         assertThat(ScenarioFile.read(result.scenario()).faultKinds()).containsExactly(FaultKind.KILL);
-        assertThat(Files.readString(result.issue()).lines().findFirst().orElseThrow()).contains("panic: open");
+        assertThat(Files.readString(result.issue()).lines().findFirst().orElseThrow()).contains("panic: open")
+                .doesNotContain("#.log");
         assertThat(result.directory().resolve(ShrinkResult.FILE)).content().contains("\"instead\" : \"n1 logged: panic: lease 9");
     }
 
@@ -356,7 +361,7 @@ class ShrinkingTest {
                 .doesNotContain("election", "retrying", "skipping");
         passing.add(temporary.resolve("passed"));
         assertThat(logs.entries(passing).get("n1")).map(LogEntry::quoted)
-                .endsWith(at + "INFO skipping the journal\njava.io.IOException: torn");
+                .endsWith("15.000 s  " + at + "INFO skipping the journal\njava.io.IOException: torn");
     }
 
     @Test

@@ -115,7 +115,7 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
         unhealed(brief);
         shortLimits(brief);
         report(brief);
-        directory.flatMap(run -> RunFacts.recover(run, judgement.run()))
+        directory.flatMap(run -> RunFacts.recover(run, judgement))
                 .ifPresent(line -> brief.literal("recover", line));
         next().filter(any -> accepted.isEmpty()).ifPresent(line -> brief.literal("next", line));
         return brief;

@@ -47,7 +47,7 @@ public final class Conclusion {
 
     private static void printAll(PrintWriter out, Judgement judgement, Path directory) {
         printAll(out, judgement);
-        RunFacts.recover(directory, judgement.run())
+        RunFacts.recover(directory, judgement)
                 .ifPresent(command -> out.println(CrashFiles.INVITATION + command));
         out.println("report " + directory.resolve(Reports.HTML));
     }
