@@ -20,8 +20,11 @@ import java.util.stream.Stream;
  */
 record NeededFault(FaultKind kind, RepeatRate with, Duration loadWith, RepeatRate without, Duration loadWithout,
         int displaced) {
-    /** So seldom would all failures have come with the fault if the fault made no difference. */
-    private static final double LUCK_MAX = 0.1;
+    /**
+     * So seldom would all failures have come with the fault if the fault made no difference. It is half of
+     * what the manual promises, because the search has chosen the scenario for its failures.
+     */
+    private static final double LUCK_MAX = 0.05;
 
     static <R> NeededFault of(FaultKind kind, Trial<R> best, List<Trial<R>> controls) {
         return new NeededFault(kind, best.everyRun(), best.exposure(),

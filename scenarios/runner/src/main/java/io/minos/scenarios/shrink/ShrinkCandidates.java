@@ -120,7 +120,7 @@ final class ShrinkCandidates {
                     ScenarioReductions.with(scenario, "workloads", scenario.workloads().stream().map(List::of)));
         }
         ScenarioReductions.fewerNodes(scenario).stream().flatMap(ShrinkCandidates::aimed)
-                .forEach(fewer -> add("fewer nodes", fewer.cluster().nodes() > 1 ? 0.6 : 0.25, List.of(fewer)));
+                .forEach(fewer -> add("fewer nodes", fewer.cluster().nodes() > 1 ? 0.6 : 0.15, List.of(fewer)));
         addShorter();
         for (List<Set<String>> kept : ScenarioReductions.complements(optionalFlags)) {
             add("fewer settings", 0.5, ScenarioReductions.withoutFlags(scenario,

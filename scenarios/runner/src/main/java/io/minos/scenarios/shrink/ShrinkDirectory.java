@@ -143,9 +143,9 @@ final class ShrinkDirectory implements AutoCloseable {
                 .or(() -> Optional.of(Headline.of(judgement).line()).filter(any -> judgement.verdict() != Verdict.VALID));
     }
 
-    /** @param atTimeLimit whether the time limit has ended the run, and not the user */
-    void abandon(int number, Job<FailingRun> job, boolean atTimeLimit) {
-        if (atTimeLimit) list(number, job, "abandoned");
+    /** @param forTime whether the lack of time has ended the run, and not the user */
+    void abandon(int number, Job<FailingRun> job, boolean forTime) {
+        if (forTime) list(number, job, "abandoned");
         if (!stopped) discard(run(number)); // At a shutdown, its nodes may still be stopping.
     }
 

@@ -14,9 +14,11 @@ import io.minos.scenarios.shrink.ShrinkSearch.Stint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -43,6 +45,8 @@ final class ShrinkLoop {
     private final LongSupplier nanos;
     private final Map<Integer, Begun> running = new TreeMap<>();
     private final BlockingQueue<Ended> ended = new LinkedBlockingQueue<>();
+    /** The runs that were stopped to make room for the measurement. */
+    private final Set<Integer> stopped = new HashSet<>();
     private int begun;
     private int failuresInRow;
 
@@ -66,6 +70,8 @@ final class ShrinkLoop {
                     mayHaveJob = job.isPresent();
                 }
                 if (running.isEmpty()) break;
+                running.values().stream().filter(one -> search.isInTheWay(one.job(), directory.timeLeft()))
+                        .filter(one -> stopped.add(one.number())).forEach(one -> one.thread().interrupt());
                 Ended run = ended.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 if (run != null && !directory.isStopped()) {
                     record(run);
@@ -150,6 +156,11 @@ final class ShrinkLoop {
 
     private void record(Ended run) {
         Job<FailingRun> job = running.remove(run.number()).job();
+        if (stopped.contains(run.number()) && run.attempt().failure().isEmpty()) {
+            directory.abandon(run.number(), job, true);
+            search.record(job, unjudged(0, Outcome.INCONCLUSIVE, "").attempt(), directory.timeLeft());
+            return;
+        }
         Outcome outcome = run.attempt().outcome();
         failuresInRow = outcome == Outcome.INCONCLUSIVE ? failuresInRow + 1
                 : outcome == Outcome.REFUSED ? failuresInRow : 0;

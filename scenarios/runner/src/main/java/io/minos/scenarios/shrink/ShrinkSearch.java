@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -139,6 +140,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         if (job.isEmpty() && !isTimeToMeasure()) job = search();
         if (job.isEmpty() && best.failure.isPresent()) job = measure();
         job.ifPresent(chosen -> chosen.trials().forEach(trial -> trial.running++));
+        guessAgain();
         return job;
     }
 
@@ -156,7 +158,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     private boolean fits(Trial<R> trial) {
         double whole = trial.loadSeconds() + overhead;
         return !trial.isRefused && trial.unjudged() < CONTROLS_MAX && left >= Math.min(whole,
-                failsFast(trial) ? 1.25 * trial.expectedSeconds(overhead) : whole);
+                failsFast(trial) ? 1.25 * Math.max(trial.expectedSeconds(overhead), trial.longestSeconds()) : whole);
     }
 
     private Optional<Job<R>> search() {
@@ -270,8 +272,25 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
             // Each failure of a storm has other faults before it.
             if (stint.suspected() > 0 && (isNew || !job.shared())) attempt.failure().ifPresent(run -> expand(trial, run));
         }
-        trials.values().forEach(Trial::forgetRate);
+        guessAgain();
         choose();
+    }
+
+    /** A cut that has failed on one scenario is likely to fail on its relatives too. */
+    private void guessAgain() {
+        Map<Set<String>, Long> doubts = trials.values().stream().filter(Trial::isInDoubt)
+                .filter(trial -> !trial.change().isEmpty())
+                .collect(Collectors.groupingBy(Trial::change, Collectors.counting()));
+        trials.values().forEach(trial -> trial.guessAgain(
+                Math.max(0, doubts.getOrDefault(trial.change(), 0L) - (trial.isInDoubt() ? 1 : 0))));
+    }
+
+    /** Returns whether a job that is under way only keeps a cluster from the measurement. */
+    boolean isInTheWay(Job<R> job, Duration timeLeft) {
+        left = Trial.seconds(timeLeft);
+        return job.purpose() == Purpose.CANDIDATE && job.trials().stream().allMatch(trial -> trial.failure.isEmpty())
+                && best.failure.isPresent() && best.rate().within(best.playsPerRun()) >= LIKELY
+                && left <= Math.min(MEASUREMENT_SHARE_MAX * budget, timeFor(MEASURED_RUNS_MIN + 1, best));
     }
 
     /** A scenario takes the place of the best one only if there is time to measure it. */

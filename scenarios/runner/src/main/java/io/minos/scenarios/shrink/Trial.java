@@ -1,6 +1,7 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
@@ -9,7 +10,9 @@ import io.minos.scenarios.shrink.ShrinkSearch.Outcome;
 import io.minos.scenarios.shrink.ShrinkSearch.Stint;
 import io.minos.scenarios.shrink.Variant.Kinship;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -45,7 +48,10 @@ final class Trial<R> {
     private double seconds;
     private double wallSeconds;
     private double earliestSeconds = Double.MAX_VALUE;
+    private double longestSeconds;
     private int unjudged;
+    private Set<String> change;
+    private double discount = 1;
 
     /** Its runs alone, and its last failure in one of them. */
     RepeatRate record = RepeatRate.NONE;
@@ -65,6 +71,7 @@ final class Trial<R> {
         kinds = FaultSelection.kinds(scenario);
         isScript = Variants.isScript(scenario);
         isContinuous = scenario.sweep().isZero() && (scenario.hasStorm() || kinds.isEmpty());
+        change = parent.map(from -> change(from.scenario, scenario)).orElse(Set.of());
         simplicity = Math.exp(-COST_OF_WEIGHT * ScenarioSize.weight(scenario));
     }
 
@@ -75,6 +82,38 @@ final class Trial<R> {
         }
         variant = other;
         parent = Optional.of(from);
+        change = change(from.scenario, scenario);
+    }
+
+    /** Returns what a cut has done to the cluster and the load: the parts that it sets, or else those that it drops. */
+    private static Set<String> change(Scenario before, Scenario after) {
+        Set<String> set = parts(after);
+        set.removeAll(parts(before));
+        Set<String> dropped = parts(before);
+        dropped.removeAll(parts(after));
+        return set.isEmpty() ? dropped : set;
+    }
+
+    private static Set<String> parts(Scenario scenario) {
+        Set<String> parts = new HashSet<>();
+        for (Record each : List.of(scenario, scenario.cluster())) {
+            Components.of(each).forEach((name, value) -> {
+                if (Set.of("cluster", "episodes", "faults").contains(name)) return;
+                (value instanceof Map<?, ?> map ? map.entrySet() : value instanceof List<?> list ? list : List.of(value))
+                        .forEach(part -> parts.add(name + part));
+            });
+        }
+        return parts;
+    }
+
+    /** Returns what the cut that made this trial has changed beside the faults. It is empty for any other trial. */
+    Set<String> change() {
+        return variant.kinship() == Kinship.CUT ? change : Set.of();
+    }
+
+    /** Returns whether it is being tried, or has been tried in vain. */
+    boolean isInDoubt() {
+        return !isSuspect && stints + running > 0;
     }
 
     String step() {
@@ -92,14 +131,19 @@ final class Trial<R> {
         return variant.kinship() == Kinship.CUT && parent.filter(others::contains).isPresent();
     }
 
-    /** Must be called on every trial after any has run, because a guess follows the rate of the parent. */
-    void forgetRate() {
+    /**
+     * Must be called on every trial after any has run, because a guess follows the rate of the parent.
+     *
+     * @param doubts in how many other trials the same cut has not led to a failure
+     */
+    void guessAgain(long doubts) {
+        discount = isSuspect ? 1 : Math.pow(0.2, doubts);
         rate = Optional.empty();
     }
 
     FailureRate rate() {
         if (rate.isEmpty()) {
-            rate = Optional.of(kin().map(from -> from.rate().ofVariant(variant.chance(), variant.kinship()))
+            rate = Optional.of(kin().map(from -> from.rate().ofVariant(discount * variant.chance(), variant.kinship()))
                     .orElseGet(() -> FailureRate.guess(variant.chance(), playsMax())).and(evidence));
         }
         return rate.get();
@@ -113,8 +157,10 @@ final class Trial<R> {
     /** A script's play is measured, with the calm that follows it. */
     double playSeconds() {
         if (!isScript) return isContinuous ? SECONDS_PER_PLAY : loadSeconds();
-        if (plays > 0) return Math.max(STEP_SECONDS, seconds / plays);
-        return kin().map(from -> from.playSeconds() * statedSeconds() / from.statedSeconds()).orElse(statedSeconds());
+        // A violation cuts its play short, so the guess counts as one more play.
+        double guess = kin().map(from -> from.playSeconds() * Math.max(1, statedSeconds() / from.statedSeconds()))
+                .orElse(statedSeconds());
+        return (seconds + guess) / (plays + 1);
     }
 
     private double statedSeconds() {
@@ -185,6 +231,7 @@ final class Trial<R> {
         }
         record = record.and(attempt.failure().isPresent());
         wallSeconds += seconds(attempt.took());
+        longestSeconds = Math.max(longestSeconds, seconds(attempt.took()));
         displaced += attempt.outcome() == Outcome.DISPLACED ? 1 : 0;
         if (attempt.failure().isPresent()) {
             failure = attempt.failure();
@@ -217,6 +264,10 @@ final class Trial<R> {
         double untilFailure = rate().expected(hazard -> hazard == 0 ? playsOfRun
                 : FailureRate.within(playsOfRun, hazard) / FailureRate.within(1, hazard));
         return (wallSeconds + overheadSeconds + untilFailure * playSeconds()) / (record.runs() + 1);
+    }
+
+    double longestSeconds() {
+        return longestSeconds;
     }
 
     static double seconds(Duration time) {

@@ -173,6 +173,15 @@ class ShrinkSearchTest {
     }
 
     @Test
+    void a_cut_that_has_missed_is_not_tried_on_every_relative() {
+        var store = new FlakyStore(1, scenario -> scenario.cluster().flags().size() == 2 ? partitionOfLeader(scenario) : 0);
+        store.shrink(Duration.ofMinutes(20), 2);
+
+        assertThat(store.performed.stream().filter(run -> run.job().step().startsWith("fewer settings")))
+                .hasSizeBetween(2, 6);
+    }
+
+    @Test
     void the_rate_counts_every_run_of_the_result() {
         var store = new FlakyStore(3, scenario -> ofLeader(FaultKind.KILL, 0.06, scenario));
         State<FakeFailure> result = store.shrink(Duration.ofMinutes(10), 1);
