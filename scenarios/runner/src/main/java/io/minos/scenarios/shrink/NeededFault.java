@@ -40,6 +40,12 @@ record NeededFault(FaultKind kind, RepeatRate with, Duration loadWith, RepeatRat
         return with.failed() > 1 && !isRefuted() && without.runs() > 0 && Math.pow(share, with.failed()) <= LUCK_MAX;
     }
 
+    /** Returns how much longer the load must run without the kind, for the failures so far to prove it needed. */
+    Duration loadToProve() {
+        double share = Math.pow(LUCK_MAX, -1.0 / Math.max(2, with.failed())) - 1;
+        return Duration.ofMillis(Math.round(share * loadWith.toMillis())).minus(loadWithout);
+    }
+
     boolean isRefuted() {
         return without.failed() > 0;
     }

@@ -6,6 +6,7 @@ import io.minos.scenarios.shrink.Variant.Kinship;
 import io.minos.scenarios.shrink.internal.episode.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,8 +30,9 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     static final int MEASURED_RUNS_MIN = 5;
     static final int MEASURED_RUNS_MAX = 10;
     private static final double MEASUREMENT_SHARE_MAX = 0.4;
-    /** If the violation has not recurred in this share of the time, any scenario that repeats it will do. */
+    /** If the violation has not recurred in this share of the time, any recurrence is worth so much more. */
     private static final double PATIENCE = 0.35;
+    private static final double ANY_RECURRENCE = 0.3;
     /** A run must promise this share of the best value. */
     private static final double GAIN_MIN = 0.004;
     private static final int SHARED_PLAYS = 2;
@@ -38,6 +40,9 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     /** A script that is this likely to fail gets a cluster of its own, so that its failure counts at once. */
     private static final double LIKELY = 0.5;
     private static final int CONTROLS_MAX = 3;
+    private static final double CONTROL_SECONDS_MAX = 30;
+    private static final int UNJUDGED_MAX = 3;
+    private static final int RELATIVES_PER_RUN = 2;
     private static final int DISPLACED_MAX = 3;
 
     /** A run that showed the violation. */
@@ -91,6 +96,8 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     /** Of the runs that stop at their first violation, so many have shown the right one, and so many another. */
     private int recurred;
     private int displaced;
+    private int controls;
+    private boolean isControlling;
     private boolean finished;
 
     /** @param scenario with a seed */
@@ -109,7 +116,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         boolean precedesFaults = observed.crash().isEmpty()
                 && observed.injections().stream().allMatch(fault -> fault.at().compareTo(seen) > 0);
         Trial<R> plain = trial(new Variant("no faults", Variants.withoutFaults(scenario, precedesFaults
-                ? seen.multipliedBy(2) : Duration.ZERO), precedesFaults ? 0.95 : 0.2, Kinship.NEW), root);
+                ? Collections.min(List.of(seen.multipliedBy(2), scenario.expectedLoadTime())) : Duration.ZERO), precedesFaults ? 0.95 : 0.2, Kinship.NEW), root);
         // With little time, the first run must repeat the violation.
         opening = Optional.of(plain).filter(any -> 4 * (plain.loadSeconds() + overhead) <= this.budget);
     }
@@ -140,6 +147,10 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         if (job.isEmpty() && !isTimeToMeasure()) job = search();
         if (job.isEmpty() && best.failure.isPresent()) job = measure();
         job.ifPresent(chosen -> chosen.trials().forEach(trial -> trial.running++));
+        if (job.filter(chosen -> chosen.purpose() == Purpose.CONTROL).isPresent()) {
+            controls++;
+            isControlling = true;
+        }
         guessAgain();
         return job;
     }
@@ -157,7 +168,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     /** A run is begun if it is likely to end in time. */
     private boolean fits(Trial<R> trial) {
         double whole = trial.loadSeconds() + overhead;
-        return !trial.isRefused && trial.unjudged() < CONTROLS_MAX && left >= Math.min(whole,
+        return !trial.isRefused && trial.unjudged() < UNJUDGED_MAX && left >= Math.min(whole,
                 failsFast(trial) ? 1.25 * Math.max(trial.expectedSeconds(overhead), trial.longestSeconds()) : whole);
     }
 
@@ -188,7 +199,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         double playsOfRun = trial.playsPerRun();
         boolean isDesperate = best.failure.isEmpty() && budget - left >= PATIENCE * budget;
         return trial.rate().expected(hazard -> FailureRate.within(plays, hazard)
-                * (isDesperate ? 1 : Math.max(0, trial.value(playsOfRun, hazard) - bar)));
+                * ((isDesperate ? ANY_RECURRENCE : 0) + Math.max(0, trial.value(playsOfRun, hazard) - bar)));
     }
 
     /** A script that shares a cluster needs a second run to count, for which there must be time. */
@@ -203,7 +214,11 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         double seconds = 0;
         for (Trial<R> trial : ranked) {
             if (seconds >= SHARED_SECONDS) break;
-            if (!shares(trial) || !trial.scenario.withEpisodes(List.of()).equals(stage)) continue;
+            if (!shares(trial) || !trial.scenario.withEpisodes(List.of()).equals(stage) || scripts.stream()
+                    .filter(other -> !other.family().isEmpty() && other.family().equals(trial.family()))
+                    .count() >= RELATIVES_PER_RUN) {
+                continue;
+            }
             scripts.add(trial);
             seconds += SHARED_PLAYS * trial.playSeconds();
         }
@@ -228,17 +243,21 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     private Optional<Job<R>> measure() {
         int runs = best.everyRun().runs() + best.running;
         Optional<Job<R>> control = faults().stream().filter(fault -> !fault.isProved() && !fault.isRefuted())
-                .map(fault -> control(fault.kind()))
-                .filter(trial -> trial.running == 0 && trial.record.runs() < CONTROLS_MAX && fits(trial)).findFirst()
-                .filter(any -> runs >= MEASURED_RUNS_MIN).map(trial -> alone(trial, Purpose.CONTROL));
+                .filter(fault -> runs >= MEASURED_RUNS_MIN && !isControlling && fault.with().failed() > 1
+                        && controls < CONTROLS_MAX * best.kinds.size())
+                .map(this::control)
+                .filter(this::fits).findFirst().map(trial -> alone(trial, Purpose.CONTROL));
         boolean isDue = runs < MEASURED_RUNS_MAX && fits(best);
         // Further failures strengthen the evidence for a fault too, so the controls come last if there is time for both.
         return isDue && (control.isEmpty() || left > timeFor(MEASURED_RUNS_MAX - runs + 2, best))
                 ? Optional.of(alone(best, Purpose.MEASUREMENT)) : control;
     }
 
-    private Trial<R> control(FaultKind kind) {
-        Scenario without = Variants.without(kind, best.scenario, best.earliest());
+    private Trial<R> control(NeededFault fault) {
+        FaultKind kind = fault.kind();
+        Duration wanted = Duration.ofMillis(Math.round(1_000 * Math.min(Math.min(CONTROL_SECONDS_MAX, left - 2 * overhead),
+                Trial.seconds(fault.loadToProve()))));
+        Scenario without = Variants.without(kind, best.scenario, ObservedFaults.max(best.earliest(), wanted));
         return trial(new Variant(best.kinds.size() == 1 ? "no faults" : "without " + kind.text(), without, 0.2,
                 Kinship.CUT), best);
     }
@@ -247,6 +266,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     void record(Job<R> job, Attempt<R> attempt, Duration timeLeft) {
         left = Trial.seconds(timeLeft);
         job.trials().forEach(trial -> trial.running--);
+        isControlling &= job.purpose() != Purpose.CONTROL;
         if (attempt.stints().isEmpty()) {
             for (Trial<R> trial : job.trials()) {
                 trial.mustRunAlone = true;
@@ -276,13 +296,13 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         choose();
     }
 
-    /** A cut that has failed on one scenario is likely to fail on its relatives too. */
+    /** A trial that has missed makes its relatives less likely, which also spreads the search. */
     private void guessAgain() {
         Map<Set<String>, Long> doubts = trials.values().stream().filter(Trial::isInDoubt)
-                .filter(trial -> !trial.change().isEmpty())
-                .collect(Collectors.groupingBy(Trial::change, Collectors.counting()));
+                .filter(trial -> !trial.family().isEmpty())
+                .collect(Collectors.groupingBy(Trial::family, Collectors.counting()));
         trials.values().forEach(trial -> trial.guessAgain(
-                Math.max(0, doubts.getOrDefault(trial.change(), 0L) - (trial.isInDoubt() ? 1 : 0))));
+                Math.max(0, doubts.getOrDefault(trial.family(), 0L) - (trial.isInDoubt() ? 1 : 0))));
     }
 
     /** Returns whether a job that is under way only keeps a cluster from the measurement. */
@@ -312,10 +332,10 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
             Set<FaultKind> others = new TreeSet<>(best.kinds);
             others.remove(kind);
             // Any failure without the kind counts, but a miss only if the run had all else that the best one has.
-            Stream<Trial<R>> controls = trials.values().stream().filter(trial -> others.containsAll(trial.kinds))
+            Stream<Trial<R>> without = trials.values().stream().filter(trial -> others.containsAll(trial.kinds))
                     .filter(trial -> trial.failure.isPresent() || (trial.kinds.equals(others) && (others.isEmpty()
                             ? trial.scenario.duration().compareTo(best.earliest()) >= 0 : trial.isCutOf(lineage))));
-            faults.add(NeededFault.of(kind, best, controls.toList()));
+            faults.add(NeededFault.of(kind, best, without.toList()));
         }
         return faults;
     }

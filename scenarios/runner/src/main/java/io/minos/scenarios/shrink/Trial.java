@@ -106,9 +106,11 @@ final class Trial<R> {
         return parts;
     }
 
-    /** Returns what the cut that made this trial has changed beside the faults. It is empty for any other trial. */
-    Set<String> change() {
-        return variant.kinship() == Kinship.CUT ? change : Set.of();
+    /** Returns what it shares with its relatives: the same cut of the load, the same pattern of faults, or a storm. */
+    Set<String> family() {
+        if (variant.kinship() != Kinship.NEW) return variant.kinship() == Kinship.CUT ? change : Set.of();
+        return isScript ? Set.of(variant.step() + scenario.allFaults().size())
+                : scenario.hasStorm() ? Set.of("storm") : Set.of();
     }
 
     /** Returns whether it is being tried, or has been tried in vain. */
@@ -134,17 +136,17 @@ final class Trial<R> {
     /**
      * Must be called on every trial after any has run, because a guess follows the rate of the parent.
      *
-     * @param doubts in how many other trials the same cut has not led to a failure
+     * @param doubts how many of its relatives have not failed
      */
     void guessAgain(long doubts) {
-        discount = isSuspect ? 1 : Math.pow(0.2, doubts);
+        discount = isSuspect ? 1 : Math.pow(variant.kinship() == Kinship.CUT ? 0.2 : 0.8, doubts);
         rate = Optional.empty();
     }
 
     FailureRate rate() {
         if (rate.isEmpty()) {
             rate = Optional.of(kin().map(from -> from.rate().ofVariant(discount * variant.chance(), variant.kinship()))
-                    .orElseGet(() -> FailureRate.guess(variant.chance(), playsMax())).and(evidence));
+                    .orElseGet(() -> FailureRate.guess(discount * variant.chance(), playsMax())).and(evidence));
         }
         return rate.get();
     }

@@ -135,8 +135,7 @@ final class Variants {
     /** A storm leaves the processors to its faults, so the load is heavier without it. */
     static Scenario withoutFaults(Scenario scenario, Duration load) {
         Duration whole = Duration.ofSeconds(ObservedFaults.max(PLAIN_LOAD_MIN, load).plusMillis(999).toSeconds());
-        return ScenarioReductions.changed(FaultSelection.only(Set.of(), scenario), Map.of("duration",
-                isScript(scenario) || whole.compareTo(scenario.expectedLoadTime()) < 0 ? whole : scenario.expectedLoadTime(),
+        return ScenarioReductions.changed(FaultSelection.only(Set.of(), scenario), Map.of("duration", whole,
                 "rate", raised(scenario.rate(), scenario.hasStorm() ? 2 * ShrinkCandidates.USUAL_RATE : 0)));
     }
 }

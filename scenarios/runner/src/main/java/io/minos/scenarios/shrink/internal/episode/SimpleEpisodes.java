@@ -32,14 +32,14 @@ public final class SimpleEpisodes {
     public static List<Suggestion> of(Timeline run) {
         var all = new SimpleEpisodes(run);
         Set<List<?>> tried = new HashSet<>();
-        Set<List<?>> sorts = new HashSet<>();
+        Set<Set<FaultTrait>> sorts = new HashSet<>();
         for (int index = run.faults().size() - 1; index >= 0; index--) {
             Fault fault = unaimed(run.faults().get(index));
             if (!fault.isOutage() || !tried.add(List.of(fault.kind(), fault.parameters()))) continue;
             // Faults with the same traits mostly stand in for each other.
-            boolean isFirstOfSort = sorts.add(List.of(fault.kind().definition().facts(fault.parameters()).traits(),
-                    fault.parameters().getOrDefault("direction", "both").equals("both")));
-            all.add(fault, CHANCE * (isFirstOfSort ? 1 : 0.5) * (fault.endedNanos() >= run.rightNanos() ? 1 : 0.6));
+            boolean isBothWays = fault.parameters().getOrDefault("direction", "both").equals("both");
+            boolean isFirstOfSort = isBothWays && sorts.add(fault.kind().definition().facts(fault.parameters()).traits());
+            all.add(fault, CHANCE * (isFirstOfSort ? 1 : 0.6) * (fault.endedNanos() >= run.rightNanos() ? 1 : 0.7));
         }
         return all.suggestions;
     }
