@@ -34,7 +34,7 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.SweepAim;
 import io.minos.scenarios.shrink.Observation.Injection;
-import io.minos.scenarios.shrink.internal.episode.Timeline;
+import io.minos.scenarios.shrink.internal.episode.FaultTimeline;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -223,7 +223,7 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
     }
 
     @Override
-    public Timeline timeline() {
+    public FaultTimeline timeline() {
         return RunTimeline.of(this);
     }
 

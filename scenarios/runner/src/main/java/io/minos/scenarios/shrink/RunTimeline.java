@@ -11,7 +11,7 @@ import io.minos.nemesis.internal.CrashParameters;
 import io.minos.reports.Reports;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.scenario.internal.StormTable;
-import io.minos.scenarios.shrink.internal.episode.Timeline;
+import io.minos.scenarios.shrink.internal.episode.FaultTimeline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads the {@link Timeline} of a failing run from its history and its nodes' logs. */
+/** Reads the {@link FaultTimeline} of a failing run from its history and its nodes' logs. */
 final class RunTimeline {
     private static final String ELECTED = GeneralState.JUST_ELECTED.text();
     private static final Set<String> OF_ELECTIONS = Set.of(ELECTED, GeneralState.JUST_DEPOSED.text());
@@ -32,7 +32,7 @@ final class RunTimeline {
     private final FailingRun run;
     private final FailingRun.Onset onset;
     private final Map<String, StateSign> signs;
-    private final List<Timeline.Visit> visits = new ArrayList<>();
+    private final List<FaultTimeline.Visit> visits = new ArrayList<>();
     private final NavigableMap<Long, String> leaders = new TreeMap<>();
 
     private RunTimeline(FailingRun run) {
@@ -41,11 +41,11 @@ final class RunTimeline {
         signs = run.profile().states(run.fact("target"), run.fact("targetVersion"));
     }
 
-    static Timeline of(FailingRun run) {
+    static FaultTimeline of(FailingRun run) {
         return new RunTimeline(run).read();
     }
 
-    private Timeline read() {
+    private FaultTimeline read() {
         readLogs();
         // A log dates an election more exactly than Minos's polls do.
         if (leaders.isEmpty()) {
@@ -60,7 +60,7 @@ final class RunTimeline {
         long lag = signs.values().stream().flatMap(sign -> sign.cause().stream())
                 .flatMapToLong(cause -> cause.writesWith(flags).stream()).filter(count -> count <= LAG_WRITES_MAX)
                 .max().orElse(0);
-        return new Timeline(run.events().index().header().nodes().stream().map(run::renamed).toList(),
+        return new FaultTimeline(run.events().index().header().nodes().stream().map(run::renamed).toList(),
                 run.planned().filter(fault -> fault.injectedNanos() <= onset.wrongNanos()).flatMap(this::fault).toList(),
                 visits, leaders, writes, onset.rightNanos(), GuaranteeBounds.program(run.scenario().cluster().target())
                         .flatMap(program -> program.electionTimeout(flags)).orElse(StormTable.USUAL_ELECTION),
@@ -82,17 +82,17 @@ final class RunTimeline {
         if (!signs.containsKey(situation)) return;
         if (situation.equals(ELECTED)) times.keySet().forEach(nanos -> leaders.put(nanos, node));
         if (OF_ELECTIONS.contains(situation)) return;
-        times.forEach((began, ended) -> visits.add(new Timeline.Visit(situation, node, began, ended)));
+        times.forEach((began, ended) -> visits.add(new FaultTimeline.Visit(situation, node, began, ended)));
     }
 
-    private Stream<Timeline.Fault> fault(FaultRecord fault) {
+    private Stream<FaultTimeline.Fault> fault(FaultRecord fault) {
         long endedNanos = run.events().faultNanos(F.FAULT_HEAL, fault.id()).orElse(run.events().lastNanos());
         return run.injection(fault).map(injection -> {
             Map<String, String> parameters = new TreeMap<>(injection.parameters());
             run.events().notes(CrashParameters.DRAWN).filter(note -> RunEvents.text(note, "id").equals(fault.id()))
                     .filter(note -> injection.kind().parameters().contains(CrashParameters.STATE)).findFirst()
                     .ifPresent(note -> parameters.put(CrashParameters.STATE.name(), RunEvents.text(note, "state")));
-            return new Timeline.Fault(injection.kind(), parameters, injection.targets(),
+            return new FaultTimeline.Fault(injection.kind(), parameters, injection.targets(),
                     Math.min(fault.effectNanos(), endedNanos), endedNanos);
         });
     }

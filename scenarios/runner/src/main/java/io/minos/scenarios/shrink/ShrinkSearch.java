@@ -3,7 +3,7 @@ package io.minos.scenarios.shrink;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.shrink.Variant.Kinship;
-import io.minos.scenarios.shrink.internal.episode.Timeline;
+import io.minos.scenarios.shrink.internal.episode.FaultTimeline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,7 +49,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     interface Failure {
         Observation observation();
 
-        Timeline timeline();
+        FaultTimeline timeline();
 
         /** Returns how much longer than its load the run took. */
         Duration overhead();

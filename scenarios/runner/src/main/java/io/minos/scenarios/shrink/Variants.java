@@ -6,9 +6,9 @@ import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.shrink.ShrinkSearch.Failure;
 import io.minos.scenarios.shrink.Variant.Kinship;
 import io.minos.scenarios.shrink.internal.episode.EpisodeEdits;
+import io.minos.scenarios.shrink.internal.episode.FaultTimeline;
 import io.minos.scenarios.shrink.internal.episode.SimpleEpisodes;
 import io.minos.scenarios.shrink.internal.episode.Suggestion;
-import io.minos.scenarios.shrink.internal.episode.Timeline;
 import io.minos.scenarios.shrink.internal.episode.Transcript;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class Variants {
     private static final int USUAL_NODES = 3;
 
     private final Scenario original;
-    private final Timeline timeline;
+    private final FaultTimeline timeline;
     private final List<Set<String>> optionalFlags;
 
     Variants(Scenario original, Failure failure) {
@@ -60,7 +60,7 @@ final class Variants {
     }
 
     private void addScripts(Scenario scenario, Failure failure, List<Variant> all) {
-        Timeline run = scenario.equals(original) ? timeline : failure.timeline();
+        FaultTimeline run = scenario.equals(original) ? timeline : failure.timeline();
         List<Suggestion> suggestions = new ArrayList<>(SimpleEpisodes.of(run));
         suggestions.addAll(Transcript.of(run));
         int last = Math.min(scenario.episodes().size(), failure.observation().episode().orElse(0)) - 1;

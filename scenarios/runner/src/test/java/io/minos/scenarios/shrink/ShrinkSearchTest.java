@@ -15,7 +15,7 @@ import io.minos.scenarios.shrink.ShrinkSearch.Job;
 import io.minos.scenarios.shrink.ShrinkSearch.Outcome;
 import io.minos.scenarios.shrink.ShrinkSearch.State;
 import io.minos.scenarios.shrink.ShrinkSearch.Stint;
-import io.minos.scenarios.shrink.internal.episode.Timeline;
+import io.minos.scenarios.shrink.internal.episode.FaultTimeline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,13 +57,13 @@ class ShrinkSearchTest {
         }
 
         @Override
-        public Timeline timeline() {
-            List<Timeline.Fault> faults = new ArrayList<>();
+        public FaultTimeline timeline() {
+            List<FaultTimeline.Fault> faults = new ArrayList<>();
             for (FaultSpec fault : scenario.allFaults()) {
                 long nanos = Duration.ofSeconds(2L * faults.size() + 1).toNanos();
-                faults.add(new Timeline.Fault(fault.kind(), Map.of(), List.of("n2"), nanos, nanos + 500_000_000));
+                faults.add(new FaultTimeline.Fault(fault.kind(), Map.of(), List.of("n2"), nanos, nanos + 500_000_000));
             }
-            return new Timeline(List.of("n1", "n2", "n3", "n4", "n5"), faults, List.of(),
+            return new FaultTimeline(List.of("n1", "n2", "n3", "n4", "n5"), faults, List.of(),
                     new TreeMap<>(Map.of(0L, "n1")), List.of(), 0, Duration.ofMillis(300), 30);
         }
 

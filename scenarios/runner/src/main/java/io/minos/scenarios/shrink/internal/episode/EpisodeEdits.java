@@ -100,9 +100,9 @@ public final class EpisodeEdits {
      * @param original the run that is being shrunk
      * @param failed a run in which this episode has failed
      */
-    public static List<Suggestion> variations(Episode episode, Timeline original, Timeline failed) {
+    public static List<Suggestion> variations(Episode episode, FaultTimeline original, FaultTimeline failed) {
         List<Suggestion> all = new ArrayList<>();
-        original.faults().stream().filter(Timeline.Fault::isCondition).reduce((earlier, later) -> later)
+        original.faults().stream().filter(FaultTimeline.Fault::isCondition).max(FaultTimeline.Fault.BY_LENGTH)
                 .filter(condition -> episode.faults().noneMatch(fault -> fault.kind() == condition.kind()))
                 .ifPresent(condition ->
                         all.add(new Suggestion("with " + condition.kind().text(), under(condition, episode), 0.9)));
@@ -127,7 +127,7 @@ public final class EpisodeEdits {
         return all;
     }
 
-    static Episode under(Timeline.Fault condition, Episode episode) {
+    static Episode under(FaultTimeline.Fault condition, Episode episode) {
         return before(Steps.inject(condition, condition.targets().size() > 1 ? new Target.All() : Episode.NODE), episode);
     }
 

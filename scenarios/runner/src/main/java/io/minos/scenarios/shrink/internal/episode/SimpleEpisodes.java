@@ -5,8 +5,9 @@ import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.internal.CrashParameters;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
-import io.minos.scenarios.shrink.internal.episode.Timeline.Fault;
+import io.minos.scenarios.shrink.internal.episode.FaultTimeline.Fault;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,20 +23,27 @@ public final class SimpleEpisodes {
     private static final int SOME_WRITES = 10;
     private static final Target LEADER = new Target.Leader();
 
-    private final Timeline run;
+    private final FaultTimeline run;
     private final List<Suggestion> suggestions = new ArrayList<>();
 
-    private SimpleEpisodes(Timeline run) {
+    private SimpleEpisodes(FaultTimeline run) {
         this.run = run;
     }
 
-    public static List<Suggestion> of(Timeline run) {
+    public static List<Suggestion> of(FaultTimeline run) {
         var all = new SimpleEpisodes(run);
         Set<List<?>> tried = new HashSet<>();
         Set<Set<FaultTrait>> sorts = new HashSet<>();
-        for (int index = run.faults().size() - 1; index >= 0; index--) {
-            Fault fault = unaimed(run.faults().get(index));
-            if (!fault.isOutage() || !tried.add(List.of(fault.kind(), fault.parameters()))) continue;
+        for (Fault played : run.faults().stream().sorted(Comparator.comparing(Fault::kind)
+                .thenComparing(Fault::endedNanos, Comparator.reverseOrder())).toList()) {
+            Fault fault = unaimed(played);
+            if (!tried.add(List.of(fault.kind(), fault.parameters()))) continue;
+            if (fault.isCondition()) {
+                all.suggestions.add(new Suggestion("a condition alone", Steps.episode(
+                        run.hasRoles() ? LEADER : new Target.Any(),
+                        List.of(Steps.inject(fault, Episode.NODE), Steps.wait(run.elections(3)))), CHANCE / 3));
+            }
+            if (!fault.isOutage()) continue;
             // Faults with the same traits mostly stand in for each other.
             boolean isBothWays = fault.parameters().getOrDefault("direction", "both").equals("both");
             boolean isFirstOfSort = isBothWays && sorts.add(fault.kind().definition().facts(fault.parameters()).traits());

@@ -56,23 +56,23 @@ final class Steps {
         return tidy;
     }
 
-    static Inject inject(Timeline.Fault fault, Target target) {
+    static Inject inject(FaultTimeline.Fault fault, Target target) {
         return new Inject(fault.kind(), target, fault.parameters(), Duration.ZERO);
     }
 
-    static Heal heal(Timeline.Fault fault) {
+    static Heal heal(FaultTimeline.Fault fault) {
         return new Heal(Optional.of(fault.kind()));
     }
 
-    static Await election(Target among, Timeline run) {
+    static Await election(Target among, FaultTimeline run) {
         return new Await(ELECTED, among, rounded(run.elections(5)), Optional.empty());
     }
 
-    static Await situation(String name, Timeline run) {
+    static Await situation(String name, FaultTimeline run) {
         return new Await(name, new Target.All(), rounded(SIGN_WITHIN.plus(run.election())), Optional.empty());
     }
 
-    static Writes writes(int count, Timeline run) {
+    static Writes writes(int count, FaultTimeline run) {
         int rounded = (int) rounded(count);
         return new Writes(rounded, rounded(run.elections(3).plusMillis(1_000L * rounded / WRITES_PER_SECOND_MIN)));
     }

@@ -3,8 +3,8 @@ package io.minos.scenarios.shrink.internal.episode;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
-import io.minos.scenarios.shrink.internal.episode.Timeline.Fault;
-import io.minos.scenarios.shrink.internal.episode.Timeline.Visit;
+import io.minos.scenarios.shrink.internal.episode.FaultTimeline.Fault;
+import io.minos.scenarios.shrink.internal.episode.FaultTimeline.Visit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,14 +29,14 @@ public final class Transcript {
 
     private record Event(long nanos, Runnable transcription) {}
 
-    private final Timeline run;
+    private final FaultTimeline run;
     private final List<Fault> window;
     private final List<EpisodeStep> steps = new ArrayList<>();
     /** The node that the steps call {@code node} at this point. */
     private String node;
     private long nanos;
 
-    private Transcript(Timeline run, List<Fault> window) {
+    private Transcript(FaultTimeline run, List<Fault> window) {
         this.run = run;
         this.window = window;
         Fault first = window.get(0);
@@ -45,7 +45,7 @@ public final class Transcript {
     }
 
     /** Returns short sequences of the faults before the violation. Those that end near its onset are the likeliest. */
-    public static List<Suggestion> of(Timeline run) {
+    public static List<Suggestion> of(FaultTimeline run) {
         List<Fault> all = run.faults().stream().filter(fault -> !fault.targets().isEmpty()).toList();
         List<Fault> acting = all.stream().filter(fault -> !fault.isCondition()).toList();
         List<Fault> faults = acting.isEmpty() ? all : acting;
@@ -73,7 +73,7 @@ public final class Transcript {
         long endNanos = window.stream().mapToLong(Fault::endedNanos).max().orElseThrow();
         run.faults().stream().filter(fault -> fault.isCondition() && !window.contains(fault)
                         && fault.beganNanos() < endNanos && fault.endedNanos() > nanos)
-                .limit(1).forEach(condition -> steps.add(Steps.inject(condition, role(condition.targets()))));
+                .max(Fault.BY_LENGTH).ifPresent(condition -> steps.add(Steps.inject(condition, role(condition.targets()))));
         List<Event> events = new ArrayList<>();
         for (Fault fault : window) {
             events.add(new Event(fault.beganNanos(), () -> inject(fault)));

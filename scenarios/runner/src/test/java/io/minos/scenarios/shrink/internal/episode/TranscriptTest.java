@@ -7,8 +7,8 @@ import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.internal.Episode;
-import io.minos.scenarios.shrink.internal.episode.Timeline.Fault;
-import io.minos.scenarios.shrink.internal.episode.Timeline.Visit;
+import io.minos.scenarios.shrink.internal.episode.FaultTimeline.Fault;
+import io.minos.scenarios.shrink.internal.episode.FaultTimeline.Visit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +25,10 @@ class TranscriptTest {
     }
 
     /** A write is acknowledged every 10 ms from 1.5 s on. */
-    private static Timeline run(Map<Long, String> leaders, List<Visit> visits, Fault... faults) {
+    private static FaultTimeline run(Map<Long, String> leaders, List<Visit> visits, Fault... faults) {
         var byNanos = new TreeMap<Long, String>();
         leaders.forEach((millis, node) -> byNanos.put(millis * MILLI, node));
-        return new Timeline(List.of("n1", "n2", "n3"), List.of(faults), visits, byNanos,
+        return new FaultTimeline(List.of("n1", "n2", "n3"), List.of(faults), visits, byNanos,
                 LongStream.range(151, 400).map(tick -> tick * 10 * MILLI).boxed().toList(), 0, Duration.ofMillis(300), 55);
     }
 
@@ -44,7 +44,7 @@ class TranscriptTest {
         return suggestions.stream().map(Suggestion::episode).map(TranscriptTest::text).toList();
     }
 
-    private static final Timeline TWO_LEADERS = run(Map.of(0L, "n2", 1_500L, "n3"), List.of(),
+    private static final FaultTimeline TWO_LEADERS = run(Map.of(0L, "n2", 1_500L, "n3"), List.of(),
             fault(FaultKind.PARTITION, "n2", 1_000, 1_730), fault(FaultKind.KILL, "n3", 1_700, 1_800));
 
     @Test
@@ -56,7 +56,7 @@ class TranscriptTest {
 
     @Test
     void a_fault_that_met_a_situation_waits_for_it_under_the_latency_of_its_time() {
-        Timeline run = run(Map.of(0L, "n1"), List.of(new Visit("saving-snapshot", "n3", 980 * MILLI, 1_050 * MILLI)),
+        FaultTimeline run = run(Map.of(0L, "n1"), List.of(new Visit("saving-snapshot", "n3", 980 * MILLI, 1_050 * MILLI)),
                 fault(FaultKind.LATENCY, "n1,n2,n3", 100, 5_000), fault(FaultKind.POWER_CUT, "n3", 1_000, 1_123));
 
         assertThat(texts(Transcript.of(run))).containsOnly("node: follower {kind: latency, target: all}"
@@ -88,7 +88,7 @@ class TranscriptTest {
 
     @Test
     void the_state_that_a_failing_power_cut_drew_is_tried_again() {
-        Timeline failed = run(Map.of(0L, "n1"), List.of(),
+        FaultTimeline failed = run(Map.of(0L, "n1"), List.of(),
                 new Fault(FaultKind.POWER_CUT, Map.of("state", "names"), List.of("n2"), 0, MILLI));
         Episode simple = SimpleEpisodes.of(failed).get(0).episode();
 

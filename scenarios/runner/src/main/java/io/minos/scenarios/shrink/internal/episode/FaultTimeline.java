@@ -3,6 +3,7 @@ package io.minos.scenarios.shrink.internal.episode;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.DrawRule;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -19,12 +20,14 @@ import java.util.Optional;
  * @param election the store's election timeout
  * @param lagWrites how many writes a node must miss to reach every situation that a lag brings about
  */
-public record Timeline(List<String> nodes, List<Fault> faults, List<Visit> visits, NavigableMap<Long, String> leaders,
+public record FaultTimeline(List<String> nodes, List<Fault> faults, List<Visit> visits, NavigableMap<Long, String> leaders,
         List<Long> writes, long rightNanos, Duration election, int lagWrites) {
 
     /** @param parameters include what the fault has drawn, such as the state that a power cut left */
     public record Fault(FaultKind kind, Map<String, String> parameters, List<String> targets, long beganNanos,
             long endedNanos) {
+        static final Comparator<Fault> BY_LENGTH = Comparator.comparingLong(fault -> fault.endedNanos - fault.beganNanos);
+
         /** Returns whether it slows the cluster while other faults come and go. */
         boolean isCondition() {
             return role(kind) == DrawRule.Role.CONDITION;
@@ -58,10 +61,10 @@ public record Timeline(List<String> nodes, List<Fault> faults, List<Visit> visit
         return (int) writes.stream().filter(nanos -> fromNanos < nanos && nanos <= toNanos).count();
     }
 
-    /** Returns the latest condition, such as latency, that was in force while the violation can have arisen. */
+    /** Returns the longest condition, such as latency, that was in force while the violation can have arisen. */
     Optional<Fault> condition() {
         return faults.stream().filter(fault -> fault.isCondition() && fault.endedNanos() >= rightNanos)
-                .reduce((earlier, later) -> later);
+                .max(Fault.BY_LENGTH);
     }
 
     Duration elections(double count) {
