@@ -9,8 +9,6 @@ import io.minos.checker.history.History;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Violations;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,11 +51,7 @@ public final class RunClues {
                                 clues(result, example, history, lines, crashLogs))))
                 .limit(VIOLATIONS_MAX).toList();
         if (all.stream().allMatch(one -> one.clues().isEmpty())) return;
-        try {
-            run.put(FACT, JSON.readValue(JSON.writeValueAsString(all), List.class));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        run.put(FACT, JSON.convertValue(all, List.class));
     }
 
     /** All crashes share a fingerprint, although each may be a finding. */
