@@ -120,6 +120,12 @@ public record RunFinding(String id, String store, @Nullable KnownBug knownBug, L
                         && sign.fingerprint().equals(head.fingerprint()))) || other.aliases().contains(id);
     }
 
+    /** Returns whether the bug of a finding in another run would explain this finding's history too, all by itself. */
+    public boolean mayBe(RunFinding other) {
+        return knownBug == null && other.knownBug == null && symptoms.get(0).explanations().stream()
+                .anyMatch(facts -> causesIn(facts).equals(List.of(other.symptoms.get(0).cause())));
+    }
+
     /** Returns whether the finding can have arisen after this family of faults, for all that its history says. */
     public boolean mayFollow(String family) {
         Sign head = symptoms.get(0);

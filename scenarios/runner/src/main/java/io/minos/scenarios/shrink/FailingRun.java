@@ -102,13 +102,14 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
     /** Returns another run if it shows what shrinking preserves of this one. */
     Optional<FailingRun> recurrenceIn(Path other, Scenario itsScenario, Judgement itsJudgement) {
         return !byIdentity ? of(other, itsScenario, itsJudgement, symptom) : RunFindings.of(itsJudgement).stream()
-                .filter(again -> isSameKind(finding, again)).findFirst()
+                .filter(again -> isSameKind(finding, again)).min(Comparator.comparing(again -> !finding.recursAs(again)))
                 .flatMap(again -> ofFinding(other, itsScenario, itsJudgement, again.id()));
     }
 
     /** Many bugs share a name. One that makes a compare-and-set wrong is another than one that makes only reads wrong. */
     static boolean isSameKind(RunFinding finding, RunFinding other) {
-        return finding.recursAs(other) && !Collections.disjoint(operations(finding), operations(other));
+        return (finding.recursAs(other) || finding.mayBe(other))
+                && !Collections.disjoint(operations(finding), operations(other));
     }
 
     private static List<String> operations(RunFinding finding) {

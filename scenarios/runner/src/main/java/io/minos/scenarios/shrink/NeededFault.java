@@ -60,8 +60,8 @@ record NeededFault(FaultKind kind, RepeatRate with, Duration loadWith, RepeatRat
                 + " without that fault showed another violation, which may have the same cause.";
         if (!isProved()) return "Minos ran too little without " + fault + " to tell whether the bug needs that fault." + other;
         return "It needs " + fault + (targets.equals(Set.of(new Target.Leader())) ? " of the leader" : "")
-                + ": it happened " + with.failed() + " times in " + seconds(loadWith)
-                + " of load with that fault, and never in " + seconds(loadWithout) + " without." + other;
+                + ": with that fault it happened in " + with.text() + ", after " + seconds(loadWith)
+                + " of load in all, and without it never in " + seconds(loadWithout) + "." + other;
     }
 
     private static String seconds(Duration time) {

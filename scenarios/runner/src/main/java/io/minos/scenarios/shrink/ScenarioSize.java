@@ -60,7 +60,7 @@ public record ScenarioSize(long faults, long loadMillis, int nodes, int workload
         double load = Variants.isScript(scenario) ? 0 : seconds(scenario.expectedLoadTime());
         double weight = 0.2 * load + 0.5 * Math.max(0, load - SHORT_LOAD_SECONDS) + cluster.nodes()
                 + cluster.flags().size() + 0.15 * scenario.concurrency() + scenario.limits().size()
-                + 0.4 * scenario.shapes().map(List::size).orElse(ALL_SHAPES) + (scenario.hasStorm() ? 40 : 0)
+                + 2 * Math.sqrt(scenario.shapes().map(List::size).orElse(ALL_SHAPES)) + (scenario.hasStorm() ? 40 : 0)
                 + (scenario.sweep().isZero() ? 0 : scenario.sweepAt().isPresent() ? 6 : 30);
         for (FaultSpec fault : scenario.faults()) {
             boolean drawn = fault.target() instanceof Target.Any || fault.target() instanceof Target.OneOf

@@ -98,6 +98,9 @@ final class ShrinkCandidates {
                 shapes.subList(shapes.size() / 2, shapes.size()))) {
             add("fewer shapes", 0.6, List.of(scenario.withShapes(Optional.of(half))));
         }
+        // The size of values reaches more code than any other shape.
+        shapes.stream().filter(shape -> shape.endsWith("B-values")).forEach(size ->
+                add("only large values", 0.5, List.of(scenario.withShapes(Optional.of(List.of(size))))));
     }
 
     private void addBlind(List<Set<String>> optionalFlags) {

@@ -11,6 +11,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.RunFinding;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.process.internal.ShutdownHook;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
@@ -212,9 +213,21 @@ final class ShrinkDirectory implements AutoCloseable {
         return new ShrinkResult(state.failure().fingerprint(), ScenarioSize.of(original.scenario()),
                 ScenarioSize.of(state.scenario()), state.repeated(), state.finished(), state.rate(), judged,
                 Optional.ofNullable(state.failure().finding().knownBug()), failure, directory,
-                state.failure().directory(), state.repeated() && FaultSelection.kinds(state.scenario()).isEmpty()
-                        && !state.scenario().majorityFirst() ? List.of("It needs no fault.")
-                        : state.faults().stream().map(fault -> fault.sentence(state.scenario())).toList());
+                state.failure().directory(), state.repeated() ? cause() : List.of());
+    }
+
+    private List<String> cause() {
+        Scenario small = state.scenario();
+        List<String> sentences = new ArrayList<>(state.faults().stream().map(fault -> fault.sentence(small)).toList());
+        if (FaultSelection.kinds(small).isEmpty() && !small.majorityFirst()) sentences.add("It needs no fault.");
+        small.shapes().filter(shapes -> !shapes.isEmpty() && shapes.size() < original.observation().shapes().size())
+                .ifPresent(shapes -> sentences.add("Of the unusual keys and values, only these are left: "
+                        + String.join(", ", shapes) + "."));
+        RunFinding finding = state.failure().finding();
+        if (original.byIdentity() && !original.finding().recursAs(finding)) {
+            sentences.add("It now shows as " + finding.id() + ", which explains the original run too.");
+        }
+        return sentences;
     }
 
     private List<String> needed() {

@@ -28,6 +28,8 @@ final class Trial<R> {
     static final double SCRIPT_SECONDS = 17;
     private static final double SECONDS_PER_PLAY = 2;
     private static final double RELIABLE = 0.985;
+    /** Spare repetitions cost nothing in a run that fails, and a cut or another machine may make a bug rarer. */
+    private static final int MARGIN = 2;
     private static final int REPEAT_MIN = 2;
     private static final double STEP_SECONDS = 0.25;
     /** Each unit of a scenario's weight costs it this share of its value. */
@@ -187,7 +189,7 @@ final class Trial<R> {
         double most = playsMax();
         int enough = REPEAT_MIN;
         while (enough < most && rate().within(enough) < RELIABLE * rate().chanceAtAll()) enough += 1 + enough / 4;
-        return Math.min(most, enough);
+        return Math.min(most, MARGIN * enough);
     }
 
     /** Returns the scenario of a run of this trial alone. */

@@ -36,7 +36,7 @@ class ShrinkSearchTest {
     private static final Duration OVERHEAD = Duration.ofSeconds(4);
     private static final Duration PLAY = Duration.ofMillis(1_500);
     private static final Duration THREE_MINUTES = Duration.ofMinutes(3);
-    private static final List<String> SHAPES = List.of("deletes", "decrements", "128KiB-values", "64B-keys");
+    private static final List<String> SHAPES = List.of("unicode", "decrements", "128KiB-values", "64B-keys");
     private static final Scenario STORM = ScenarioFile.parse("storm.yaml", """
             name: storm
             cluster: {nodes: 5, flags: {snapshot-count: 50, election-timeout: 500}}
@@ -154,8 +154,8 @@ class ShrinkSearchTest {
         assertThat(result.finished()).isTrue();
         assertThat(result.rate().runs()).isEqualTo(ShrinkSearch.MEASURED_RUNS_MAX);
         assertThat(result.faults()).singleElement().extracting(fault -> fault.sentence(result.scenario())).asString()
-                .matches("It needs a partition of the leader: it happened \\d+ times in \\d+ s of load with that fault,"
-                        + " and never in \\d+ s without.");
+                .matches("It needs a partition of the leader: with that fault it happened in \\d+ of 10 runs, after"
+                        + " \\d+ s of load in all, and without it never in \\d+ s.");
         assertThat(store.performed).anyMatch(run -> run.job().shared() && run.job().trials().size() > 3);
         assertThat(store.clustersMax).isEqualTo(2);
     }

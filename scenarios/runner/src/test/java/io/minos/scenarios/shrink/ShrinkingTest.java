@@ -13,6 +13,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.RunFinding;
+import io.minos.reports.internal.finding.RunFindings;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -338,6 +339,25 @@ class ShrinkingTest {
         assertThat(shownBy.apply("cas").recursAs(shownBy.apply("read"))).isTrue();
         assertThat(FailingRun.isSameKind(shownBy.apply("cas"), shownBy.apply("read"))).isFalse();
         assertThat(FailingRun.isSameKind(shownBy.apply("cas"), shownBy.apply("cas"))).isTrue();
+    }
+
+    @Test
+    void a_stale_read_that_may_be_a_loss_recurs_as_a_loss_and_not_the_other_way() {
+        RunFinding stale = RunFindings.of(LostWriteRun.judged(temporary.resolve("stale"), """
+                0 "process":"runner","type":"info","f":"run","value":{"historyVersion":1,"target":"mine"}
+                10 "process":"0","node":"n1","type":"invoke","f":"write","value":{"key":"r/1","value":"a"}
+                20 "process":"0","node":"n1","type":"ok","f":"write","value":{"key":"r/1","value":"a"}
+                30 "process":"0","node":"n1","type":"invoke","f":"write","value":{"key":"r/1","value":"b"}
+                40 "process":"0","node":"n1","type":"ok","f":"write","value":{"key":"r/1","value":"b"}
+                50 "process":"0","node":"n1","type":"invoke","f":"read","value":{"key":"r/1"}
+                60 "process":"0","node":"n1","type":"ok","f":"read","value":{"key":"r/1","kv":{"key":"r/1","value":"a"}}
+                """)).get(0);
+        RunFinding lost = RunFindings.of(LostWriteRun.write(temporary.resolve("lost"), true, "e1", "")).get(0);
+
+        assertThat(stale.recursAs(lost)).isFalse();
+        assertThat(FailingRun.isSameKind(stale, lost)).isTrue();
+        assertThat(FailingRun.isSameKind(RunFinding.ofFingerprint("mine", LostWriteRun.LOST.fingerprint(), ""), stale))
+                .isFalse();
     }
 
     @Test
