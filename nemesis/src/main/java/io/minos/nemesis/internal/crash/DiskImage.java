@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,41 +32,64 @@ record DiskImage(NavigableMap<String, Entry> files) {
         }
     }
 
+    /** Reads the files of a node that is down. Their permissions are the same afterwards. */
     static DiskImage read(Path directory) throws IOException {
         NavigableMap<String, Entry> files = new TreeMap<>();
-        for (Path file : walk(directory)) {
-            if (file.toString().indexOf(0xfffd) >= 0) {
-                throw new IOException("the name " + directory.relativize(file) + " is not in the locale's encoding");
-            }
-            Map<String, Object> stat = Files.readAttributes(file, "unix:ino,mode,uid,gid", LinkOption.NOFOLLOW_LINKS);
-            Function<String, Number> field = name -> (Number) Objects.requireNonNull(stat.get(name));
-            var attributes = new FileAttributes(field.apply("mode").intValue(), field.apply("uid").intValue(),
-                    field.apply("gid").intValue(),
-                    Files.isSymbolicLink(file) ? Files.readSymbolicLink(file).toString() : "");
-            boolean regular = attributes.type() == FileAttributes.REGULAR;
-            if (regular || attributes.type() == FileAttributes.DIRECTORY || !attributes.target().isEmpty()) {
-                files.put(directory.relativize(file).toString(), new Entry(field.apply("ino").longValue(), attributes,
-                        regular ? Sectors.read(file) : new Sectors(), ExtendedAttributes.read(file)));
-            }
+        if (!Files.notExists(directory, LinkOption.NOFOLLOW_LINKS)) {
+            read(directory, directory, files);
         }
         return new DiskImage(files);
     }
 
-    private static List<Path> walk(Path directory) throws IOException {
-        if (Files.notExists(directory, LinkOption.NOFOLLOW_LINKS)) {
+    private static void read(Path directory, Path file, Map<String, Entry> files) throws IOException {
+        String name = directory.relativize(file).toString();
+        if (file.toString().indexOf(0xfffd) >= 0) {
+            throw new IOException("the name " + name + " is not in the locale's encoding");
+        }
+        Map<String, Object> stat = Files.readAttributes(file, "unix:ino,mode,uid,gid", LinkOption.NOFOLLOW_LINKS);
+        Function<String, Number> field = key -> (Number) Objects.requireNonNull(stat.get(key));
+        var attributes = new FileAttributes(field.apply("mode").intValue(), field.apply("uid").intValue(),
+                field.apply("gid").intValue(),
+                Files.isSymbolicLink(file) ? Files.readSymbolicLink(file).toString() : "");
+        boolean regular = attributes.type() == FileAttributes.REGULAR;
+        if (!regular && attributes.type() != FileAttributes.DIRECTORY && attributes.target().isEmpty()) {
+            return;
+        }
+        OwnerAccess access = OwnerAccess.toRead(file);
+        try {
+            files.put(name, new Entry(field.apply("ino").longValue(), attributes,
+                    regular ? Sectors.read(file) : new Sectors(), ExtendedAttributes.read(file)));
+            for (Path entry : entries(file)) {
+                read(directory, entry, files);
+            }
+        } finally {
+            access.withdraw();
+        }
+    }
+
+    private static List<Path> entries(Path file) throws IOException {
+        if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
             return List.of();
         }
-        try (Stream<Path> all = Files.walk(directory)) {
-            return all.sorted(Comparator.reverseOrder()).toList();
+        try (Stream<Path> all = Files.list(file)) {
+            return all.toList();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
     }
 
-    private static void delete(Path tree) throws IOException {
-        for (Path file : walk(tree)) {
-            Files.delete(file);
+    private static void deleteEntries(Path directory) throws IOException {
+        if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            OwnerAccess.toChange(directory);
         }
+        for (Path entry : entries(directory)) {
+            delete(entry);
+        }
+    }
+
+    private static void delete(Path tree) throws IOException {
+        deleteEntries(tree);
+        Files.deleteIfExists(tree);
     }
 
     /** Returns the image with the permissions and owners that its files have in another one. */
@@ -98,17 +120,18 @@ record DiskImage(NavigableMap<String, Entry> files) {
 
     /** Replaces whatever the directory holds. The directory itself stays, since a container engine may mount it. */
     void write(Path directory) throws IOException {
-        for (Path file : walk(directory)) {
-            if (!file.equals(directory)) {
-                Files.delete(file);
-            }
-        }
+        deleteEntries(directory);
         writeOver(new DiskImage(new TreeMap<>()), directory);
     }
 
     /** Changes a directory that holds the old image. Files that both have keep their inodes and their blocks. */
     void writeOver(DiskImage old, Path directory) throws IOException {
         Path aside = Files.createTempDirectory(Files.createDirectories(directory).getParent(), "moved-");
+        for (String path : old.files.keySet()) {
+            if (old.hasDirectory(path)) {
+                OwnerAccess.toChange(directory.resolve(path)); // Those that stay get their permissions below.
+            }
+        }
         Map<Long, Entry> moved = new HashMap<>();
         for (Map.Entry<String, Entry> named : old.files.descendingMap().entrySet()) {
             Entry file = named.getValue();
@@ -134,6 +157,7 @@ record DiskImage(NavigableMap<String, Entry> files) {
             }
         }
         for (Map.Entry<String, Entry> named : files.descendingMap().entrySet()) {
+            OwnerAccess.toRead(directory.resolve(named.getKey()));
             ExtendedAttributes.write(directory.resolve(named.getKey()), named.getValue().extended());
             named.getValue().attributes().applyTo(directory.resolve(named.getKey()));
         }
