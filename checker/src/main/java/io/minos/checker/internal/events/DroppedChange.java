@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * Changes of one kind to one file that a power cut has dropped.
  *
  * @param path relative to the node's data directory; {@link #OTHER_FILES} for those beyond the bound
- * @param to the new path of a rename; otherwise empty
+ * @param to the new path of a rename; for a change to a file's content or attributes, the path that the file has after
+ *     the crash, if that is another; otherwise empty
  * @param firstByte the lowest offset that a write has lost; otherwise 0
  */
 public record DroppedChange(String node, Kind kind, String path, String to, long firstByte, long count) {
@@ -37,6 +38,16 @@ public record DroppedChange(String node, Kind kind, String path, String to, long
     /** Returns the entry for a node on a real file system. */
     public static DroppedChange unknown(String node) {
         return new DroppedChange(node, Kind.UNKNOWN, OTHER_FILES, "", 0, 1);
+    }
+
+    /** Returns the path under which the restarted node finds the file, or would have found it. */
+    public String pathAfterCrash() {
+        return kind == Kind.RENAME || to.isEmpty() ? path : to;
+    }
+
+    /** Returns the words that add the path at the time of the change, if the file has another one after the crash. */
+    public String formerPath() {
+        return pathAfterCrash().equals(path) ? "" : " under the name " + path;
     }
 
     /** Returns one entry for each kind and file, in the order of their first changes. */

@@ -59,7 +59,8 @@ record TouchedFiles(String node, String message, List<String> lines) {
         Map<String, List<DroppedChange>> byFile = dropped.stream()
                 .filter(change -> change.kind() != DroppedChange.Kind.UNKNOWN)
                 .sorted(Comparator.comparingInt(change -> Math.min(distance(change.path()), distance(change.to()))))
-                .collect(Collectors.groupingBy(DroppedChange::path, LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(DroppedChange::pathAfterCrash, LinkedHashMap::new,
+                        Collectors.toList()));
         return byFile.entrySet().stream().limit(FILES_MAX).map(file ->
                         (file.getKey().equals(DroppedChange.OTHER_FILES) ? "other files" : file.getKey())
                         + file.getValue().stream().map(TouchedFiles::words)
@@ -75,7 +76,7 @@ record TouchedFiles(String node, String message, List<String> lines) {
             case RESIZE -> "its new size";
             case ATTRIBUTE -> "its attributes";
             default -> "its " + change.kind().text();
-        };
+        } + change.formerPath();
     }
 
     /**

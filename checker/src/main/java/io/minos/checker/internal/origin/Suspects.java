@@ -74,7 +74,8 @@ public final class Suspects {
 
     private static String words(DroppedChange change) {
         String kind = change.kind() == DroppedChange.Kind.ATTRIBUTE ? "attribute change" : change.kind().text();
-        return Quantity.of(change.count(), kind) + " of " + change.node() + "'s " + change.path()
-                + (change.to().isEmpty() ? "" : " to " + change.to());
+        return Quantity.of(change.count(), kind) + " of " + change.node() + "'s " + change.pathAfterCrash()
+                + (change.kind() == DroppedChange.Kind.RENAME && !change.to().isEmpty() ? " to " + change.to()
+                        : change.formerPath());
     }
 }

@@ -270,4 +270,15 @@ class RunCluesTest {
 
         assertThat(RunClues.in(Map.of(RunClues.FACT, List.of(Map.of("check", 1), "x")), "a", anomaly)).isEmpty();
     }
+
+    @Test
+    void a_renamed_file_has_the_name_that_the_restarted_node_sees() {
+        restart("'crashes','loses-unsynced-data'", 137, """
+                {'what':'disk','node':'n1','dropped':[{'change':'write','path':'tally.tmp','to':'tally.json'},
+                  {'change':'rename','path':'a','to':'b'}]}""");
+        crash("cannot read tally.json");
+
+        assertThat(clues(Clue.Topic.FILES)).endsWith(
+                "n1: tally.json (1 write from byte 0 under the name tally.tmp), a (its rename to b).");
+    }
 }

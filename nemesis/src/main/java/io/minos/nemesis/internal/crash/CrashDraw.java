@@ -144,6 +144,8 @@ final class CrashDraw {
                 losses.add(new DroppedChange("", DroppedChange.Kind.WRITE, path, "", sector * Sectors.BYTES, 1))));
         Map<Inode, Set<Long>> writtenLater = new HashMap<>();
         files.values().forEach(file -> writtenLater.put(file, new HashSet<>()));
+        Map<Inode, List<String>> paths = new HashMap<>();
+        files.forEach((path, file) -> paths.computeIfAbsent(file, first -> new ArrayList<>()).add(path));
         Set<Inode> existing = new HashSet<>(files.values());
         existing.addAll(cache.files().values());
         for (int i = changes.size() - 1; i >= 0; i--) {
@@ -154,21 +156,28 @@ final class CrashDraw {
             if (isGone) {
                 continue;
             }
+            List<String> now = paths.getOrDefault(
+                    change instanceof DataChange data ? data.file : ((EntryChange) change).file, List.of());
             if (change instanceof DataChange write && !write.resizes) {
                 Set<Long> onDisk = Objects.requireNonNull(writtenLater.get(write.file));
                 onDisk.addAll(kept.getOrDefault(write, Set.of()));
                 var missing = new TreeSet<>(write.sectors.keySet());
                 missing.removeIf(onDisk::contains);
                 if (!missing.isEmpty()) {
-                    lines.add(withRemark(write.describe(missing), write) + age);
-                    losses.add(write.dropped(write.firstByte(missing)));
+                    lines.add(withRemark(write.describe(missing), write) + age
+                            + noted(write.dropped(write.firstByte(missing), now)));
                 }
             } else if (!kept.containsKey(change)) {
-                lines.add(withRemark("the " + change.call(), change) + age);
-                losses.add(change.dropped(0));
+                lines.add(withRemark("the " + change.call(), change) + age + noted(change.dropped(0, now)));
             }
         }
         return lines;
+    }
+
+    /** Notes a loss, and returns the end of its phrase, which names the file if its path has changed since. */
+    private String noted(DroppedChange loss) {
+        losses.add(loss);
+        return loss.formerPath().isEmpty() ? "" : ", in the file that is now " + loss.pathAfterCrash();
     }
 
     /** Adds whether ext4 with its default options keeps a dropped change, although it does not guarantee that. */

@@ -1,6 +1,7 @@
 package io.minos.nemesis.internal.crash;
 
 import io.minos.checker.internal.events.DroppedChange;
+import java.util.List;
 
 /** A change that a crash may undo. */
 abstract sealed class UnsyncedChange permits DataChange, EntryChange {
@@ -18,8 +19,12 @@ abstract sealed class UnsyncedChange permits DataChange, EntryChange {
         return cause.call();
     }
 
-    /** Returns the change as a loss of a node that is named later. */
-    DroppedChange dropped(long firstByte) {
+    /**
+     * Returns the change as a loss of a node that is named later.
+     *
+     * @param paths those that its file has after the crash
+     */
+    DroppedChange dropped(long firstByte, List<String> paths) {
         DroppedChange.Kind kind = switch (cause.kind()) {
             case CREATE, LINK, UNNAMED -> DroppedChange.Kind.CREATION;
             case RENAME, EXCHANGE -> DroppedChange.Kind.RENAME;
@@ -28,8 +33,12 @@ abstract sealed class UnsyncedChange permits DataChange, EntryChange {
             case SET_ATTRIBUTE, REMOVE_ATTRIBUTE -> DroppedChange.Kind.ATTRIBUTE;
             default -> DroppedChange.Kind.WRITE;
         };
-        return new DroppedChange("", kind, cause.path(), kind == DroppedChange.Kind.RENAME ? cause.other() : "",
-                firstByte, 1);
+        String to = switch (kind) {
+            case RENAME -> cause.other();
+            case WRITE, RESIZE, ATTRIBUTE -> paths.isEmpty() || paths.contains(cause.path()) ? "" : paths.get(0);
+            default -> "";
+        };
+        return new DroppedChange("", kind, cause.path(), to, firstByte, 1);
     }
 
     /** Makes the change durable. */

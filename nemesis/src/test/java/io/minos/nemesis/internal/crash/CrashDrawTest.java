@@ -200,4 +200,15 @@ final class CrashDrawTest {
         assertThat(cache.unsynced(Duration.ofSeconds(30).toNanos())).hasSize(2);
         assertThat(cache.unsynced(Duration.ofSeconds(36).toNanos())).isEmpty();
     }
+
+    @Test
+    void a_lost_write_names_its_file_as_the_restarted_node_sees_it() {
+        play("create tmp; write tmp new; rename tmp state; fsync .");
+        CrashedDisk crashed = crash(CrashState.NOTHING, false, 1);
+
+        assertThat(crashed.facts("n1").dropped())
+                .containsExactly(new DroppedChange("n1", DroppedChange.Kind.WRITE, "tmp", "state", 0, 1));
+        assertThat(crashed.dropped()).singleElement().asString().startsWith("the write to tmp ")
+                .endsWith(", in the file that is now state");
+    }
 }
