@@ -9,9 +9,14 @@ import io.minos.reports.plot.Markup;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.Sighting;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says how far a finding goes, and under which circumstances one of its violations arose. */
@@ -77,23 +82,40 @@ public final class CauseText {
                 .toList();
     }
 
-    /** Returns a clause for each of the last faults of the span. */
+    /** Returns a clause for each of a few faults of the span, and one that counts the others. */
     private List<String> suspects() {
         if (!span().endsWith(":")) return List.of();
         // The clues of a crash list the files of its own node.
         boolean listsFiles = ClueText.of(judgement, finding.head().check(), finding.head().anomaly())
                 .about(Clue.Topic.FILES).clues().isEmpty();
+        List<Origin.Suspect> shown = shown(effective());
         List<String> clauses = new ArrayList<>();
-        for (Origin.Suspect one : effective()) {
+        for (Origin.Suspect one : shown) {
             clauses.add(fault(one.fault()).map(this::words).orElse(one.fault()) + (one.dropped().isEmpty()
                     || !listsFiles ? "" : ", which dropped " + String.join(", ", one.dropped())));
         }
-        int earlier = clauses.size() - FAULTS_MAX;
-        if (earlier > 0) {
-            clauses.subList(0, earlier).clear();
-            clauses.add(0, Units.count(earlier, "earlier fault"));
+        List<Origin.Suspect> others = effective().stream().filter(one -> !shown.contains(one)).toList();
+        if (!others.isEmpty()) {
+            clauses.add(others.stream().collect(Collectors.groupingBy(this::kind, TreeMap::new, Collectors.counting()))
+                    .entrySet().stream().map(kind -> Units.count(kind.getValue()) + " × " + kind.getKey())
+                    .collect(Collectors.joining(", ", "and " + Units.count(others.size(), "other fault") + " (", ")")));
         }
         return clauses;
+    }
+
+    /** Prefers the last fault of each kind, so that frequent faults do not hide a rare one. */
+    private List<Origin.Suspect> shown(List<Origin.Suspect> all) {
+        List<Origin.Suspect> lastFirst = new ArrayList<>(all);
+        Collections.reverse(lastFirst);
+        Map<String, Origin.Suspect> lastOfKind = new LinkedHashMap<>();
+        lastFirst.forEach(one -> lastOfKind.putIfAbsent(kind(one), one));
+        List<Origin.Suspect> chosen = Stream.concat(lastOfKind.values().stream(), lastFirst.stream()).distinct()
+                .limit(FAULTS_MAX).toList();
+        return all.stream().filter(chosen::contains).toList();
+    }
+
+    private String kind(Origin.Suspect suspect) {
+        return fault(suspect.fault()).map(FaultRecord::kind).orElse("unknown");
     }
 
     private String origin() {

@@ -363,4 +363,13 @@ class FindingEvidenceTest {
         assertThat(findings).allMatch(baseline("crash: nil map")::accepts);
         assertThat(findings).filteredOn(baseline("crash: nil map at wal.Open")::accepts).hasSize(1);
     }
+
+    @Test
+    void frequent_faults_do_not_hide_a_rare_one() throws IOException {
+        ScriptedRun run = new ScriptedRun().write("x", 1).fault(10, "kill").fault(20, "kill");
+        Stream.of(30, 40, 50, 60, 70).forEach(second -> run.fault(second, "pause"));
+
+        assertThat(cause(run.read("n1", "x", null))).contains("cause: at 20.000 s, n1 was killed; at 50.000 s",
+                "at 70.000 s, n1 was paused; and 3 other faults (1 × kill, 2 × pause).");
+    }
 }
