@@ -51,7 +51,8 @@ public record RunFacts(Map<String, Object> run, String directory) {
             RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, Judge.LOST_UNDER_HINT,
             Judge.FAIL_FAST, SegmentedJudgement.GROWTH,
             ExcusingCheck.EXCUSED_COUNT, ArrivalAccount.FACT, "targetBuild", "finalTargetBuild",
-            Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS, Baseline.FACT, RunClues.FACT, "skipReasons");
+            Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS, Baseline.FACT, RunClues.FACT,
+            "skipReasons", "targetParameters", "repeatRate");
     private static final String FORMAT = "historyVersion";
     private static final String SCENARIO = "scenario";
 

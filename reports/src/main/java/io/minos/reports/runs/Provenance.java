@@ -36,6 +36,10 @@ public record Provenance(Map<String, Object> facts) {
     public static final String SCENARIO_SHA256 = "scenarioSha256";
     /** The duration that the scenario states. It is present only if the load was planned to be shorter. */
     public static final String SCENARIO_DURATION = "scenarioDurationMillis";
+    /** The values of all parameters of the file that describes the store. Older runs lack it. */
+    public static final String PARAMETERS = "targetParameters";
+    /** How often the scenario failed before a fix, as its file states it: {@code failed} of {@code runs}. */
+    public static final String REPEAT_RATE = "repeatRate";
     /** See {@link #skippedFaults}. */
     public static final String SKIPPED_FAULTS = "faultsLeftOut";
     /** See {@link #skipReasons}. */

@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -62,10 +63,11 @@ import java.util.stream.Stream;
  * @param skippedChecks the reason for each, by name; the judge reports them again with its verdict
  * @param retargeted whether faults for the leader or a follower hit any node, because the store names no leader
  * @param storeLimits a sentence for each limit of the store that has shaped the plan
+ * @param repeatRate {@code failed} and {@code runs}, if the scenario's file says how often it failed before a fix
  */
 public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippedWorkloads,
         Map<String, String> skippedFaults, Map<String, String> skippedChecks, boolean retargeted,
-        List<String> storeLimits) {
+        List<String> storeLimits, Map<String, Integer> repeatRate) {
 
     /** What a cluster of one node allows. */
     public static final Offer SINGLE_NODE = new Offer() {
@@ -80,6 +82,14 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         skippedFaults = Collections.unmodifiableMap(new LinkedHashMap<>(skippedFaults));
         skippedChecks = Collections.unmodifiableMap(new LinkedHashMap<>(skippedChecks));
         storeLimits = List.copyOf(storeLimits);
+        repeatRate = Collections.unmodifiableMap(new TreeMap<>(repeatRate));
+    }
+
+    /** Creates the plan for a scenario without a repeat rate. */
+    public Plan(Scenario asked, Scenario scenario, Map<String, String> skippedWorkloads,
+            Map<String, String> skippedFaults, Map<String, String> skippedChecks, boolean retargeted,
+            List<String> storeLimits) {
+        this(asked, scenario, skippedWorkloads, skippedFaults, skippedChecks, retargeted, storeLimits, Map.of());
     }
 
     /** Creates the plan for a store without such limits. */
@@ -414,9 +424,18 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             facts.put(Provenance.SKIPPED_FAULTS, String.join(", ", skippedFaults.keySet()));
             skippedFaults.forEach(facts.putObject(Provenance.SKIP_REASONS)::put);
         }
+        if (!repeatRate.isEmpty()) {
+            repeatRate.forEach(facts.putObject(Provenance.REPEAT_RATE)::put);
+        }
         if (!differences().isEmpty()) {
             facts.put(Caveats.PLAN, String.join(" ", differences()));
         }
+    }
+
+    /** Returns the same for a scenario that failed so often before a fix. */
+    public Plan withRepeatRate(int failed, int runs) {
+        return new Plan(asked, scenario, skippedWorkloads, skippedFaults, skippedChecks, retargeted, storeLimits,
+                Map.of("failed", failed, "runs", runs));
     }
 
     /** Returns whether a recovery sweep can continue a run with this workload. */

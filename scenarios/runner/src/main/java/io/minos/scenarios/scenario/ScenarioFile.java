@@ -18,6 +18,7 @@ import io.minos.scenarios.scenario.internal.ScenarioParameters;
 import io.minos.scenarios.scenario.internal.SweepAim;
 import io.minos.scenarios.store.AttachableStore;
 import io.minos.scenarios.store.Stores;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -162,6 +163,16 @@ public final class ScenarioFile {
                     }
                     return failedOfRuns.apply(failed, runs);
                 }));
+    }
+
+    /** Returns the value of each parameter of the file that a target names; nothing if it names no file. */
+    public static Map<String, String> parametersOfTarget(String target) {
+        Map<String, String> values = new TreeMap<>();
+        ConfiguredFile.ofTarget(target).filter(source -> new File(source.file()).isFile()).ifPresent(source -> {
+            values.putAll(defaults(source.file(), text(source.path())));
+            values.replaceAll(source.values()::getOrDefault);
+        });
+        return values;
     }
 
     /** Returns the parameters that a file declares, with their defaults. */

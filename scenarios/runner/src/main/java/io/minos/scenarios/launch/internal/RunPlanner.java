@@ -8,6 +8,7 @@ import io.minos.scenarios.maelstrom.cluster.MaelstromScenario;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.store.Executables;
 import io.minos.scenarios.store.StoreProgram;
 import java.net.URI;
@@ -78,13 +79,18 @@ public final class RunPlanner {
     Planned planSegments(String source, Scenario chosen, int segments) {
         Scenario written = Catalogue.written(source, set);
         StoreProgram program = environment.program(chosen.cluster().target());
-        Plan plan = remarked(located(source, () -> Plan.of(chosen, program, askHosts)),
-                Rehearsal.remark(written, chosen));
+        Plan plan = rated(source, remarked(located(source, () -> Plan.of(chosen, program, askHosts)),
+                Rehearsal.remark(written, chosen)));
         if (askHosts) { // A dry run needs no digest.
             Preloading.digest(program);
         }
         return new Planned(plan, segments, (seed, again) -> new PlannedRun(environment, plan, segments, seed, again,
                 program, toxiproxy, keep, failFast, checkTime, written));
+    }
+
+    /** Adds the repeat rate that the scenario's file states, so that a gate can weigh a pass. */
+    static Plan rated(String source, Plan plan) {
+        return ScenarioFile.repeatRate(source, Catalogue.text(source), plan::withRepeatRate).orElse(plan);
     }
 
     private static Plan remarked(Plan plan, Optional<String> remark) {
@@ -99,7 +105,8 @@ public final class RunPlanner {
         }
         Scenario written = Catalogue.written(source, set);
         MaelstromProgram program = MaelstromFile.of(chosen.cluster());
-        MaelstromScenario scenario = located(source, () -> MaelstromScenario.of(chosen, program, Optional.empty()));
+        Plan plan = located(source, () -> MaelstromScenario.of(chosen, program, Optional.empty())).plan();
+        var scenario = new MaelstromScenario(rated(source, plan), program, Optional.empty());
         Executables.missing("cluster.maelstrom.command", program.command(), program.directory()).ifPresent(missing -> {
             throw new ScenarioException(chosen.name() + ": " + missing);
         });

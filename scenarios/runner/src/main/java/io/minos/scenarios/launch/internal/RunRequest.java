@@ -361,8 +361,9 @@ public final class RunRequest {
             throw new ScenarioException(why);
         });
         // The store has now seen the cluster, on whose settings its guarantees may depend.
-        Plan plan = RunPlanner.located(source, () -> plugIn.map(store -> Plan.of(chosen, endpoints, store, !dryRun))
-                .orElseGet(() -> Plan.of(chosen, endpoints, !dryRun)));
+        Plan plan = RunPlanner.rated(source, RunPlanner.located(source,
+                () -> plugIn.map(store -> Plan.of(chosen, endpoints, store, !dryRun))
+                        .orElseGet(() -> Plan.of(chosen, endpoints, !dryRun))));
         String store = plugIn.map(StoreProgram::name).orElse(ExistingCluster.STORE);
         return new RunPlanner.Planned(plan, (seed, again) -> new AttachedRun(environment, plan, store, seed, again,
                 opener(plan.scenario(), endpoints, way), failFast, timePerCheck(checkTime), written(source)));

@@ -17,10 +17,12 @@ import io.minos.scenarios.runner.TimedLoad;
 import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
+import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.StoreProgram;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -61,10 +63,21 @@ public final class RunEvent {
         if (scenario.faultKinds().contains(FaultKind.UPGRADE)) {
             recordFinalProgram(scenario, facts);
         }
+        recordParameters(scenario, facts);
         scenario.checks().forEach(facts.putArray(CheckSelection.NAMED)::add);
         scenario.allFaults().forEach(fault -> facts.withArray(CheckSelection.PLANNED_FAULTS).add(fault.kind().text()));
         system.profile().ifPresent(copy -> facts.set(StoreProfile.FIELD, copy));
         return facts.put("started", Instant.now().toString()); // last: the logs' timestamps are matched with the history's clock by it
+    }
+
+    /** The defaults are recorded too, because the store's file is no part of its build and may change. */
+    private static void recordParameters(Scenario scenario, ObjectNode facts) {
+        String target = facts.has(Provenance.FINAL_TARGET) ? Upgrades.finalTargets(scenario).iterator().next()
+                : scenario.cluster().target();
+        Map<String, String> values = ScenarioFile.parametersOfTarget(target);
+        if (!values.isEmpty()) {
+            values.forEach(facts.putObject(Provenance.PARAMETERS)::put);
+        }
     }
 
     /** Records which build the upgrades leave the cluster with when the load ends: a gate counts the run for it. */

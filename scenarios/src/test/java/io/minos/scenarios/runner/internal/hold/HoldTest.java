@@ -3,6 +3,7 @@ package io.minos.scenarios.runner.internal.hold;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.minos.checker.judge.JudgementFile;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.cli.StoreRuns;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -158,11 +160,30 @@ class HoldTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             run smoke --dry-run --hold --attach http://127.0.0.1:1 | would leave faults in force on an existing cluster
-            run --dry-run --hold smoke                             | --hold: "smoke" is not a duration
+            run --dry-run --hold=smoke                             | --hold: "smoke" is not a duration
+            run --dry-run --hold 10                                | --hold: "10" needs a unit; write 90s, 10m or 2h
             hunt --dry-run --hold --shrink 1m                      | a hunt with --hold does not shrink
             """)
     void what_cannot_be_held_is_refused_in_one_line(String line, String reason) {
         assertThat(start(line.split(" ")).join()).isEqualTo(Cli.USAGE);
         assertThat(out.toString()).contains(reason).hasLineCount(1);
+    }
+
+    @Test
+    void a_word_after_the_option_that_is_no_time_is_a_scenario() throws Exception {
+        assertThat(start("run", "--dry-run", "--hold", scenario("duration: 77s")).join()).as(out.toString()).isZero();
+        assertThat(out.toString()).contains("77");
+    }
+
+    @Test
+    void a_run_records_its_repeat_rate_and_the_values_of_its_parameters() throws IOException {
+        String file = scenario("duration: 500ms\nrepeatRate: {failed: 3, runs: 5}\ndescription: '{a} and {b}'\n"
+                + "parameters: {a: usual, b: usual}");
+
+        start("run", file, "--set", "b=other", "--out", directory.resolve("run").toString()).join();
+
+        assertThat(JudgementFile.read(directory.resolve("run/result.json")).run())
+                .containsEntry("repeatRate", Map.of("failed", 3, "runs", 5))
+                .containsEntry("targetParameters", Map.of("a", "usual", "b", "other"));
     }
 }

@@ -24,6 +24,10 @@ public final class HoldOption {
      * @throws ScenarioException if the time is no duration
      */
     public HoldOption(String name, String time, Baseline baseline, PrintWriter console, boolean ownsProcess) {
+        // Elsewhere a bare number is seconds, but whoever holds a cluster thinks in minutes.
+        if (time.matches("[\\d.]+")) {
+            throw new ScenarioException(name + ": \"" + time + "\" needs a unit; write 90s, 10m or 2h");
+        }
         try {
             this.time = Overrides.duration(time);
         } catch (ScenarioException e) {
