@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,6 +67,11 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
     public String headline() {
         long count = waiversInForce().stream().map(use -> use.waiver().subject()).distinct().count();
         return restsOnWaivers() ? "SHIP WITH " + Units.count(count) + (count == 1 ? " WAIVER" : " WAIVERS") : words();
+    }
+
+    /** Returns which rare bugs the passing runs rule out; nothing if more of them could not make the release ship. */
+    public Optional<String> rareBugs() {
+        return candidates.isEmpty() || verdict() == Verdict.INVALID ? Optional.empty() : Optional.of(clean.sentence());
     }
 
     boolean restsOnWaivers() {

@@ -272,14 +272,16 @@ final class Demands {
                 .collect(Collectors.groupingBy(Object::toString, TreeMap::new, Collectors.counting()));
         String caveats = weaker.entrySet().stream().map(promises -> " In " + Units.count(promises.getValue(), "run")
                 + " it checked against weaker guarantees: " + promises.getKey() + ".").collect(joining());
-        long violated = judged.stream().filter(run -> run.withStates()
+        List<Place> violated = judged.stream().filter(run -> run.withStates()
                 .flatMap(part -> part.run().judgement().checks().stream()).anyMatch(
-                result -> result.check().equalsIgnoreCase(check) && result.verdict() == Verdict.INVALID)).count();
+                result -> result.check().equalsIgnoreCase(check) && result.verdict() == Verdict.INVALID))
+                .map(run -> run.place("")).toList();
         boolean tooFew = judged.size() < least;
         findings.add(new Finding("checks", check, tooFew ? Verdict.UNKNOWN : Verdict.VALID,
                 tested(judged.size(), least) + caveats
-                        + (violated == 0 ? "" : " The check found violations in " + Units.count(violated, "run") + ".")
-                        + (tooFew ? whySkipped(check) : "")));
+                        + (violated.isEmpty() ? ""
+                                : " The check found violations in " + Units.count(violated.size(), "run") + ".")
+                        + (tooFew ? whySkipped(check) : ""), violated));
     }
 
     /** Says how far the results of the counted runs were confirmed from their histories. */

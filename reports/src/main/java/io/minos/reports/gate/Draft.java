@@ -3,13 +3,16 @@ package io.minos.reports.gate;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Measure;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.gate.Policy.RunLimits;
 import io.minos.reports.internal.finding.RunFinding;
+import io.minos.reports.plot.Units;
 import io.minos.reports.runs.Candidate;
+import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.reports.runs.Violation;
 import java.math.BigDecimal;
@@ -51,6 +54,7 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
     private static final long ANSWERS_MIN = 100;
     /** As many as a hunt itself tolerates. */
     private static final double HUNT_UNKNOWN_PERCENT = 20;
+    private static final int SET_ASIDE_MAX = 5;
     private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.DOWN);
     private static final RunLimits ANY_LENGTH =
             new RunLimits(Optional.empty(), Map.of(RunLimits.EVERY_SCENARIO, Duration.ZERO));
@@ -70,7 +74,8 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
     /** @param picks the builds to draft from; without any, the one that was tested last of each release line */
     public static Draft of(Evidence evidence, List<CandidatePattern> picks) {
         ScenarioNames names = new ScenarioNames(evidence.builtIn());
-        List<CandidateRuns> candidates = candidates(evidence, picks, names);
+        List<WeighedRun> weighed = WeighedRun.all(evidence.runs().runs(), Waivers.NONE, false);
+        List<CandidateRuns> candidates = candidates(evidence, weighed, picks, names);
         List<WeighedRun> all = candidates.stream().flatMap(runs -> runs.counted().stream()).toList();
         Function<WeighedRun, String> scenario = run -> HuntDemand.isDrawn(run) ? HuntDemand.RULE
                 : names.label(run.run());
@@ -86,7 +91,8 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
         Map<String, Integer> targets = new TreeMap<>();
         candidates.stream().filter(runs -> !runs.candidate().store().isEmpty())
                 .forEach(runs -> targets.put(releaseLine(runs.candidate()), 1));
-        RunLimits runLimits = runLimits(all, scenarios.keySet());
+        RunLimits runLimits = runLimits(candidates.stream().flatMap(runs -> runs.own().stream()
+                .filter(run -> runs.exclusion(run).isEmpty() || runs.isRepeat(run))).toList(), scenarios.keySet());
         // A shortened scenario that is not demanded has no minDuration, so its runs will not count.
         List<CandidateRuns> counting = candidates.stream()
                 .map(runs -> runs.under(new RunLimits(Optional.empty(), runLimits.minDurations()), names)).toList();
@@ -99,13 +105,31 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
         List<Fingerprint> violations = candidates.stream().flatMap(runs -> runs.ownWithStates().stream())
                 .flatMap(run -> run.violations().stream()).map(Violation::fingerprint).distinct().toList();
         return new Draft(policy, violations, candidates.stream().map(CandidateRuns::candidate).toList(),
-                warnings(evidence, candidates, policy), candidates.stream()
+                warnings(evidence, candidates, policy, setAside(evidence, weighed, counting, names)),
+                candidates.stream()
                         .flatMap(runs -> runs.ownWithStates().stream())
                         .flatMap(run -> run.findings().stream()).toList());
     }
 
-    private static List<String> warnings(Evidence evidence, List<CandidateRuns> candidates, Policy policy) {
-        List<String> warnings = new ArrayList<>();
+    /** Says which runs the draft does not rest on. A run that repeats a seed adds no demand anyway. */
+    private static List<String> setAside(Evidence evidence, List<WeighedRun> runs, List<CandidateRuns> candidates,
+            ScenarioNames names) {
+        List<WeighedRun> distinct = runs.stream()
+                .filter(run -> candidates.stream().noneMatch(build -> build.isRepeat(run))).toList();
+        List<ListedRun> aside = ListedRun.all(distinct, evidence.runs(), candidates, names).stream()
+                .filter(run -> !run.counted()).toList();
+        List<String> sentences = new ArrayList<>();
+        aside.stream().limit(SET_ASIDE_MAX)
+                .forEach(run -> sentences.add("This draft sets aside " + run.directory() + ". " + run.why()));
+        if (aside.size() > SET_ASIDE_MAX) {
+            sentences.add("It also sets aside " + Units.count(aside.size() - SET_ASIDE_MAX, "further run") + ".");
+        }
+        return sentences;
+    }
+
+    private static List<String> warnings(Evidence evidence, List<CandidateRuns> candidates, Policy policy,
+            List<String> setAside) {
+        List<String> warnings = new ArrayList<>(setAside);
         candidates.stream().flatMap(runs -> Campaigns.findings(evidence.campaigns(), runs.candidate()).stream())
                 .filter(finding -> finding.verdict() != Verdict.VALID).map(Finding::says).distinct()
                 .forEach(says -> warnings.add(says + " This draft demands only the runs that are here."));
@@ -115,9 +139,8 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
         return warnings;
     }
 
-    private static List<CandidateRuns> candidates(Evidence evidence, List<CandidatePattern> picks,
-            ScenarioNames names) {
-        List<WeighedRun> runs = WeighedRun.all(evidence.runs().runs(), Waivers.NONE, false);
+    private static List<CandidateRuns> candidates(Evidence evidence, List<WeighedRun> runs,
+            List<CandidatePattern> picks, ScenarioNames names) {
         return new Selection(evidence.runs().runs(), List.of(), picks).builds().stream()
                 .filter(build -> picks.isEmpty() || picks.stream().anyMatch(pick -> pick.matches(build)))
                 .map(build -> new CandidateRuns(build, runs, ANY_LENGTH, names, Instant.EPOCH))
@@ -188,10 +211,18 @@ public record Draft(Policy policy, List<Fingerprint> violations, List<Candidate>
     private static RunLimits runLimits(List<WeighedRun> runs, Set<String> scenarios) {
         Map<String, Duration> shortest = new TreeMap<>();
         runs.stream().filter(run -> !run.run().scenario().isEmpty()).forEach(run -> shortest.merge(run.run().scenario(),
-                run.provenance().duration().orElse(Duration.ZERO), (a, b) -> a.compareTo(b) < 0 ? a : b));
+                fixedLength(run.provenance()), (a, b) -> a.compareTo(b) < 0 ? a : b));
         shortest.values().removeIf(Duration::isZero);
         shortest.keySet().retainAll(scenarios.stream().map(ScenarioNames::name).toList());
         boolean dated = runs.stream().allMatch(run -> run.provenance().started().isPresent());
         return new RunLimits(dated ? Optional.of(MAX_AGE) : Optional.empty(), shortest);
+    }
+
+    /** Returns the length of a run's load without its episodes, which take as long as the store needs for them. */
+    private static Duration fixedLength(Provenance run) {
+        Duration whole = run.duration().orElse(Duration.ZERO);
+        return PlanAccount.in(run.facts()).filter(account -> account.episodes().planned() > 0)
+                .map(account -> Duration.ofMillis(account.loadMillis().happened()))
+                .filter(load -> load.compareTo(whole) < 0).orElse(whole);
     }
 }

@@ -56,6 +56,11 @@ public record Finding(String rule, String subject, Verdict verdict, String says,
         return rule.equals(VIOLATIONS) && !subject.isEmpty();
     }
 
+    /** Returns whether a check ran as often as the policy demands and found violations, so that it is not "ok". */
+    public boolean ranAndFailed() {
+        return rule.equals("checks") && verdict == Verdict.VALID && !places.isEmpty();
+    }
+
     boolean isWaived() {
         return isViolation() && verdict == Verdict.VALID;
     }
@@ -86,6 +91,7 @@ public record Finding(String rule, String subject, Verdict verdict, String says,
             case VIOLATIONS -> new Words("Violations %s", "a guarantee was violated");
             case RUNS -> new Words("Runs that count", "no run counts as evidence");
             case "candidate" -> new Words("Build %s", "it is unclear which build was tested");
+            case "parameters" -> new Words("Parameters of %s", "no run tested the values of its parameters that ship");
             case "targets" -> new Words("Store %s", "a required store has too few runs");
             case "directories" -> new Words("Results", "results are missing");
             case "campaign" -> new Words("Planned runs", "planned runs are missing");

@@ -63,7 +63,9 @@ final class GateHtml {
         runs("Counted", decision.runs().stream().filter(ListedRun::counted).toList(), "Remarks");
         runs("Not counted", decision.runs().stream().filter(run -> !run.counted()).toList(), "Why not");
         met();
-        decision.candidates().forEach(this::cleanRuns);
+        if (decision.rareBugs().isPresent()) {
+            decision.candidates().forEach(this::cleanRuns);
+        }
         page.close().open("footer").text("Written by ").leaf("code", "minos gate").text(".").close();
         return page.close().close() + "\n";
     }
@@ -128,7 +130,8 @@ final class GateHtml {
     }
 
     private void limits() {
-        if (decision.candidates().isEmpty()) {
+        if (decision.candidates().isEmpty() || (decision.rareBugs().isEmpty() && decision.caveats().isEmpty()
+                && decision.candidates().stream().allMatch(summary -> summary.notes().isEmpty()))) {
             return;
         }
         page.open("section").leaf("h2", "Limits of this evidence");
@@ -143,7 +146,8 @@ final class GateHtml {
             list(caveat.places());
             page.close().close();
         }
-        page.leaf("p", decision.clean().sentence(), "class", "caveat").close();
+        decision.rareBugs().ifPresent(sentence -> page.leaf("p", sentence, "class", "caveat"));
+        page.close();
     }
 
     private void met() {
@@ -170,8 +174,10 @@ final class GateHtml {
     }
 
     private void finding(Finding finding) {
-        page.open("div", "class", "finding " + VerdictMark.css(finding.verdict()));
-        page.open("h3").leaf("span", VerdictMark.glyph(finding.verdict()), "class", "mark", "aria-hidden", "true");
+        boolean warns = finding.ranAndFailed();
+        page.open("div", "class", "finding " + VerdictMark.css(warns ? Verdict.UNKNOWN : finding.verdict()));
+        page.open("h3").leaf("span", warns ? "!" : VerdictMark.glyph(finding.verdict()), "class", "mark",
+                "aria-hidden", "true");
         page.text(finding.label()).close().leaf("p", finding.says());
         places(finding.places());
         page.close();

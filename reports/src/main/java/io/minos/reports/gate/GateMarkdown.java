@@ -53,8 +53,10 @@ final class GateMarkdown {
         findings("Demands that are met", decision.findings().stream()
                 .filter(finding -> finding.verdict() == Verdict.VALID && !finding.isWaived() && !finding.isCaveat())
                 .toList());
-        line("");
-        line(decision.clean().sentence());
+        decision.rareBugs().ifPresent(sentence -> {
+            line("");
+            line(sentence);
+        });
         line("");
         line("Policy: " + escaped(decision.policy()) + ", on " + decision.day() + ".");
         return out.toString();
@@ -118,7 +120,8 @@ final class GateMarkdown {
     private void findings(String title, List<Finding> findings) {
         if (!findings.isEmpty()) {
             table(title, "", "Demand", "Finding");
-            findings.forEach(finding -> row(finding.isWaived() ? "!" : VerdictMark.glyph(finding.verdict()),
+            findings.forEach(finding -> row(finding.isWaived() || finding.ranAndFailed() ? "!"
+                    : VerdictMark.glyph(finding.verdict()),
                     finding.label(), finding.text()));
         }
     }

@@ -75,7 +75,7 @@ class GateFirstScreenTest extends GateFixture {
     }
 
     @Test
-    void a_regression_outside_a_campaign_may_prove_nothing() throws IOException {
+    void a_regression_without_a_recorded_rate_may_prove_nothing() throws IOException {
         run("kills", 1).in("runs/1");
         write(directory.resolve("runs/1/scenario.yaml"), "description: \"regression test for lost-write\"\n");
 
@@ -105,5 +105,25 @@ class GateFirstScreenTest extends GateFixture {
 
         assertThat(report("gate.html").replaceFirst("(?s).*<p class=\"key\">(.*?)</p>.*", "$1"))
                 .contains("runs that violated it").doesNotContainPattern("\\d");
+    }
+
+    @Test
+    void a_plain_run_of_a_regression_has_its_rate() throws IOException {
+        run("kills", 1).with("repeatRate", Map.of("failed", 3, "runs", 5)).in("runs/1");
+
+        gate("{}", "runs");
+        assertAllSay("it failed 3 of 5 runs before the fix");
+    }
+
+    @Test
+    void after_a_violation_no_check_that_found_it_is_ok_and_no_more_runs_are_advised() throws IOException {
+        run("kills", 1).verdict(INVALID).in("runs/1");
+        run("kills", 2).in("runs/2");
+
+        assertThat(gate("checks: [watch]", "runs", "--verbose")).isEqualTo(DO_NOT_SHIP);
+        assertThat(printed).containsPattern("ran +checks +watch");
+        assertThat(report("gate.md")).contains("| ! | Check watch |");
+        assertThat(List.of(printed, report("gate.html"), report("gate.md")))
+                .allSatisfy(text -> assertThat(text).doesNotContain("passing run", "more runs"));
     }
 }

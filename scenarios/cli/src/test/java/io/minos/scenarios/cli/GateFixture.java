@@ -18,6 +18,7 @@ import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioContent;
+import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.Shard;
 import io.minos.scenarios.suite.Suite;
@@ -199,7 +200,10 @@ abstract class GateFixture {
         try (var campaign = CampaignDirectory.open(directory.resolve(place), suite.campaign(shard))) {
             for (SuiteRun run : suite.runs()) {
                 if (campaign.left().contains(run.name())) {
-                    change.apply(run(run.scenario(), run.seed())).in(campaign.begin(run.name()));
+                    FakeRun fake = run(run.scenario(), run.seed());
+                    ScenarioFile.repeatRate(run.source(), Catalogue.text(run.source()),
+                            (failed, runs) -> fake.with("repeatRate", Map.of("failed", failed, "runs", runs)));
+                    change.apply(fake).in(campaign.begin(run.name()));
                     campaign.end(run.name());
                 }
             }

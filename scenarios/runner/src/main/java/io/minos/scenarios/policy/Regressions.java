@@ -1,16 +1,16 @@
 package io.minos.scenarios.policy;
 
 import io.minos.reports.internal.RegressionOdds;
+import io.minos.reports.runs.Provenance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
+import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.shrink.RepeatRate;
-import io.minos.scenarios.suite.CampaignPlans;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,28 +19,27 @@ import java.util.stream.Stream;
 final class Regressions {
     private static final String DESCRIPTION = "description: \"regression test for ";
 
-    /** By the directories of campaigns, and then by the names of scenarios. */
-    private final Map<Path, Map<String, RepeatRate>> rates = new HashMap<>();
-
     private Regressions() {}
 
     static RecordedRuns markedIn(RecordedRuns runs) {
-        var regressions = new Regressions();
-        return new RecordedRuns(runs.runs().stream().map(run -> regressions.odds(run)
+        return new RecordedRuns(runs.runs().stream().map(run -> odds(run)
                 .map(odds -> GateEvidence.with(run, RegressionOdds.FACT, odds)).orElse(run)).toList(),
                 runs.unusable(), runs.copies(), runs.copied());
     }
 
-    private Optional<RegressionOdds> odds(RecordedRun run) {
-        Path campaign = run.directory().toAbsolutePath().resolve("../..").normalize();
-        RepeatRate rate = rates.computeIfAbsent(campaign, CampaignPlans::repeatRates).get(run.scenario());
-        if (rate != null) {
-            return Optional.of(new RegressionOdds(rate.failed(), rate.runs(), rate::chanceToMiss));
-        }
-        return isRegression(run) ? Optional.of(RegressionOdds.UNKNOWN) : Optional.empty();
+    private static Optional<RegressionOdds> odds(RecordedRun run) {
+        return recordedRate(run).map(rate -> new RegressionOdds(rate.failed(), rate.runs(), rate::chanceToMiss))
+                .or(() -> Optional.of(RegressionOdds.UNKNOWN).filter(any -> isRegression(run)));
     }
 
-    /** Outside a campaign, only the description that {@code minos regression} writes is left. */
+    private static Optional<RepeatRate> recordedRate(RecordedRun run) {
+        return run.judgement().run().get(Provenance.REPEAT_RATE) instanceof Map<?, ?> rate
+                && rate.get("failed") instanceof Integer failed && rate.get("runs") instanceof Integer runs
+                && failed >= 0 && failed <= runs && runs <= ScenarioFile.REPEAT_MAX
+                ? Optional.of(new RepeatRate(failed, runs)) : Optional.empty();
+    }
+
+    /** A run without a rate is known by the description that {@code minos regression} writes. */
     private static boolean isRegression(RecordedRun run) {
         Path file = run.directory().resolve(ScenarioCopy.FILE);
         if (!Files.isRegularFile(file)) {

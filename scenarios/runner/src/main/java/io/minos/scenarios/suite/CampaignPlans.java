@@ -9,7 +9,6 @@ import io.minos.reports.gate.CampaignPlan;
 import io.minos.reports.gate.CampaignPlan.Slot;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
-import io.minos.scenarios.shrink.RepeatRate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,16 +49,6 @@ public final class CampaignPlans {
         } catch (IOException e) {
             throw new HarnessFailure(
                     FileProblem.in(e).orElseGet(() -> "the runs cannot be read: " + e.getMessage()), e);
-        }
-    }
-
-    /** Returns how often each regression of the campaign in a directory had failed; nothing if it has no record. */
-    public static Map<String, RepeatRate> repeatRates(Path directory) {
-        Path file = directory.resolve(CampaignState.FILE);
-        try {
-            return Files.isRegularFile(file) ? CampaignState.read(file).repeatRates() : Map.of();
-        } catch (HarnessFailure reportedWithItsPlan) {
-            return Map.of();
         }
     }
 

@@ -24,14 +24,19 @@ import java.util.stream.Stream;
  *
  * @param builds those that are given by their files, which are hashed as they are now
  * @param names those that are given by a name or a digest
+ * @param targets the target of each build; an empty text if it is given by the path of its program
  */
-record CandidateOption(List<CandidateBuild> builds, List<CandidatePattern> names) {
+record CandidateOption(List<CandidateBuild> builds, List<CandidatePattern> names, List<String> targets) {
     /** @param hasClassPath whether a name with dots may be the class of a store */
     static CandidateOption parse(List<String> texts, boolean hasClassPath) {
         List<CandidateBuild> builds = new ArrayList<>();
         List<CandidatePattern> names = new ArrayList<>();
+        List<String> targets = new ArrayList<>();
         for (String text : texts) {
-            List<CandidateBuild> given = builds(text, hasClassPath);
+            List<String> named = targets(text, hasClassPath);
+            List<CandidateBuild> given = named.stream().map(target ->
+                    target.isEmpty() ? CandidateBuild.ofFile(Path.of(text)) : ofTarget(target, text)).toList();
+            targets.addAll(named);
             given.stream().flatMap(build -> build.unreadable().stream()).findFirst().ifPresent(file -> {
                 throw new ScenarioException("--candidate " + text + " cannot be read: its build has " + file
                         + ", which is missing or unreadable");
@@ -41,20 +46,19 @@ record CandidateOption(List<CandidateBuild> builds, List<CandidatePattern> names
                 names.add(name(text));
             }
         }
-        return new CandidateOption(builds, names);
+        return new CandidateOption(builds, names, targets);
     }
 
-    private static List<CandidateBuild> builds(String text, boolean hasClassPath) {
+    private static List<String> targets(String text, boolean hasClassPath) {
         if (text.contains(":") && ScenarioFile.isTarget(text)) {
-            return List.of(ofTarget(text, text));
+            return List.of(text);
         } else if (text.endsWith(".yaml") || text.endsWith(".yml")) {
-            return targetsIn(text).distinct().map(target -> ofTarget(target, text)).toList();
+            return targetsIn(text).distinct().toList();
         } else if (hasClassPath && text.contains(".") && Stores.isTarget(text)) {
-            return List.of(ofTarget(text, text));
+            return List.of(text);
         }
         // A path has a slash, so that a file named etcd in the working directory is not taken for the store.
-        return text.contains("/") && new File(text).exists() ? List.of(CandidateBuild.ofFile(Path.of(text)))
-                : List.of();
+        return text.contains("/") && new File(text).exists() ? List.of("") : List.of();
     }
 
     private static CandidatePattern name(String text) {

@@ -97,7 +97,9 @@ public final class GateCommand extends StoreCommand {
             Destination.shared(out);
         }
         Attributed runs = attribute(given, policy.targets().keySet(), directories, baseline);
-        Decision decision = Gate.decide(policy, runs.evidence(), runs.picks(), Clock.systemUTC());
+        Decision decision = TestedParameters.demandedIn(
+                Gate.decide(policy, runs.evidence(), runs.picks(), Clock.systemUTC()), given.targets(), runs.picks(),
+                runs.evidence().runs().runs());
         GateText.print(terminal(), decision);
         if (out != null) {
             GateReports.write(out, decision, finding -> PolicyFile.line(yaml, finding));

@@ -30,7 +30,7 @@ final class GateText {
                 finding -> Screen.brief(out).isPresent() && finding.verdict() == Verdict.VALID));
         for (Finding finding : byRoutine.get(false)) {
             String mark = switch (finding.verdict()) {
-                case VALID -> "ok";
+                case VALID -> finding.ranAndFailed() ? "ran" : "ok";
                 case INVALID -> "AGAINST";
                 case UNKNOWN -> "MISSING";
             };
@@ -70,9 +70,7 @@ final class GateText {
         }
         decision.caveats().forEach(caveat ->
                 Screen.row(out, "note: ", (caveat.target().isEmpty() ? "" : caveat.target() + ": ") + caveat.text()));
-        if (!decision.candidates().isEmpty()) {
-            Screen.row(out, "", decision.clean().sentence());
-        }
+        decision.rareBugs().ifPresent(sentence -> Screen.row(out, "", sentence));
     }
 
     private static String text(Decision decision, Triage.Item bug) {
