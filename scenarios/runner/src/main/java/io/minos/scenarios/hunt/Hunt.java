@@ -338,7 +338,7 @@ public final class Hunt implements AutoCloseable {
     /** Does the same with as many clusters as the free processors allow. */
     public Optional<HuntResult> performOnFreeProcessors() throws IOException, InterruptedException {
         // A cluster that hangs may spin, so a run that is overdue does not keep the next one from starting.
-        return perform(FreeProcessors.ofThisMachine().or(running -> running == 1 && shrinking == null
+        return perform(FreeProcessors.ofThisMachine(0).or(running -> running == 1 && shrinking == null
                 && open.stream().filter(run -> run.hasNodes).allMatch(this::isOverdue)));
     }
 

@@ -36,11 +36,12 @@ public final class FreeProcessors implements IntPredicate {
         sinceNanos = nanos.getAsLong();
     }
 
-    public static FreeProcessors ofThisMachine() {
+    /** @param light how many clusters beyond one for each processor need no more idle time than the others */
+    public static FreeProcessors ofThisMachine(int light) {
         int processors = Runtime.getRuntime().availableProcessors();
         long byHeap = Runtime.getRuntime().maxMemory() / HEAP_PER_CLUSTER;
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        return new FreeProcessors(processors,
+        return new FreeProcessors(processors + light,
                 (int) Math.min(CLUSTERS_MAX, Math.min(CLUSTERS_PER_PROCESSOR * processors, byHeap)), () -> {
             double load = system.getCpuLoad();
             return load < 0 ? 0 : processors * (1 - load);

@@ -29,7 +29,8 @@ public final class SideBySide implements ScenarioRunner, IntPredicate {
     private final RunEnvironment environment;
     private final OptionalInt jobs;
     private final Consumer<String> notices;
-    private final IntPredicate processors = FreeProcessors.ofThisMachine();
+    /** Scripts wait for signs most of the time, and have no calms that could pass for that. */
+    private final IntPredicate processors = FreeProcessors.ofThisMachine(1);
     private final AtomicBoolean observes;
     private volatile boolean keepsApart;
 

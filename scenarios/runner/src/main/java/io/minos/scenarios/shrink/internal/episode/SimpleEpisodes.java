@@ -77,6 +77,9 @@ public final class SimpleEpisodes {
         add("the leader, briefly", 0.6 * chance, LEADER, hit, brief);
         add("two leaders in a row", 0.7 * chance, LEADER, hit, election, Steps.writes(2, run), hit, Steps.heal(fault),
                 election, Steps.writes(SOME_WRITES, run));
+        // Without other writes, the second leader's log stays shorter than what the first one had taken.
+        add("two leaders, quietly", 0.7 * chance, LEADER, hit, brief, new EpisodeStep.Pacing(true), election,
+                Steps.writes(2, run), hit, Steps.heal(fault), election, Steps.writes(SOME_WRITES, run));
     }
 
     private void add(String origin, double chance, Target node, EpisodeStep... steps) {
