@@ -224,6 +224,12 @@ record FailingRun(Path directory, Scenario scenario, Judgement judgement, Sympto
     }
 
     @Override
+    public boolean cannotStart() {
+        return finding.fingerprints().stream().map(Fingerprint::of)
+                .anyMatch(each -> each.promise().equals(RecoveryCheck.NAME) && each.what().equals("node-down"));
+    }
+
+    @Override
     public FaultTimeline timeline() {
         return RunTimeline.of(this);
     }

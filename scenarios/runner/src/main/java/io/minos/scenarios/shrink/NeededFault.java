@@ -26,10 +26,12 @@ record NeededFault(FaultKind kind, RepeatRate with, Duration loadWith, RepeatRat
      */
     private static final double LUCK_MAX = 0.05;
 
-    static <R> NeededFault of(FaultKind kind, Trial<R> best, List<Trial<R>> controls) {
+    /** @param isNew whether the original run failed without the kind */
+    static <R> NeededFault of(FaultKind kind, Trial<R> best, List<Trial<R>> controls, boolean isNew) {
+        int original = isNew ? 1 : 0;
         return new NeededFault(kind, best.everyRun(), best.exposure(),
-                new RepeatRate(controls.stream().mapToInt(control -> control.record.failed()).sum(),
-                        controls.stream().mapToInt(control -> control.stints).sum()),
+                new RepeatRate(original + controls.stream().mapToInt(control -> control.record.failed()).sum(),
+                        original + controls.stream().mapToInt(control -> control.stints).sum()),
                 controls.stream().map(Trial::exposure).reduce(Duration.ZERO, Duration::plus),
                 controls.stream().mapToInt(control -> control.displaced).sum());
     }
@@ -55,7 +57,7 @@ record NeededFault(FaultKind kind, RepeatRate with, Duration loadWith, RepeatRat
                 .flatMap(one -> one.retargeted(target -> target.equals(Episode.NODE) ? one.node() : target).faults()))
                 .filter(fault -> fault.kind() == kind).map(FaultSpec::target).collect(Collectors.toSet());
         String fault = FaultWords.noun(kind.text());
-        if (isRefuted()) return "It also happened without " + fault + ", but less often.";
+        if (isRefuted()) return "It also happened without " + fault + ".";
         String other = displaced == 0 ? "" : " However, " + Quantity.of(displaced, "run")
                 + " without that fault showed another violation, which may have the same cause.";
         if (!isProved()) return "Minos ran too little without " + fault + " to tell whether the bug needs that fault." + other;

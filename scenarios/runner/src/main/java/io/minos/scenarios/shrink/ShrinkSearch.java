@@ -5,9 +5,11 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.shrink.Variant.Kinship;
 import io.minos.scenarios.shrink.internal.episode.FaultTimeline;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,9 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
 
         FaultTimeline timeline();
 
+        /** Returns whether a node exits whenever it is started. */
+        boolean cannotStart();
+
         /** Returns how much longer than its load the run took. */
         Duration overhead();
     }
@@ -81,11 +86,13 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
             List<NeededFault> faults) {}
 
     private final R original;
+    private final Set<FaultKind> originalKinds = new TreeSet<>();
     private final Variants variants;
     private final double budget;
     private final Map<Scenario, Trial<R>> trials = new LinkedHashMap<>();
     private final Trial<R> root;
-    private Optional<Trial<R>> opening;
+    /** These trials come first, whatever they promise. */
+    private final Deque<Trial<R>> opening = new ArrayDeque<>();
     /** The last failure on a shared cluster, which is the result if no scenario fails alone. */
     private Optional<State<R>> sharedFailure = Optional.empty();
     private Trial<R> best;
@@ -112,13 +119,17 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         best = root;
         expand(root, failure);
         Observation observed = failure.observation();
+        observed.injections().forEach(fault -> originalKinds.add(fault.kind()));
+        observed.crash().ifPresent(any -> originalKinds.add(FaultKind.POWER_CUT));
         Duration seen = observed.seen().orElse(scenario.expectedLoadTime());
         boolean precedesFaults = observed.crash().isEmpty()
                 && observed.injections().stream().allMatch(fault -> fault.at().compareTo(seen) > 0);
         Trial<R> plain = trial(new Variant("no faults", Variants.withoutFaults(scenario, precedesFaults
                 ? Collections.min(List.of(seen.multipliedBy(2), scenario.expectedLoadTime())) : Duration.ZERO), precedesFaults ? 0.95 : 0.2, Kinship.NEW), root);
         // With little time, the first run must repeat the violation.
-        opening = Optional.of(plain).filter(any -> 4 * (plain.loadSeconds() + overhead) <= this.budget);
+        if (4 * (plain.loadSeconds() + overhead) <= this.budget) opening.add(plain);
+        Variants.sweep(scenario, failure).map(sweep -> trial(sweep, root))
+                .filter(sweep -> sweep.loadSeconds() + overhead <= this.budget).ifPresent(opening::add);
     }
 
     private Trial<R> trial(Variant variant, Trial<R> parent) {
@@ -142,8 +153,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     Optional<Job<R>> next(Duration timeLeft, int running) {
         left = Trial.seconds(timeLeft);
         lanes = Math.max(lanes, running + 1);
-        Optional<Job<R>> job = opening.map(trial -> alone(trial, Purpose.CANDIDATE));
-        opening = Optional.empty();
+        Optional<Job<R>> job = Optional.ofNullable(opening.poll()).map(trial -> alone(trial, Purpose.CANDIDATE));
         if (job.isEmpty() && !isTimeToMeasure()) job = search();
         if (job.isEmpty() && best.failure.isPresent()) job = measure();
         job.ifPresent(chosen -> chosen.trials().forEach(trial -> trial.running++));
@@ -335,7 +345,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
             Stream<Trial<R>> without = trials.values().stream().filter(trial -> others.containsAll(trial.kinds))
                     .filter(trial -> trial.failure.isPresent() || (trial.kinds.equals(others) && (others.isEmpty()
                             ? trial.scenario.duration().compareTo(best.earliest()) >= 0 : trial.isCutOf(lineage))));
-            faults.add(NeededFault.of(kind, best, without.toList()));
+            faults.add(NeededFault.of(kind, best, without.toList(), !originalKinds.contains(kind)));
         }
         return faults;
     }

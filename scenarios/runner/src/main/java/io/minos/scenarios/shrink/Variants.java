@@ -1,7 +1,9 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.shrink.ShrinkSearch.Failure;
 import io.minos.scenarios.shrink.Variant.Kinship;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -24,6 +27,8 @@ import java.util.TreeSet;
 final class Variants {
     private static final Duration AFTER_SCRIPT = Duration.ofSeconds(1);
     private static final Duration PLAIN_LOAD_MIN = Duration.ofSeconds(5);
+    private static final Duration SWEPT_LOAD = Duration.ofSeconds(4);
+    private static final Duration SWEEP = Duration.ofSeconds(20);
     private static final double RATE_MAX = 2_000;
     private static final int USUAL_NODES = 3;
 
@@ -117,6 +122,18 @@ final class Variants {
     private static Variant variant(Suggestion suggestion, Scenario stage, double share, Kinship kinship) {
         return new Variant(suggestion.origin(), stage.withEpisodes(List.of(suggestion.episode())),
                 share * suggestion.chance(), kinship);
+    }
+
+    /** A node that cannot start was hit at some system call. A sweep tries them in turn, and a script only by luck. */
+    static Optional<Variant> sweep(Scenario scenario, Failure failure) {
+        List<Workload> workloads = scenario.workloads().stream().filter(Plan::canSweep).toList();
+        if (!failure.cannotStart() || failure.observation().crash().isPresent() || workloads.isEmpty()
+                || !scenario.promises().covers(FaultKind.POWER_CUT.text())) {
+            return Optional.empty();
+        }
+        return ScenarioReductions.copy(stage(scenario), Map.of("workloads", workloads, "duration", SWEPT_LOAD,
+                        "rate", scenario.rate(), "sweep", SWEEP)).filter(ShrinkCandidates::isValid)
+                .map(swept -> new Variant("a sweep", swept, 0.7, Kinship.NEW));
     }
 
     /**

@@ -47,7 +47,11 @@ class ShrinkSearchTest {
             storm: {kinds: [kill, pause, partition]}
             """);
 
-    private record FakeFailure(Scenario scenario) implements ShrinkSearch.Failure {
+    private record FakeFailure(Scenario scenario, boolean cannotStart) implements ShrinkSearch.Failure {
+        FakeFailure(Scenario scenario) {
+            this(scenario, false);
+        }
+
         @Override
         public Observation observation() {
             List<Injection> injections = scenario.allFaults().stream().map(fault -> new Injection(fault.kind(),
@@ -170,6 +174,22 @@ class ShrinkSearchTest {
                     .matches(episode -> Math.pow(0.75, episode.repeat()) < 0.2 && episode.faults().count() <= 2);
             assertThat(result.rate().runs()).as("seed %d", seed).isGreaterThanOrEqualTo(4);
         }
+    }
+
+    @Test
+    void a_node_that_cannot_start_is_swept_at_once() {
+        var search = new ShrinkSearch<>(STORM, new FakeFailure(STORM, true), THREE_MINUTES);
+        search.next(THREE_MINUTES, 0);
+        Job<FakeFailure> sweep = search.next(THREE_MINUTES, 1).orElseThrow();
+        Scenario second = sweep.scenario();
+
+        assertThat(second.sweep()).isPositive();
+        assertThat(second.allFaults()).isEmpty();
+
+        search.record(sweep, new Attempt<>(Outcome.RECURRED, Optional.of(new FakeFailure(second)),
+                List.of(new Stint(0, 1, PLAY)), OVERHEAD), THREE_MINUTES);
+        assertThat(search.state().faults()).map(fault -> fault.sentence(second))
+                .containsExactly("It also happened without a power cut.");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.minos.scenarios.shrink.internal.episode;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
@@ -93,7 +94,10 @@ public final class Transcript {
                 .max(Comparator.comparingLong(Visit::beganNanos)).ifPresent(visit -> {
                     steps.add(Steps.situation(visit.situation(), run));
                     node = visit.node();
-                    nanos = visit.beganNanos();
+                    // A situation that the fault has cut short may be much briefer in another run.
+                    boolean isCut = fault.kind().definition().has(FaultTrait.ENDS_PROCESS)
+                            && visit.endedNanos() <= fault.endedNanos();
+                    nanos = isCut ? fault.beganNanos() : visit.beganNanos();
                 });
         passUntil(fault.beganNanos());
         steps.add(Steps.inject(fault, role(fault.targets())));

@@ -60,7 +60,7 @@ class TranscriptTest {
                 fault(FaultKind.LATENCY, "n1,n2,n3", 100, 5_000), fault(FaultKind.POWER_CUT, "n3", 1_000, 1_123));
 
         assertThat(texts(Transcript.of(run))).containsOnly("node: follower {kind: latency, target: all}"
-                + " {await: saving-snapshot} {wait: 20ms} {kind: power-cut, for: 120ms}");
+                + " {await: saving-snapshot} {kind: power-cut, for: 120ms}");
     }
 
     @Test
