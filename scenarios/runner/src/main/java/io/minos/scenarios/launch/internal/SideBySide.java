@@ -11,6 +11,7 @@ import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.shrink.ScenarioRunner;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -52,7 +53,10 @@ public final class SideBySide implements ScenarioRunner, IntPredicate {
     @Override
     public Judgement run(Path file, Path directory, boolean failFast) {
         var runs = new ShrinkRuns(environment);
-        if (!observes.getAndSet(false)) return runs.run(file, directory, failFast);
+        // A sweep records its disks by itself, so the observation waits for another run.
+        if (ScenarioFile.hasField(file, "sweep") || !observes.getAndSet(false)) {
+            return runs.run(file, directory, failFast);
+        }
         try (var footprint = new ClusterFootprint(directory)) {
             Judgement judgement = runs.run(file, directory, failFast, Optional.of(footprint));
             footprint.objection().ifPresentOrElse(why -> notices.accept(whyAlone(why, environment)),
