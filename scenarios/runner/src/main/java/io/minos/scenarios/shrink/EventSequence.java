@@ -17,6 +17,7 @@ import io.minos.checker.verdict.Prelude;
 import io.minos.reports.internal.finding.RunFindings.Example;
 import io.minos.reports.plot.Units;
 import io.minos.reports.text.Sighting;
+import io.minos.scenarios.scenario.internal.SweepAim;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -189,10 +190,20 @@ final class EventSequence {
         String revision = call.revision() == 0 ? "" : ", " + terms.revision() + " " + call.revision();
         return sent + switch (call.outcome()) {
             case OK -> (splits ? " The response" + when + " is " + DraftText.code(DraftText.cut(says[1], TEXT_MAX))
-                    : " It succeeds" + when) + revision + ".";
+                    : " It succeeds" + when) + revision + "." + valueOfKey(call);
             case FAIL -> " It fails" + when + error + ".";
             case INFO -> " It gets no definite response" + error + ", so it may or may not have taken effect.";
         };
+    }
+
+    /** A response with many keys is only counted, so this adds what it has for the key of the violation. */
+    private String valueOfKey(Call call) {
+        String key = run.example().key();
+        JsonNode kvs = run.events().completion(call.index()).map(Event::value).map(value -> value.get("kvs")).orElse(null);
+        if (key == null || kvs == null || !call.says().endsWith(" keys")) return "";
+        return kvs.valueStream().filter(kv -> kv.path("key").asText().equals(key)).findFirst()
+                .map(kv -> " Among them is " + DraftText.code(DraftText.cut(
+                        escaped(key + "=" + kv.path("value").asText()), TEXT_MAX)) + ".").orElse("");
     }
 
     /** Returns the store's own words for an error, and the error's name if they do not have it. */
@@ -270,7 +281,9 @@ final class EventSequence {
                 ? " (the " + terms.leader() + ")" : "";
         boolean traces = words.hit(fault).isPresent();
         steps.add(new Step(traces ? fault.injectedNanos() : fault.effectNanos(), -1,
-                words.injected(fault, who + role) + words.details(fault)));
+                words.injected(fault, who + role) + words.details(fault) + SweepAim.ofRun(run.judgement().run())
+                        .filter(any -> fault.id().equals("crash"))
+                        .map(aim -> " The disk keeps " + aim.state().kept() + ".").orElse("")));
         if (words.crashedAtCall(fault)) {
             fault.target().forEach(node -> addCrash(fault, node));
         } else if (fault.tookEffectNanos() != null) {

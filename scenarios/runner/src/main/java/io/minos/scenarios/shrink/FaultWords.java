@@ -36,7 +36,7 @@ record FaultWords(EventIndex events) {
             case "client-partition" -> who + is + "cut off from clients";
             case "partition-one-way" -> "All traffic " + ("in".equals(fault.parameters().get("direction"))
                     ? "from the other nodes to " + who : "from " + who + " to the other nodes") + " is dropped";
-            case "power-cut" -> "The power of " + who + " is cut: the process ends, and what it had not synced is lost";
+            case "power-cut" -> "The power of " + who + " is cut: the process ends, and unsynced changes may be lost";
             case "disk-full" -> fault.parameters().isEmpty() ? "The disk of " + who + " is filled up" : "";
             default -> "";
         };
