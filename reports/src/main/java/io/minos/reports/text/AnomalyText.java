@@ -34,7 +34,7 @@ public final class AnomalyText {
     /** A write that is repeated at any later time explains almost any history, so it is not worth a mention. */
     private static final Map<String, String> RIVALS = Map.of("stale-read", "reads had been stale",
             "lost-write", "acknowledged writes had been lost", "failed-write-applied", "failed writes had taken effect",
-            "lost-update", "a compare-and-set had not been atomic");
+            "lost-update", "a compare-and-set had not been atomic", "duplicate-write", "writes had taken effect twice");
 
     private final Anomaly anomaly;
     /** What of each operation plays a part. */
@@ -73,13 +73,15 @@ public final class AnomalyText {
         return lines;
     }
 
-    /** Returns a sentence if one other kind of bug than the anomaly's name would explain the whole history too. */
+    /** Returns a sentence if one other kind of bug than the anomaly's name, if it has one, would explain the history. */
     private List<String> rivals() {
         Origin origin = anomaly.prelude() == null ? null : anomaly.prelude().origin();
-        if (origin == null || !Relaxation.isName(origin.name())) return List.of();
+        if (origin == null) return List.of();
         String others = origin.explanations().stream()
                 .map(facts -> facts.stream().map(fact -> fact.split(" ", 2)[0]).distinct().toList())
                 .filter(names -> names.size() == 1 && !names.contains(origin.name()))
+                // A repeated write can imitate most other bugs, and is seldom the true one.
+                .filter(names -> !Relaxation.isName(origin.name()) || !names.contains("duplicate-write"))
                 .flatMap(names -> Stream.ofNullable(RIVALS.get(names.get(0)))).distinct()
                 .collect(Collectors.joining(", or if "));
         return others.isEmpty() ? List.of() : List.of("The clients would have seen the same if " + others + ".");

@@ -38,13 +38,18 @@ final class VerifiedNames {
         });
     }
 
-    /** A repeated or a lost write can imitate a stale read, so some object must show that it is none. */
+    /**
+     * A repeated or a lost write can imitate a stale read, so some object must show that it is none. In a sum, a
+     * repeated write can imitate a failed one that took effect too.
+     */
     private boolean isBeyondStaleReads(String name) {
         return beyondStaleReads.computeIfAbsent(name, absent -> objects.stream().anyMatch(object -> {
             WeakerGuarantee needed = object.neededOf(explanation);
             WeakerGuarantee rival = needed.without(name).with(Relaxation.STALE_READ, WeakerGuarantee.ALWAYS);
             return needed.names().contains(name)
-                    && object.withEachFinalState().stream().allMatch(one -> one.violates(rival));
+                    && object.withEachFinalState().stream().allMatch(one -> one.violates(rival))
+                    && (!name.equals(Relaxation.REPEATED_WRITE.text)
+                            || object.violates(needed.without(name).with(Relaxation.FAILED_WRITE, WeakerGuarantee.ALWAYS)));
         }));
     }
 

@@ -138,14 +138,17 @@ class FindingNamesTest {
     }
 
     @Test
-    void a_name_admits_the_other_bug_that_would_look_the_same() throws IOException {
+    void a_sum_that_a_failed_addition_explains_too_is_no_duplicate_write() throws IOException {
         String addition = "'key':'n/1','delta':5";
         ScriptedRun run = counter(5).event("1", "n1", "invoke", "counter-add", addition)
                 .event("1", "n1", "fail", "counter-add", addition);
         Judgement judged = endingAt(run, 10).judged(directory);
-        assertThat(ids(judged)).containsExactly("duplicate-write");
+        assertThat(ids(judged)).containsExactly("wrong-sum");
+        var entry = new Baseline.Accepted("duplicate-write", "", List.of("duplicate-write without a fault"), "why", "");
+        assertThat(RunFindings.of(judged)).allMatch(new Baseline("b", "", List.of(entry))::accepts);
         assertThat(AnomalyText.of(anomalies(judged).findFirst().orElseThrow(), AnomalyText.WIDTH))
-                .contains("The clients would have seen the same if failed writes had taken effect.");
+                .anyMatch(line -> line.startsWith("The clients would have seen the same if")
+                        && line.contains("failed writes had taken effect") && line.contains("effect twice"));
     }
 
     @Test
@@ -153,7 +156,7 @@ class FindingNamesTest {
         Judgement run = counter(4, -4, 1, 1, 1, 1, 1, 1, 2, 3, -20).judged(directory);
         Anomaly anomaly = anomalies(run).findFirst().orElseThrow();
         assertThat(Sighting.of(anomaly)).isEqualTo("A client of n1 read 20 in the counter n/1, although additions of"
-                + " only 15 had been requested by then.");
+                + " only 15 can have succeeded by then.");
         assertThat(anomaly.calls()).extracting(Call::index).containsExactly(3L, 9L, 11L, 13L, 15L, 17L, 19L, 21L);
         assertThat(AnomalyText.of(anomaly, AnomalyText.WIDTH)).contains(
                 "Before #21 began, the store had acknowledged 9 additions of 15 in all.",

@@ -120,7 +120,7 @@ public final class SumEvidence {
         if (value < 0) return seen + ", although nothing had been subtracted.";
         return seen + ", although " + (value < least
                 ? "additions of " + least + (isFinal ? " were acknowledged." : " had been acknowledged before.")
-                : "additions of only " + most + (isFinal ? " were requested." : " had been requested by then."));
+                : "additions of only " + most + (isFinal ? " can have succeeded." : " can have succeeded by then."));
     }
 
     /** Returns the anomaly of a counter with a summary that states its numbers, and with its evidence. */
