@@ -121,4 +121,21 @@ class IssueDraftTest {
 
         assertThat(draft(failed + read(2000, 1), "")).contains("It fails at 1.010 s with `abort: not the leader`.");
     }
+
+    @Test
+    void a_response_with_many_keys_shows_the_key_of_the_violation() throws IOException {
+        String write = """
+                %d 'process':'0','node':'n1','type':'invoke','f':'write','value':{'key':'r/3','value':'%s'}
+                %d 'process':'0','node':'n1','type':'ok','f':'write','value':{'key':'r/3','value':'%2$s'}
+                """;
+        String kvs = IntStream.range(3, 9).mapToObj(key -> "{'key':'r/" + key + "','value':'old'}")
+                .collect(Collectors.joining(","));
+        String others = IntStream.range(4, 9).mapToObj(key -> write.formatted(600 + 20 * key, "old", 610 + 20 * key)
+                .replace("r/3", "r/" + key)).collect(Collectors.joining());
+
+        assertThat(draft(others + write.formatted(1_000, "old", 1_010) + write.formatted(1_100, "new", 1_110) + """
+                1200 'process':'1','node':'n1','type':'invoke','f':'final-read','value':{'prefix':'r/'}
+                1210 'process':'1','node':'n1','type':'ok','f':'final-read','value':{'prefix':'r/','kvs':[%s],'count':6}
+                """.formatted(kvs), "")).contains("Among them is `r/3=old`");
+    }
 }
