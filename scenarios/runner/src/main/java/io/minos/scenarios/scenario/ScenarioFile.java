@@ -168,7 +168,9 @@ public final class ScenarioFile {
     /** Returns the value of each parameter of the file that a target names; nothing if it names no file. */
     public static Map<String, String> parametersOfTarget(String target) {
         Map<String, String> values = new TreeMap<>();
-        ConfiguredFile.ofTarget(target).filter(source -> new File(source.file()).isFile()).ifPresent(source -> {
+        // A Maelstrom target may name the program itself, which has no parameters.
+        ConfiguredFile.ofTarget(target).filter(source -> new File(source.file()).isFile()
+                && (!target.startsWith(Scenario.Cluster.MAELSTROM) || source.file().matches("(?is).*\\.ya?ml"))).ifPresent(source -> {
             values.putAll(defaults(source.file(), text(source.path())));
             values.replaceAll(source.values()::getOrDefault);
         });
