@@ -61,7 +61,7 @@ final class TerminalTest {
         String gate = "./minos recheck run >/dev/null; ./minos gate policy.yaml run";
 
         assertThat(onTerminal(gate)).contains("AGAINST", "--verbose").containsOnlyOnce("  ok  ");
-        assertThat(onTerminal(gate + " --verbose")).contains("  ok       checks", "  ok       runs");
+        assertThat(onTerminal(gate + " --verbose")).contains("  ran      checks", "  ok       runs");
     }
 
     @Test

@@ -16,19 +16,20 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class HangMonitorTest {
-    private int dumps;
+    private final AtomicInteger dumps = new AtomicInteger();
 
     private NodeInspection cluster() {
         return (NodeInspection) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[] {NodeInspection.class, Nodes.class}, (proxy, method, none) -> switch (method.getName()) {
                     case "capabilities" -> Capabilities.of((Nodes) proxy).with(StuckMembers.class, new StuckMembers());
                     case "runningNodes" -> {
-                        dumps += Thread.currentThread().getName().startsWith("stack-dumps") ? 0 : 1;
+                        if (!Thread.currentThread().getName().startsWith("stack-dumps")) dumps.incrementAndGet();
                         yield List.of();
                     }
                     default -> Optional.empty();
@@ -65,6 +66,6 @@ class HangMonitorTest {
             monitor.beforeStop();
         }
 
-        assertThat(dumps).isEqualTo(expected);
+        assertThat(dumps).hasValue(expected);
     }
 }
