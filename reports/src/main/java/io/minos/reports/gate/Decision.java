@@ -124,7 +124,7 @@ public record Decision(String policy, LocalDate day, List<Finding> findings, Lis
                 .map(text -> text.endsWith(".") ? text : text + ".").collect(Collectors.joining(" "));
     }
 
-    /** Returns a sentence on the runs that were set aside, or an empty text. Whoever signs should know of failures. */
+    /** Returns a sentence on the runs that do not count, with the number that failed, or an empty text. */
     String uncounted() {
         List<ListedRun> aside = runs.stream().filter(run -> !run.counted()).toList();
         long failed = aside.stream().filter(run -> run.outcome() == ListedRun.Outcome.INVALID).count();

@@ -24,7 +24,7 @@ public final class HoldOption {
      * @throws ScenarioException if the time is no duration
      */
     public HoldOption(String name, String time, Baseline baseline, PrintWriter console, boolean ownsProcess) {
-        // Elsewhere a bare number is seconds, but whoever holds a cluster thinks in minutes.
+        // Other options read a bare number as seconds. A user may mean minutes here, so the unit is required.
         if (time.matches("[\\d.]+")) {
             throw new ScenarioException(name + ": \"" + time + "\" needs a unit; write 90s, 10m or 2h");
         }
