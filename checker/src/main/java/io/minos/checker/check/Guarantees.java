@@ -23,9 +23,11 @@ import java.util.stream.Stream;
  * @param detects the damage to one node's files that the store detects; a history does not carry it
  * @param replicas what holds of reads at replicas, if that is less
  * @param lostUnder the kinds of fault that may lose writes which are not durable; empty if every fault may
+ * @param survives the kinds of fault that a hunt draws only because they are named here; a history does not carry it
  */
 public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
-        boolean stated, List<Damage> detects, Optional<Replicas> replicas, List<String> lostUnder) {
+        boolean stated, List<Damage> detects, Optional<Replicas> replicas, List<String> lostUnder,
+        List<String> survives) {
 
     /** The field of a scenario file and of the run event. */
     public static final String FIELD = "promises";
@@ -87,6 +89,12 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
     /** The levels of the whole history, while the others then hold of the history without its reads at replicas. */
     public record Replicas(Reads reads, ConsistencyModel isolation) {}
 
+    /** Creates guarantees that name no kind of fault which the store survives. */
+    public Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
+            boolean stated, List<Damage> detects, Optional<Replicas> replicas, List<String> lostUnder) {
+        this(reads, isolation, durable, faults, settle, stated, detects, replicas, lostUnder, List.of());
+    }
+
     /** Creates guarantees under which every fault may lose writes that are not durable. */
     public Guarantees(Reads reads, ConsistencyModel isolation, boolean durable, Coverage faults, Duration settle,
             boolean stated, List<Damage> detects, Optional<Replicas> replicas) {
@@ -108,6 +116,7 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
     public Guarantees {
         detects = List.copyOf(detects);
         lostUnder = List.copyOf(new TreeSet<>(lostUnder));
+        survives = List.copyOf(new TreeSet<>(survives));
         if (durable && !lostUnder.isEmpty()) throw new IllegalArgumentException("lostUnder needs durable: false");
         if (settle.isNegative()) throw new IllegalArgumentException("settle must not be negative");
         settle = Duration.ofMillis(settle.toMillis());
@@ -128,7 +137,7 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
 
     /** Returns the same guarantees, except that these kinds of fault may lose writes; every kind if there are none. */
     public Guarantees losingUnder(List<String> faultKinds) {
-        return new Guarantees(reads, isolation, false, faults, settle, true, detects, replicas, faultKinds);
+        return new Guarantees(reads, isolation, false, faults, settle, true, detects, replicas, faultKinds, survives);
     }
 
     /** Returns the same guarantees, except under this kind of fault. */
@@ -137,16 +146,17 @@ public record Guarantees(Reads reads, ConsistencyModel isolation, boolean durabl
         if (faults.except()) kinds.add(faultKind);
         else kinds.remove(faultKind);
         return new Guarantees(reads, isolation, durable, new Coverage(kinds, faults.except()), settle, true, detects,
-                replicas, lostUnder);
+                replicas, lostUnder, survives);
     }
 
     /** Returns the same guarantees with other levels. */
     public Guarantees at(Reads otherReads, ConsistencyModel otherIsolation) {
-        return new Guarantees(otherReads, otherIsolation, durable, faults, settle, true, detects, replicas, lostUnder);
+        return new Guarantees(otherReads, otherIsolation, durable, faults, settle, true, detects, replicas, lostUnder,
+                survives);
     }
 
     public Guarantees withReplicas(Optional<Replicas> others) {
-        return new Guarantees(reads, isolation, durable, faults, settle, true, detects, others, lostUnder);
+        return new Guarantees(reads, isolation, durable, faults, settle, true, detects, others, lostUnder, survives);
     }
 
     public boolean hasLinearizableReads() {

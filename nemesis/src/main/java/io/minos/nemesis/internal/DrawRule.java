@@ -12,9 +12,10 @@ import java.util.function.Function;
  * @param parameters draws those of the scenario file
  * @param nodesMin the size of the smallest cluster for which it is drawn
  * @param withLargeValues whether it is also drawn for a load that writes large values
+ * @param needsDeclaration whether it is drawn only for a store that lists it under {@code survives}
  */
 public record DrawRule(Role role, double weight, List<Aim> aims, Function<Choices, Map<String, String>> parameters,
-        int nodesMin, boolean withLargeValues) {
+        int nodesMin, boolean withLargeValues, boolean needsDeclaration) {
 
     /** What a fault does for a run, which decides how it is placed among the others. */
     public enum Role {
@@ -29,7 +30,7 @@ public record DrawRule(Role role, double weight, List<Aim> aims, Function<Choice
 
         /** Returns the rule for a fault of this role that keeps the defaults of its parameters. */
         public DrawRule of(double weight, Aim... aims) {
-            return new DrawRule(this, weight, List.of(aims), choices -> Map.of(), 1, true);
+            return new DrawRule(this, weight, List.of(aims), choices -> Map.of(), 1, true, false);
         }
     }
 
@@ -45,7 +46,7 @@ public record DrawRule(Role role, double weight, List<Aim> aims, Function<Choice
     }
 
     public DrawRule with(Function<Choices, Map<String, String>> drawn) {
-        return new DrawRule(role, weight, aims, drawn, nodesMin, withLargeValues);
+        return new DrawRule(role, weight, aims, drawn, nodesMin, withLargeValues, needsDeclaration);
     }
 
     /** Returns this rule with one parameter, which has one of these values. */
@@ -59,7 +60,7 @@ public record DrawRule(Role role, double weight, List<Aim> aims, Function<Choice
     }
 
     public DrawRule fromNodes(int nodes) {
-        return new DrawRule(role, weight, aims, parameters, nodes, withLargeValues);
+        return new DrawRule(role, weight, aims, parameters, nodes, withLargeValues, needsDeclaration);
     }
 
     /** Without one node, a cluster of fewer than three has no majority that holds every acknowledged write. */
@@ -68,6 +69,11 @@ public record DrawRule(Role role, double weight, List<Aim> aims, Function<Choice
     }
 
     public DrawRule withoutLargeValues() {
-        return new DrawRule(role, weight, aims, parameters, nodesMin, false);
+        return new DrawRule(role, weight, aims, parameters, nodesMin, false, needsDeclaration);
+    }
+
+    /** Many correct stores do not claim to survive the fault, so their failure under it would be no finding. */
+    public DrawRule ifDeclared() {
+        return new DrawRule(role, weight, aims, parameters, nodesMin, withLargeValues, true);
     }
 }

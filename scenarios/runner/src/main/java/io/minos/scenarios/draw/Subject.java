@@ -5,6 +5,7 @@ import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.profile.StateCause;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.internal.DrawRule;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.maelstrom.cluster.MaelstromOffer;
 import io.minos.scenarios.plan.Lack;
@@ -184,6 +185,12 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
                         .noneMatch(flag -> fixed.contains(flag) || fixed.contains("experimental-" + flag))).toList();
     }
 
+    private boolean survives(FaultKind kind) {
+        return scenario.promises().survives().contains(kind.text())
+                || program.filter(store -> ProgramProfile.of(store.profile()).survives().contains(kind.text()))
+                        .isPresent();
+    }
+
     /** Returns why a cluster of this size cannot have the fault, or must not. */
     Optional<String> whyNot(FaultKind kind, int nodes) {
         Optional<String> lack = offer(nodes).lacks(kind).map(Lack::reason);
@@ -191,6 +198,8 @@ record Subject(Scenario scenario, List<Integer> nodeCounts, Optional<StoreProgra
             return lack;
         } else if (!promises().covers(kind.text())) {
             return Optional.of("is not covered by the store's guarantees");
+        } else if (kind.definition().drawRule().filter(DrawRule::needsDeclaration).isPresent() && !survives(kind)) {
+            return Optional.of("is drawn only if promises.survives or the store's profile lists it");
         } else if (hasTestCommands() && Plan.changesKeys(kind) && !scenario.faultKinds().contains(kind)) {
             return Optional.of("changes keys, so it is drawn beside test commands only if the scenario file has it");
         } else if (program.isEmpty() && !OF_MAELSTROM.contains(kind) && !scenario.faultKinds().contains(kind)) {

@@ -28,6 +28,7 @@ final class PromisesSection {
     private static final String EXCEPT = "except";
     private static final String SETTLE = "settle";
     private static final String DETECTS = "detects";
+    private static final String SURVIVES = "survives";
     private static final String REPLICAS = "replicas";
     private static final List<String> DAMAGING = Stream.of(FaultKind.values())
             .filter(kind -> kind.parameters().stream().anyMatch(parameter -> parameter.name().equals("files")))
@@ -39,7 +40,7 @@ final class PromisesSection {
     static Guarantees read(Fields top) {
         if (!top.has(Guarantees.FIELD)) return Guarantees.UNSTATED;
         Fields fields = top.mapping(Guarantees.FIELD,
-                List.of(READS, ISOLATION, DURABLE, LOST_UNDER, FAULTS, EXCEPT, SETTLE, DETECTS, REPLICAS));
+                List.of(READS, ISOLATION, DURABLE, LOST_UNDER, FAULTS, EXCEPT, SETTLE, DETECTS, SURVIVES, REPLICAS));
         Reads reads = oneOf(fields, READS, Reads.values(), Reads.LINEARIZABLE);
         ConsistencyModel isolation = oneOf(fields, ISOLATION, ConsistencyModel.values(), reads.defaultIsolation());
         Duration settle = fields.duration(SETTLE, Guarantees.UNSTATED.settle());
@@ -50,7 +51,7 @@ final class PromisesSection {
             throw fields.complaint(fields.pathOf(LOST_UNDER), "needs durable: false and at least one kind of fault");
         }
         return new Guarantees(reads, isolation, durable, coverage(fields), settle, true, detects(fields),
-                replicas(fields), lostUnder);
+                replicas(fields), lostUnder, kinds(fields, SURVIVES));
     }
 
     private static Optional<Guarantees.Replicas> replicas(Fields promises) {
@@ -112,6 +113,7 @@ final class PromisesSection {
             fields.put(DETECTS, promises.detects().stream().collect(Collectors.groupingBy(Damage::kind,
                     LinkedHashMap::new, Collectors.mapping(Damage::files, Collectors.toList()))));
         }
+        if (!promises.survives().isEmpty()) fields.put(SURVIVES, promises.survives());
         promises.replicas().ifPresent(own ->
                 fields.put(REPLICAS, new TreeMap<>(Map.of(READS, own.reads(), ISOLATION, own.isolation()))));
         text.mapping(Guarantees.FIELD, fields);

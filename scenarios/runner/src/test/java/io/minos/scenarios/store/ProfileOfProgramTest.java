@@ -63,6 +63,15 @@ class ProfileOfProgramTest {
     }
 
     @Test
+    void a_store_survives_only_the_faults_that_its_profile_lists() throws IOException {
+        assertThat(ProgramProfile.of(program("guarantees: {survives: [kill]}").profile()).survives())
+                .containsExactly("kill");
+        assertThat(ProgramProfile.of(program("wal: journal/*").profile()).survives()).isEmpty();
+        assertThatThrownBy(() -> program("guarantees: {survives: [kil]}"))
+                .hasMessageContaining("guarantees.survives[0] cannot be \"kil\"");
+    }
+
+    @Test
     void a_wrong_profile_is_refused_with_its_store() {
         assertThatThrownBy(() -> program("guarantees: {except: [power]}")).isInstanceOf(IOException.class)
                 .hasMessageContaining("profile.yaml line 1: guarantees.except[0] cannot be \"power\"; allowed are");

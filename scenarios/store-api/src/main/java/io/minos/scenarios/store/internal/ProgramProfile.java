@@ -56,8 +56,9 @@ public record ProgramProfile(StoreProfile whole, StoreSettings settings, Guarant
     private static ProgramProfile read(StoreProfile whole) {
         ProfileNode stated = whole.at("guarantees").withOnly("reads", "isolation", "durable", "lostUnder", "faults",
                 "except", "settle", "strongestWith", "detects", "sparseRevisions", "notJudged", "byDefault",
-                "availableWith");
+                "availableWith", "survives");
         availableWith(whole);
+        kinds(stated.at("survives"));
         stated.at("byDefault").truth(false);
         whole.at("scenario").text();
         stopSignal(whole);
@@ -117,6 +118,11 @@ public record ProgramProfile(StoreProfile whole, StoreSettings settings, Guarant
     /** Returns whether a scenario without promises is judged by the documented guarantees. */
     public boolean isDocumentedByDefault() {
         return whole.at("guarantees").at("byDefault").truth(false);
+    }
+
+    /** Returns the kinds of fault that a hunt draws only because the store is declared to survive them. */
+    public List<String> survives() {
+        return kinds(whole.at("guarantees").at("survives"));
     }
 
     /** Returns whether the store guarantees that any majority of its nodes serves without the others. */
