@@ -16,6 +16,7 @@ import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.RetryPolicy;
 import io.minos.scenarios.scenario.internal.StormTable;
+import io.minos.scenarios.scenario.internal.StoreAge;
 import io.minos.scenarios.scenario.internal.SweepAim;
 import java.time.Duration;
 import java.util.Collections;
@@ -56,6 +57,7 @@ import java.util.stream.Stream;
  * @param sweepAt the only kind of crash state that its sweep tries
  * @param openLoop whether requests arrive at the rate whatever the store does, and not only when a client is free
  * @param retry how the requests of an open loop are retried
+ * @param age what the store holds when the load begins
  */
 public record Scenario(
         String name,
@@ -82,7 +84,8 @@ public record Scenario(
         List<Episode> episodes,
         Optional<SweepAim> sweepAt,
         boolean openLoop,
-        RetryPolicy retry) {
+        RetryPolicy retry,
+        StoreAge age) {
     public static final int NODES_MAX = 9;
     /** The key of scenario and suite files. */
     public static final String AVOID_KNOWN_BUGS = "avoidKnownBugs";
@@ -164,6 +167,18 @@ public record Scenario(
         require((limits.isEmpty() && experiment.serviceLimits().isEmpty()) || checks.isEmpty() || checks.contains(AvailabilityCheck.NAME), "limits need the check " + AvailabilityCheck.NAME + ", which checks does not name");
     }
 
+    /** Creates a scenario that starts from an empty store. */
+    public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults,
+            Duration duration, double rate, int concurrency, Duration timeout, Duration compactEvery,
+            List<String> checks, Map<Measure, Duration> limits, OptionalLong seed, Experiment experiment,
+            Guarantees promises, boolean avoidKnownBugs, boolean majorityFirst, boolean leaks, Duration sweep,
+            Optional<List<String>> shapes, List<String> swept, List<Episode> episodes, Optional<SweepAim> sweepAt,
+            boolean openLoop, RetryPolicy retry) {
+        this(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks,
+                limits, seed, experiment, promises, avoidKnownBugs, majorityFirst, leaks, sweep, shapes, swept,
+                episodes, sweepAt, openLoop, retry, StoreAge.EMPTY);
+    }
+
     /** Creates a scenario with a closed loop of clients. */
     public Scenario(String name, String description, Cluster cluster, List<Workload> workloads, List<FaultSpec> faults,
             Duration duration, double rate, int concurrency, Duration timeout, Duration compactEvery,
@@ -236,6 +251,21 @@ public record Scenario(
     /** Returns this scenario with or without {@link #leaks}. */
     public Scenario withLeaks(boolean wanted) {
         return with(Map.of("leaks", wanted));
+    }
+
+    /** Returns whether the load begins on a store that has lived, by a kept state or by ageing within the run. */
+    public boolean aged() {
+        return age.aged();
+    }
+
+    /** Returns this scenario on an empty store, or on an aged one. It keeps a kept state that it names. */
+    public Scenario withAged(boolean wanted) {
+        return wanted == aged() ? this : withAge(wanted ? StoreAge.AGED_IN_RUN : StoreAge.EMPTY);
+    }
+
+    /** Returns this scenario with another {@link #age}. */
+    public Scenario withAge(StoreAge other) {
+        return with(Map.of("age", other));
     }
 
     public Scenario withShapes(Optional<List<String>> others) {

@@ -2,6 +2,7 @@ package io.minos.scenarios.scenario;
 
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
+import io.minos.scenarios.scenario.internal.StoreAge;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -44,6 +45,7 @@ public final class ScenarioContent {
                 "workloads", performed.workloads(),
                 "episodes", written.episodes().stream().filter(episode ->
                         episode.faults().map(FaultSpec::kind).allMatch(performed.faultKinds()::contains)).toList(),
+                "age", performed.aged() ? StoreAge.AGED_IN_RUN : StoreAge.EMPTY,
                 "compactEvery", performed.compactEvery(),
                 "faults", written.faults().stream().filter(fault -> performed.faultKinds().contains(fault.kind()))
                         .toList()))).toString();

@@ -15,6 +15,7 @@ import io.minos.reports.FileProblem;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.scenario.internal.RetryPolicy;
 import io.minos.scenarios.scenario.internal.ScenarioParameters;
+import io.minos.scenarios.scenario.internal.StoreAge;
 import io.minos.scenarios.scenario.internal.SweepAim;
 import io.minos.scenarios.store.AttachableStore;
 import io.minos.scenarios.store.Stores;
@@ -70,7 +71,7 @@ public final class ScenarioFile {
 
     private static final List<String> TOP = Stream.of(List.of("name", "description", "cluster", "workloads", "faults", "duration",
             "rate", "concurrency", "timeout", "compactEvery", "checks", Scenario.AVOID_KNOWN_BUGS, Guarantees.FIELD, LIMITS),
-            List.of(ARRIVALS, RetryPolicy.FIELD),
+            List.of(ARRIVALS, RetryPolicy.FIELD, StoreAge.FIELD),
             List.of(HEAL, LEAKS, SWEEP, SWEPT, SweepAim.FIELD, SHAPES, EpisodeForm.FIELD, StormForm.FIELD),
             Experiment.FIELDS, List.of("seed", REPEAT, REPEAT_RATE, ScenarioParameters.FIELD, SIMULATION)).flatMap(List::stream).toList();
     private static final String ATTACH = "attach";
@@ -250,7 +251,9 @@ public final class ScenarioFile {
                         .map(field -> sweepAim(top.mapping(field, SweepAim.FIELDS))),
                 isOpenLoop(top),
                 top.has(RetryPolicy.FIELD) ? top.mapping(RetryPolicy.FIELD, OF_RETRY).made(ScenarioFile::retry)
-                        : RetryPolicy.NONE));
+                        : RetryPolicy.NONE,
+                top.optional(StoreAge.FIELD, "true, false or the directory of a kept state",
+                        text -> StoreAge.parse(text, Path.of(top.file()))).orElse(StoreAge.EMPTY)));
     }
 
     private static RetryPolicy retry(Fields retry) {

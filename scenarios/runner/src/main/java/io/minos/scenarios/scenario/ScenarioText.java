@@ -4,6 +4,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.scenario.internal.RetryPolicy;
+import io.minos.scenarios.scenario.internal.StoreAge;
 import io.minos.scenarios.scenario.internal.StormTable;
 import io.minos.scenarios.scenario.internal.SweepAim;
 import java.util.LinkedHashMap;
@@ -53,6 +54,9 @@ public final class ScenarioText {
         }
         if (s.avoidKnownBugs()) {
             text.field(Scenario.AVOID_KNOWN_BUGS, "true");
+        }
+        if (s.aged()) {
+            text.field(StoreAge.FIELD, s.age().text());
         }
         if (s.majorityFirst()) {
             text.field(ScenarioFile.HEAL, ScenarioFile.MAJORITY_FIRST);

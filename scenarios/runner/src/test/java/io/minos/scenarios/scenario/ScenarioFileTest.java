@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ScenarioFileTest {
     private static final String TOP =
-            "name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, avoidKnownBugs, promises, limits, arrivals, retry, heal, leaks, sweep, swept, sweepAt, shapes, episodes, storm, hypothesis, abort, blastRadius, seed, repeat, repeatRate, parameters, simulation";
+            "name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, avoidKnownBugs, promises, limits, arrivals, retry, aged, heal, leaks, sweep, swept, sweepAt, shapes, episodes, storm, hypothesis, abort, blastRadius, seed, repeat, repeatRate, parameters, simulation";
     private static final String SMALL = "name: small\nworkloads: [{kind: register}]\n";
 
     @Test
