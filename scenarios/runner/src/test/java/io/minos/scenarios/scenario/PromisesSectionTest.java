@@ -23,6 +23,7 @@ class PromisesSectionTest {
             {isolation: read-committed, except: [power-cut]} | true  | transactions are read-committed; nothing is guaranteed under power-cut
             {durable: false, faults: [pause]}                | false | acknowledged writes may be lost; nothing is guaranteed under faults other than pause
             {durable: false, lostUnder: [kill, failover]}    | true  | acknowledged writes may be lost under failover, kill
+            {survives: [pause]}                              | true  | ''
             {faults: []}                                     | false | nothing is guaranteed under faults
             """)
     void promises_are_read_and_written_back(String promises, boolean coversKill, String weaknesses) {
@@ -42,6 +43,7 @@ class PromisesSectionTest {
             {lostUnder: [kill]}               | promises.lostUnder needs durable: false
             {durable: false, lostUnder: []}   | and at least one kind of fault
             {durable: false, lostUnder: [x]}  | promises.lostUnder[0] cannot be "x"
+            {survives: [x]}                   | promises.survives[0] cannot be "x"
             {settle: 2h}                      | promises.settle must be at most 1h
             eventual                          | promises must be a mapping
             """)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -66,13 +67,13 @@ class ProfileOfProgramTest {
     void a_store_survives_only_the_faults_that_its_profile_lists() throws IOException {
         assertThat(ProgramProfile.of(program("guarantees: {survives: [kill]}").profile()).survives())
                 .containsExactly("kill");
-        assertThat(ProgramProfile.of(program("wal: journal/*").profile()).survives()).isEmpty();
-        assertThatThrownBy(() -> program("guarantees: {survives: [kil]}"))
-                .hasMessageContaining("guarantees.survives[0] cannot be \"kil\"");
+        assertThat(ProgramProfile.of(StoreProfile.EMPTY).survives()).isEmpty();
     }
 
     @Test
     void a_wrong_profile_is_refused_with_its_store() {
+        assertThatThrownBy(() -> program("guarantees: {survives: [kil]}"))
+                .hasMessageContaining("guarantees.survives[0] cannot be \"kil\"");
         assertThatThrownBy(() -> program("guarantees: {except: [power]}")).isInstanceOf(IOException.class)
                 .hasMessageContaining("profile.yaml line 1: guarantees.except[0] cannot be \"power\"; allowed are");
     }
