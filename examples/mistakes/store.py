@@ -1,4 +1,4 @@
-"""A store of one node with five ways to keep its data. Each makes one classic mistake, and has a correct twin."""
+"""A store of one node with seven ways to keep its data. Each makes one classic mistake, and has a correct twin."""
 
 import json
 import mmap
@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 PAGE = 4096
-Table = dict[str, int]
+Table = dict[str, int | None]  # A deleted key has None.
 
 
 def encode(table: Table, size: int = 0) -> bytes:
@@ -108,18 +108,46 @@ class DirectWithoutSync(Log):
             sync(self.path)
 
 
+class UnsyncedDelete(Log):
+    """Leaves a deletion to the sync of the next write."""
+
+    def save(self, key: str) -> None:
+        self.append(key)
+        if self.correct or self.table[key] is not None:
+            sync(self.path)
+
+
+class RepairInPlace(Log):
+    """Drops a torn last page by writing the log again. The correct twin truncates it."""
+
+    def load(self, content: bytes) -> Table:
+        last = max(0, len(content) - 1) // PAGE * PAGE
+        if content and not decode(content[last:]):
+            content = content[:last]
+            if self.correct:
+                os.truncate(self.path, last)
+            else:
+                self.path.write_bytes(content)
+            sync(self.path)
+        return super().load(content)
+
+    def save(self, key: str) -> None:
+        self.append(key)
+        sync(self.path)
+
+
 class AtomicWrite(Storage):
     """Overwrites the table in place. The correct twin alternates between two copies."""
 
     SIZE = 8 * PAGE
 
     def load(self, content: bytes) -> Table:
-        return max(decode(content[:self.SIZE]), decode(content[self.SIZE:]), key=lambda copy: copy.get("version", 0))
+        return max(decode(content[:self.SIZE]), decode(content[self.SIZE:]), key=lambda copy: copy.get("version") or 0)
 
     def save(self, key: str) -> None:
-        self.table["version"] = self.table.get("version", 0) + 1
+        version = self.table["version"] = (self.table.get("version") or 0) + 1
         with self.path.open("r+b") as file:
-            file.seek(self.table["version"] % 2 * self.SIZE if self.correct else 0)
+            file.seek(version % 2 * self.SIZE if self.correct else 0)
             file.write(encode(self.table, self.SIZE))
         sync(self.path)
 
@@ -130,21 +158,25 @@ MISTAKES: dict[str, type[Storage]] = {
     "retried-sync": RetriedSync,
     "direct-without-sync": DirectWithoutSync,
     "atomic-write": AtomicWrite,
+    "unsynced-delete": UnsyncedDelete,
+    "repair-in-place": RepairInPlace,
 }
 
 
 def answer(storage: Storage, request: dict[str, Any]) -> dict[str, Any]:
     """Speaks the messages of an adapter. The elements of the set are keys that consist of digits."""
     key = str(request.get("key", request.get("element", "")))
-    if request["type"] in ("write", "add"):
-        storage.table[key] = request.get("value", 1)
+    if request["type"] == "delete" and storage.table.get(key) is None:
+        return {"type": "error", "code": 20}
+    if request["type"] in ("write", "add", "delete"):
+        storage.table[key] = None if request["type"] == "delete" else request.get("value", 1)
         storage.save(key)
         return {}
     if request["type"] != "read":
         return {"type": "error", "code": 10}
     if not key:
         return {"value": [int(element) for element in storage.table if element.isdigit()]}
-    return {"value": storage.table[key]} if key in storage.table else {"type": "error", "code": 20}
+    return {"value": storage.table[key]} if storage.table.get(key) is not None else {"type": "error", "code": 20}
 
 
 def serve(host: str, port: str, directory: str, mistake: str, correct: str) -> None:

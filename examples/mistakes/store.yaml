@@ -5,7 +5,7 @@ cluster:
   nodes: 1
   start: python3 store.py {host} {port} {data} {mistake} {correct}
   adapter: python3 adapter.py {host} {port}
-  speaks: [lin-kv, g-set]
+  speaks: [lin-kv, delete, g-set]
 workloads: [{kind: set}]
 concurrency: 3
 rate: 100

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.canary.Canary;
 import io.minos.scenarios.cli.Cli;
@@ -99,6 +100,82 @@ class SweepCommandTest {
         assertThat(minos("run", file, "--out", directory.resolve("run"))).as(printed).isEqualTo(2);
 
         assertThat(directory.resolve("run/states/1/n1.log")).content().contains("a lock was left");
+    }
+
+    @Test
+    @Tag("programs")
+    void other_states_come_before_one_that_seems_stuck_and_its_symptom_is_waited_for_once() throws IOException {
+        assumeRecorder();
+        Files.writeString(directory.resolve("start.sh"), """
+                if [ -e "$4/lock" ]; then echo "error: a lock was left"; exit 1; fi
+                touch "$4/lock" && sync "$4/lock" && exec python3 "$@" direct-without-sync true
+                """);
+        Path file = Files.writeString(directory.resolve("stuck.yaml"), """
+                name: stuck
+                cluster:
+                  nodes: 1
+                  start: sh start.sh '%1$s/store.py' {host} {port} {data}
+                  adapter: python3 '%1$s/adapter.py' {host} {port}
+                workloads: [{kind: register}]
+                concurrency: 2
+                duration: 1s
+                sweep: 3m
+                """.formatted(STORE.toAbsolutePath().getParent()));
+        assertThat(minos("run", file, "--out", directory.resolve("run"))).as(printed).isEqualTo(1);
+        assertThat(printed).containsSubsequence("stuck?", "stuck?", "1  INVALID").doesNotContain("2  INVALID");
+        assertThat(directory.resolve("run/result.json")).content()
+                .contains("exited whenever it was started", "that seemed stuck like one of these");
+    }
+
+    private int sweepInRun(String mistake, boolean correct, String fields, String out) throws IOException {
+        Path file = Files.writeString(directory.resolve(out + ".yaml"),
+                "name: swept\nconcurrency: 3\nduration: 1s\n" + fields + "\n");
+        return minos("run", file, "--target", "program:" + STORE, "--nodes", 1, "--set", "mistake=" + mistake,
+                "--set", "correct=" + correct, "--seed", 1, "--out", directory.resolve(out));
+    }
+
+    @Test
+    @Tag("programs")
+    void a_repair_in_place_is_found_by_crashing_the_recovery_and_an_aimed_sweep_repeats_both_crashes()
+            throws IOException {
+        assumeRecorder();
+        String load = "workloads: [{kind: set}]\n";
+        assertThat(sweepInRun("repair-in-place", false, load + "sweep: 3m", "found")).as(printed).isEqualTo(1);
+        assertThat(printed).containsPattern("INVALID +power cut of n1 .*, and in the recovery a ");
+        ObjectNode aim = (ObjectNode) new ObjectMapper().readTree(directory.resolve("found/result.json").toFile())
+                .at("/run/crashPoint");
+        assertThat(aim.has("inRecovery")).isTrue();
+        assertThat(minos("recheck", directory.resolve("found"))).as(printed).isEqualTo(1);
+
+        String aimed = load + "sweepAt: " + aim.without("nanos");
+        assertThat(sweepInRun("repair-in-place", false, aimed + "\nsweep: 3m", "again")).as(printed).isEqualTo(1);
+        assertThat(sweepInRun("repair-in-place", true, load + "sweep: 4s", "twin")).as(printed).isZero();
+    }
+
+    @Test
+    @Tag("programs")
+    void a_further_cluster_records_a_run_of_its_own_and_its_states_count() throws IOException {
+        assumeRecorder();
+        Files.writeString(directory.resolve("start.sh"), """
+                [ -L first ] || ln -s "$4" first
+                [ "$4" = "$(readlink first)" ] && correct=true || correct=false
+                exec python3 "$@" no-directory-sync $correct
+                """);
+        Path file = Files.writeString(directory.resolve("two.yaml"), """
+                name: two
+                cluster:
+                  nodes: 1
+                  start: sh start.sh '%1$s/store.py' {host} {port} {data}
+                  adapter: python3 '%1$s/adapter.py' {host} {port}
+                workloads: [{kind: register}]
+                """.formatted(STORE.toAbsolutePath().getParent()));
+        Path out = directory.resolve("out");
+
+        assertThat(minos("sweep", file, "--jobs", 2, "--fail-fast", "--out", out)).as(printed).isEqualTo(1);
+
+        JsonNode result = new ObjectMapper().readTree(out.resolve("sweep.json").toFile());
+        assertThat(out.resolve("states/" + result.at("/findings/0/states/0") + "/nodes/n1.crashed")).exists();
+        assertThat(out.resolve("jobs")).doesNotExist();
     }
 
     @Test
@@ -205,6 +282,7 @@ class SweepCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --states     | 0    | --states must be from 1 to 10000
+            --jobs       | 0    | --jobs must be from 1 to 32
             --target     | etdc | --target cannot be "etdc"
             --time-limit | soon | "soon" is not a duration
             """)

@@ -20,8 +20,9 @@ public final class DiskJournal {
      * @param rank 0 for the calls by which stores commit (renames, syncs and resizes), 1 for creations and removals,
      *     and 2 for writes
      * @param exposedNanos for a sync, how long the oldest change of its file had been unsynced; otherwise 0
+     * @param unsyncedNanos the time of the newest change of any file that was unsynced just before the call
      */
-    public record Call(long nanos, String text, int rank, long exposedNanos) {}
+    public record Call(long nanos, String text, int rank, long exposedNanos, OptionalLong unsyncedNanos) {}
 
     private record Step(long nanos, Consumer<PageCache> change) {}
 
@@ -51,7 +52,7 @@ public final class DiskJournal {
                 case WRITE, CONTENT -> 2;
                 case CREATE, LINK, REMOVE -> 1;
                 default -> 0;
-            }, event.nanos() - dirtySince.getAsLong()));
+            }, event.nanos() - dirtySince.getAsLong(), before.newestUnsyncedNanos()));
         }
     }
 
@@ -60,7 +61,8 @@ public final class DiskJournal {
         if (!steps.isEmpty()) {
             unseen.addAll(changedUnseen);
         }
-        addStep(nanos, cache -> cache.reconcile(real, nanos));
+        // The node had its first files also while the other nodes were being started.
+        addStep(steps.isEmpty() ? Long.MIN_VALUE : nanos, cache -> cache.reconcile(real, nanos));
         bytes += real.files().values().stream().mapToLong(file -> file.content().storedBytes()).sum();
         last = real;
     }

@@ -36,7 +36,14 @@ final class PageCache {
     private final Deque<EntryChange> unsyncedEntries = new ArrayDeque<>();
     /** The latest files without a name. One that is forgotten and then gets a name has changed unseen. */
     private final Deque<Inode> unnamed = new ArrayDeque<>();
+    /** The unsynced changes in their order, with some committed ones between them. */
+    private final Deque<UnsyncedChange> latest = new ArrayDeque<>();
     private long ext4CommitNanos = Long.MIN_VALUE;
+
+    /** Returns the time of the newest change that is not durable. */
+    OptionalLong newestUnsyncedNanos() {
+        return latest.isEmpty() ? OptionalLong.empty() : OptionalLong.of(latest.getLast().nanos);
+    }
 
     /** Returns the time up to which ext4 would have committed its journal, which all of its files share. */
     long ext4CommitNanos() {
@@ -107,6 +114,8 @@ final class PageCache {
         }
         change.commit();
         change.committed = true;
+        while (!latest.isEmpty() && latest.getLast().committed) latest.removeLast();
+        while (!latest.isEmpty() && latest.getFirst().committed) latest.removeFirst();
     }
 
     private Optional<Inode> find(String path) {
@@ -171,12 +180,14 @@ final class PageCache {
         change.entries.forEach((name, file) -> file.ifPresent(moved -> moved.parent = name.directory()));
         unsynced.add(change);
         unsyncedEntries.add(change);
+        latest.add(change);
     }
 
     private void add(DataChange change) {
         change.applyTo(change.file.cached, change.sectors.keySet());
         change.file.unsynced.add(change);
         unsynced.add(change);
+        latest.add(change);
     }
 
     private void write(DiskEvent event, Inode file, NavigableMap<Long, byte[]> sectors, long end) {

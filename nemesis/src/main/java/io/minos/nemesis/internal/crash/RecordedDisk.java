@@ -35,6 +35,7 @@ public final class RecordedDisk {
     private @Nullable DiskRecorder recorder;
     private Set<String> unseen = Set.of();
     private boolean recording = true;
+    private boolean recordsOneLife;
     private Optional<CrashedDisk> lastCrash = Optional.empty();
 
     /**
@@ -61,11 +62,13 @@ public final class RecordedDisk {
 
     /** Returns the Perl script that takes the place of {@link #command} in a container. It executes its arguments. */
     public synchronized String starter() throws IOException {
+        stopAfterOneLife();
         return recording ? DiskRecorder.starter() : "exec { $ARGV[0] } @ARGV or die $!";
     }
 
     /** Notes what has changed while the node was down. Pages whose sync has failed leave the cache now. */
     public synchronized void beforeStart() throws IOException {
+        stopAfterOneLife();
         if (!recording) {
             return;
         }
@@ -271,6 +274,46 @@ public final class RecordedDisk {
             reconcile();
             cache = new PageCache();
             return Objects.requireNonNull(journal);
+        }
+    }
+
+    /** Records the next life of a node whose journal has ended. The files that it has at its start count as durable. */
+    public synchronized void beginJournalOfOneLife() {
+        recording = true;
+        recordsOneLife = true;
+        synchronized (lock) {
+            failure = null;
+            journal = new DiskJournal(node);
+        }
+    }
+
+    /** Returns the journal of that life, unless the node has had a second one, or has written more than fits. */
+    public synchronized Optional<DiskJournal> endJournalOfOneLife() throws IOException {
+        finishRecorder();
+        try {
+            boolean isWhole;
+            synchronized (lock) {
+                isWhole = journal != null && failure == null;
+            }
+            return isWhole ? Optional.of(endJournal()) : Optional.empty();
+        } finally {
+            dropJournal();
+        }
+    }
+
+    /** In a crash loop, the journal would get a copy of all files at every start. */
+    private void stopAfterOneLife() throws IOException {
+        if (recordsOneLife && recorder != null) {
+            finishRecorder();
+            dropJournal();
+        }
+    }
+
+    private void dropJournal() {
+        recording = false;
+        synchronized (lock) {
+            journal = null;
+            cache = new PageCache();
         }
     }
 

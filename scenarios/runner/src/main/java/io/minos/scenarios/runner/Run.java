@@ -1,6 +1,5 @@
 package io.minos.scenarios.runner;
 
-import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Recorder;
@@ -11,14 +10,11 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ClusterLifecycle;
-import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.internal.RunEvent;
-import io.minos.scenarios.runner.internal.recovery.NodeRecovery;
-import io.minos.scenarios.runner.internal.recovery.RestartedLoad;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
 import io.minos.scenarios.scenario.Scenario;
 import java.io.IOException;
@@ -144,16 +140,11 @@ public final class Run {
     /**
      * Waits until a cluster that has been restarted serves, and reads its state without any load.
      *
-     * @param earlier the operations that may have taken effect before the restart
-     * @param settle how long the nodes may catch up before they are read
-     * @param restart kills and starts all nodes once more, after they have recovered and taken a write
+     * @param load sends the probes and the final reads
      * @return whether every node recovered
      */
-    public static boolean recoverAndRead(Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids,
-            List<Action> earlier, Duration settle, Optional<Runnable> restart) throws InterruptedException {
+    public static boolean recoverAndRead(Recorder recorder, LoadDriver load) throws InterruptedException {
         var phases = new PhaseLog(recorder, new Progress());
-        var load = new RestartedLoad(scenario, system, new NodeRecovery(scenario.timeout(), system, recorder, ids),
-                earlier, settle, restart);
         boolean recovered = RecoveryPhase.perform(phases, load);
         ReadBackPhase.perform(phases, load, recovered);
         phases.enter(Phase.DONE);

@@ -280,7 +280,8 @@ public final class ScenarioFile {
         return new SweepAim(aim.text("point"),
                 aim.oneOf("state", aim.text("state"), List.of(CrashState.values()), CrashState::text),
                 aim.truth("allNodes", false), aim.truth("setUpSynced", false),
-                aim.list("unsynced", Fields.Element::text));
+                aim.list("unsynced", Fields.Element::text), Optional.of(SweepAim.IN_RECOVERY).filter(aim::has)
+                        .map(field -> sweepAim(aim.mapping(field, SweepAim.FIELDS_IN_RECOVERY))));
     }
 
     static List<String> shapes(Fields fields, String name) {

@@ -282,7 +282,8 @@ final class EventSequence {
         boolean traces = words.hit(fault).isPresent();
         steps.add(new Step(traces ? fault.injectedNanos() : fault.effectNanos(), -1,
                 words.injected(fault, who + role) + words.details(fault) + SweepAim.ofRun(run.judgement().run())
-                        .filter(any -> fault.id().equals("crash"))
+                        .flatMap(aim -> fault.id().equals("second-crash") ? aim.inRecovery()
+                                : Optional.of(aim).filter(any -> fault.id().equals("crash")))
                         .map(aim -> " The disk keeps " + aim.state().kept() + ".").orElse("")));
         if (words.crashedAtCall(fault)) {
             fault.target().forEach(node -> addCrash(fault, node));

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
 
 /** A recovery sweep that this machine can perform. */
 public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram program) {
@@ -53,14 +54,13 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
      * Sweeps into an empty directory, and returns the exit code.
      *
      * @param again the command line that repeats the sweep
+     * @param jobs says whether one more cluster may start beside a number of them
      */
-    public int perform(Path directory, long seed, String again, RecoverySweep.Limits limits,
+    public int perform(Path directory, long seed, String again, RecoverySweep.Limits limits, IntPredicate jobs,
             PrintWriter terminal) {
         environment.logInto(directory);
         Path recording = directory.resolve(RecoverySweep.RECORDING);
         var options = new Options(plan.scenario(), seed, again, recording, false, false, RunRequest.TIME_PER_CHECK);
-        var spec = new ClusterSpec(program, plan.scenario(), recording.resolve(RunLogs.NODES), Optional.empty(),
-                new SplittableRandom(seed).split()).withPowerCuts();
         if (!RootlessRun.isChild()) {
             terminal.println("seed " + seed + ", recovery sweep of "
                     + Quantity.of(plan.scenario().cluster().nodes(), program.name() + " node") + ", in " + directory);
@@ -69,9 +69,9 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
         try (var interruption = new Interruption(terminal, () -> "the states so far are in " + directory);
                 var console = new SweepConsole(terminal)) {
             ScenarioCopy.write(Files.createDirectories(recording), plan.scenario(), seed);
-            return placeCluster(RootlessRun.inherited(spec),
+            return placeCluster(RootlessRun.inherited(spec(recording, seed)),
                     new RecoverySweep(plan, options, limits, environment.baseline(), console),
-                    options, terminal);
+                    jobs, options, terminal);
         } catch (ScenarioException e) {
             throw e;
         } catch (Exception e) {
@@ -79,16 +79,25 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
         }
     }
 
-    private static int placeCluster(ClusterSpec spec, RecoverySweep sweep, Options options, PrintWriter terminal)
-            throws Exception {
+    private ClusterSpec spec(Path recording, long seed) {
+        return new ClusterSpec(program, plan.scenario(), recording.resolve(RunLogs.NODES), Optional.empty(),
+                new SplittableRandom(seed).split()).withPowerCuts();
+    }
+
+    private int placeCluster(ClusterSpec spec, RecoverySweep sweep, IntPredicate jobs, Options options,
+            PrintWriter terminal) throws Exception {
         if (RootlessRun.isNeededFor(spec.cluster())) {
             return RootlessRun.repeat(options.command(), spec.bypass().orElse(""),
                     options.directory().resolveSibling(""), terminal);
         }
+        sweep.addClusters(jobs, (recording, seed, job) -> {
+            ClusterSpec own = spec(recording, seed);
+            BypassRestart.perform(spec.bypass().map(own::afterBypass).orElse(own), notice -> { }, job);
+        });
         return BypassRestart.perform(spec, terminal::println, cluster -> {
             int exitCode = sweep.perform(cluster).exitCode();
             sweep.conclude();
             return exitCode;
-        }, again -> placeCluster(again, sweep, options, terminal));
+        }, again -> placeCluster(again, sweep, jobs, options, terminal));
     }
 }

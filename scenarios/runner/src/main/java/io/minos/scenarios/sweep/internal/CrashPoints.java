@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,15 +43,30 @@ final class CrashPoints {
     private static final int WINDOWS_MAX = 8;
     private static final int WRITE_RANK = 2;
 
+    /** The last point of a recovery. What the store has appended behind a torn record shows at its next start. */
+    static final String AFTER_WRITES = "after further writes were acknowledged";
+    /** A write has just been acknowledged, although a change that it may have made is unsynced. */
+    static final String AFTER_ACKNOWLEDGEMENT = "just after an acknowledgement";
+    private static final int ACKNOWLEDGEMENT_CANDIDATES = 200;
+
     /** The moment just before the call with this index. */
-    private record Occurrence(DiskJournal journal, int index, String moment) {
+    private record Occurrence(DiskJournal journal, int index, long nanos, String moment) {
+        String lastCall() {
+            return withoutNumbers(journal.calls().get(index - 1).text());
+        }
+
         long exposedNanos() {
-            return journal.calls().get(index).exposedNanos();
+            return index < journal.calls().size() ? journal.calls().get(index).exposedNanos() : 0;
         }
     }
 
-    private record Point(String name, int rank, List<Occurrence> occurrences, List<CrashState> states) {}
+    private record Point(String name, int rank, List<Occurrence> occurrences, List<CrashState> states) {
+        boolean isAcknowledgement() {
+            return name.equals(AFTER_ACKNOWLEDGEMENT);
+        }
+    }
 
+    private final CrashWindow window;
     private final List<DiskJournal> journals;
     private final boolean posix;
     private final Optional<SweepAim> aim;
@@ -60,6 +76,11 @@ final class CrashPoints {
     private final Set<List<Object>> tried = new HashSet<>();
     /** The kinds of loss that each point has had in this pass. */
     private final Set<List<Object>> losses = new HashSet<>();
+    private final Set<String> visited = new HashSet<>();
+    /** How often the sweep has crashed after an acknowledgement, by the kind of the call before it. */
+    private final Map<String, Integer> acknowledgements = new HashMap<>();
+    private int extraTurns;
+    private int turnsUntilExtra;
     private final boolean missedAim;
     private boolean setUpSynced;
 
@@ -68,43 +89,64 @@ final class CrashPoints {
      * @param swept these points come last
      * @param aim the only kind of crash to try
      */
-    CrashPoints(List<DiskJournal> journals, long fromNanos, long toNanos, List<CrashState> states, boolean posix,
-            long seed, SweptPoints swept, Optional<SweepAim> aim) {
+    CrashPoints(CrashWindow window, List<CrashState> states, boolean posix, long seed, SweptPoints swept,
+            Optional<SweepAim> aim) {
+        this.window = window;
         this.aim = aim;
-        this.journals = journals;
         this.posix = posix;
+        journals = window.journals();
         random = new Random(new SplittableRandom(seed).nextLong());
-        Map<String, Point> points = new TreeMap<>();
-        for (DiskJournal journal : journals) {
-            List<DiskJournal.Call> calls = journal.calls();
-            for (int i = 1; i < calls.size(); i++) {
-                if (calls.get(i).nanos() > fromNanos && calls.get(i).nanos() < toNanos) {
-                    add(points, "before", calls.get(i), journal, i, states);
-                    add(points, "after", calls.get(i - 1), journal, i, states);
-                }
-            }
-        }
+        Map<String, Point> points = pointsOf(window, states);
         order = new ArrayList<>(points.values());
         aim.ifPresent(only -> {
             order.removeIf(point -> !point.name().equals(only.point()));
             only.unsynced().stream().flatMap(change -> Stream.ofNullable(points.get("after the " + change)))
                     .forEach(change -> order.add(new Point("long " + change.name(), change.rank(),
-                            change.occurrences().stream().limit(WINDOWS_MAX).map(after -> endOfWindow(after, toNanos))
-                                    .toList(), change.states())));
+                            change.occurrences().stream().limit(WINDOWS_MAX).map(this::endOfWindow).toList(),
+                            change.states())));
         });
         missedAim = aim.isPresent() && order.isEmpty();
         if (missedAim) order.addAll(points.values()); // A file that is never synced is lost at any call.
         Collections.shuffle(order, random);
         order.sort(Comparator.comparingInt((Point point) -> swept.recency(point.name())).thenComparingInt(Point::rank));
-        order.forEach(point -> Collections.shuffle(point.states().subList(random.nextInt(2), states.size()), random));
+        order.forEach(point ->
+                Collections.shuffle(point.states().subList(random.nextInt(2), point.states().size()), random));
         queue = new ArrayDeque<>(order);
     }
 
-    private static void add(Map<String, Point> points, String side, DiskJournal.Call call, DiskJournal journal,
-            int index, List<CrashState> states) {
-        points.computeIfAbsent(side + " the " + withoutNumbers(call.text()),
-                        name -> new Point(name, call.rank(), new ArrayList<>(), new ArrayList<>(states)))
-                .occurrences().add(new Occurrence(journal, index, side + " " + journal.node() + "'s " + call.text()));
+    private static Map<String, Point> pointsOf(CrashWindow window, List<CrashState> states) {
+        Map<String, Point> points = new TreeMap<>();
+        for (DiskJournal journal : window.journals()) {
+            List<DiskJournal.Call> calls = journal.calls();
+            for (int i = 1; i < calls.size(); i++) {
+                DiskJournal.Call last = calls.get(i - 1);
+                DiskJournal.Call next = calls.get(i);
+                if (next.nanos() > window.fromNanos() && next.nanos() < window.toNanos()) {
+                    String after = "after " + journal.node() + "'s " + last.text();
+                    add(points, "before the " + withoutNumbers(next.text()), next.rank(), states, new Occurrence(
+                            journal, i, next.nanos(), "before " + journal.node() + "'s " + next.text()));
+                    add(points, "after the " + withoutNumbers(last.text()), last.rank(), states,
+                            new Occurrence(journal, i, next.nanos(), after));
+                    // A write that was acknowledged too early is lost for certain if no unsynced change is kept.
+                    if (next.unsyncedNanos().stream()
+                            .anyMatch(change -> window.acknowledgements().follow(change, last.nanos(), next.nanos()))) {
+                        add(points, AFTER_ACKNOWLEDGEMENT, WRITE_RANK, states.subList(0, 1),
+                                new Occurrence(journal, i, next.nanos(), after + " and an acknowledgement"));
+                    }
+                }
+            }
+            if (window.first().isPresent()) {
+                add(points, AFTER_WRITES, 0, states,
+                        new Occurrence(journal, calls.size(), window.toNanos(), AFTER_WRITES));
+            }
+        }
+        return points;
+    }
+
+    private static void add(Map<String, Point> points, String name, int rank, List<CrashState> states,
+            Occurrence occurrence) {
+        points.computeIfAbsent(name, absent -> new Point(name, rank, new ArrayList<>(), new ArrayList<>(states)))
+                .occurrences().add(occurrence);
     }
 
     static String withoutNumbers(String call) {
@@ -128,26 +170,94 @@ final class CrashPoints {
 
     /** Returns a crash that has not been tried, or nothing if no point has yielded a new one. */
     Optional<ClusterCrash> next() {
-        return nextInPass().or(() -> {
+        return extraTurn().or(this::nextInPass).or(() -> {
             losses.clear();
             queue.addAll(order);
             return nextInPass();
         });
     }
 
+    /** Acknowledgements have the first turn, and then extra turns at growing distances. */
+    private Optional<ClusterCrash> extraTurn() {
+        if (aim.isPresent() || turnsUntilExtra-- > 0) return Optional.empty();
+        turnsUntilExtra = ++extraTurns + 1;
+        return order.stream().filter(Point::isAcknowledgement).findFirst().flatMap(this::visit);
+    }
+
     private Optional<ClusterCrash> nextInPass() {
         while (!queue.isEmpty()) {
             Point point = queue.remove();
-            int attempts = aim.isPresent() ? AIMED_ATTEMPTS : 2 * point.states().size();
-            for (int attempt = 0; attempt < attempts; attempt++) {
-                Optional<ClusterCrash> crash = draw(point);
-                if (crash.isPresent()) {
-                    queue.add(point);
-                    return crash;
-                }
+            Optional<ClusterCrash> crash = visit(point);
+            if (crash.isPresent()) {
+                queue.add(point);
+                return crash;
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the points that may have a further kind of loss, the most promising first. */
+    List<String> names() {
+        return queue.stream().map(Point::name).toList();
+    }
+
+    /** Returns a crash with a further kind of loss at this point, or else removes the point from {@link #names}. */
+    Optional<ClusterCrash> nextAt(String name) {
+        Optional<ClusterCrash> crash =
+                queue.stream().filter(point -> point.name().equals(name)).findFirst().flatMap(this::visit);
+        if (crash.isEmpty()) queue.removeIf(point -> point.name().equals(name));
+        return crash;
+    }
+
+    /** Returns a kill of all nodes at the end of a recovery. */
+    ClusterCrash killAfterWrites() {
+        DiskJournal any = journals.get(0);
+        var end = new Occurrence(any, any.calls().size(), window.toNanos(), AFTER_WRITES);
+        Map<String, CrashedDisk> disks = disks(end, crash(any, end, CrashState.EVERYTHING), CrashState.EVERYTHING);
+        return new ClusterCrash(new SweepAim(AFTER_WRITES, CrashState.EVERYTHING, true, false, List.of()), AFTER_WRITES,
+                end.nanos(), List.of(), disks, window.first());
+    }
+
+    /** Returns whether every point has had its first turn. */
+    boolean hasVisitedAll() {
+        return visited.size() == order.size();
+    }
+
+    private Optional<ClusterCrash> visit(Point point) {
+        visited.add(point.name());
+        if (point.isAcknowledgement()) {
+            Optional<ClusterCrash> crash = Optional.empty();
+            while (crash.isEmpty() && !point.occurrences().isEmpty()) {
+                crash = draw(point, takeAcknowledgement(point.occurrences()), point.states().get(0), true);
+            }
+            return crash;
+        }
+        int attempts = aim.isPresent() ? AIMED_ATTEMPTS : 2 * point.states().size();
+        for (int attempt = 0; attempt < attempts; attempt++) {
+            CrashState state = point.states().get(0);
+            Collections.rotate(point.states(), -1);
+            // The other nodes hide the loss of one, unless they lose power too.
+            Optional<ClusterCrash> crash =
+                    draw(point, occurrenceOf(point), state, random.nextInt(ALL_NODES_ONE_IN) == 0);
+            if (crash.isPresent()) return crash;
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * The kinds of call take turns. The fewer writes are still open, the likelier it is that the unsynced change is of
+     * an acknowledged one.
+     */
+    private Occurrence takeAcknowledgement(List<Occurrence> untried) {
+        Collections.shuffle(untried, random);
+        Occurrence best = untried.stream().limit(ACKNOWLEDGEMENT_CANDIDATES).min(Comparator
+                .comparingInt((Occurrence one) -> acknowledgements.getOrDefault(one.lastCall(), 0))
+                .thenComparingLong(one -> window.acknowledgements()
+                        .open(one.journal().calls().get(one.index()).unsyncedNanos().orElseThrow(), one.nanos())))
+                .orElseThrow();
+        untried.remove(best);
+        acknowledgements.merge(best.lastCall(), 1, Integer::sum);
+        return best;
     }
 
     /**
@@ -160,33 +270,34 @@ final class CrashPoints {
                 .max(Comparator.comparingLong(Occurrence::exposedNanos)).orElseThrow();
     }
 
-    private Optional<ClusterCrash> draw(Point point) {
-        Occurrence at = occurrenceOf(point);
-        CrashState state = point.states().get(0);
-        Collections.rotate(point.states(), -1);
-        long nanos = at.journal().calls().get(at.index()).nanos();
-        CrashedDisk own = at.journal().crash(nanos, state, posix, random);
+    private Optional<ClusterCrash> draw(Point point, Occurrence at, CrashState state, boolean allNodes) {
+        CrashedDisk own = crash(at.journal(), at, state);
         boolean zeros = state == CrashState.ZEROS && !own.dropped().isEmpty();
         List<Object> loss = List.of(point.name(), zeros,
                 own.dropped().stream().map(CrashPoints::withoutNumbers).collect(Collectors.toSet()));
-        if (losses.contains(loss)
+        if ((losses.contains(loss) && !point.isAcknowledgement())
                 || !tried.add(List.of(at.journal().node(), at.index(), own.dropped().hashCode(), zeros))) {
             return Optional.empty();
         }
         losses.add(loss);
-        // The other nodes hide the loss of one, unless they lose power too.
-        boolean all = aim.map(SweepAim::allNodes).orElseGet(() -> random.nextInt(ALL_NODES_ONE_IN) == 0);
+        boolean all = aim.map(SweepAim::allNodes).orElse(allNodes);
         List<String> powerless = state == CrashState.EVERYTHING ? List.of()
                 : journals.stream().filter(one -> all || one.equals(at.journal())).map(DiskJournal::node).toList();
-        Map<String, CrashedDisk> disks = new LinkedHashMap<>();
-        for (DiskJournal journal : journals) {
-            disks.put(journal.node(), journal.equals(at.journal()) ? own
-                    : journal.crash(nanos, all ? state : CrashState.EVERYTHING, posix, random));
-        }
+        Map<String, CrashedDisk> disks = disks(at, own, all ? state : CrashState.EVERYTHING);
         SweepAim kind = aim.orElseGet(() -> new SweepAim(point.name(), state, all, setUpSynced, journals.stream()
-                .flatMap(one -> unsynced(one, nanos, Objects.requireNonNull(disks.get(one.node()))).stream())
+                .flatMap(one -> unsynced(one, at.nanos(), Objects.requireNonNull(disks.get(one.node()))).stream())
                 .distinct().toList()));
-        return Optional.of(new ClusterCrash(kind, at.moment(), nanos, powerless, disks));
+        return Optional.of(new ClusterCrash(kind, at.moment(), at.nanos(), powerless, disks, window.first()));
+    }
+
+    private CrashedDisk crash(DiskJournal journal, Occurrence at, CrashState state) {
+        return journal.crash(at.nanos(), state, posix, random);
+    }
+
+    private Map<String, CrashedDisk> disks(Occurrence at, CrashedDisk own, CrashState ofOthers) {
+        Map<String, CrashedDisk> disks = new LinkedHashMap<>();
+        journals.forEach(one -> disks.put(one.node(), one.equals(at.journal()) ? own : crash(one, at, ofOthers)));
+        return disks;
     }
 
     /** Returns the latest call before this time that changed a name or a size, and whose change the crash dropped. */
@@ -197,19 +308,21 @@ final class CrashPoints {
     }
 
     /** Returns the last moment at which the change of a call is not durable yet. */
-    private Occurrence endOfWindow(Occurrence after, long toNanos) {
+    private Occurrence endOfWindow(Occurrence after) {
         List<DiskJournal.Call> calls = after.journal().calls();
         String change = calls.get(after.index() - 1).text();
         int open = after.index();
         for (int closed = calls.size(); closed - open > 1; ) {
             int middle = (open + closed) / 2;
             long nanos = calls.get(middle).nanos();
-            if (nanos < toNanos && after.journal().crash(nanos, CrashState.NOTHING, posix, random).hasDropped(change)) {
+            if (nanos < window.toNanos()
+                    && after.journal().crash(nanos, CrashState.NOTHING, posix, random).hasDropped(change)) {
                 open = middle;
             } else {
                 closed = middle;
             }
         }
-        return new Occurrence(after.journal(), open, "before " + after.journal().node() + "'s " + calls.get(open).text());
+        return new Occurrence(after.journal(), open, calls.get(open).nanos(),
+                "before " + after.journal().node() + "'s " + calls.get(open).text());
     }
 }

@@ -31,9 +31,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The history of the recorded run up to a crash, which the recovery from that crash continues. */
+/** The history of a recorded run or recovery up to a crash, which the recovery from that crash continues. */
 final class CutHistory {
     private static final int BY_SIGKILL = 137;
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final History whole;
     private final long timeNanos;
@@ -69,8 +70,8 @@ final class CutHistory {
         ObjectNode run = whole.run().deepCopy();
         run.remove(CheckSelection.PLANNED_FAULTS);
         run.put(RunHeader.CRASH_STATE, true);
-        run.set(RunHeader.CRASH_POINT,
-                new ObjectMapper().<ObjectNode>valueToTree(crash.kind().written()).put("nanos", timeNanos));
+        long firstNanos = run.path(RunHeader.CRASH_POINT).path("nanos").asLong(timeNanos);
+        run.set(RunHeader.CRASH_POINT, JSON.<ObjectNode>valueToTree(crash.aim().written()).put("nanos", firstNanos));
         // The timestamps of the nodes' new logs are matched with the history's clock by this time.
         run.put("started", Instant.now().minusNanos(timeNanos).toString());
         events.set(0, new Event(0, 0, Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null));
@@ -88,7 +89,7 @@ final class CutHistory {
         lastOf(event -> List.of(F.FAULT_INJECT, F.FAULT_HEALED).contains(event.f()), event -> field(event, "id"))
                 .filter(event -> event.f().equals(F.FAULT_INJECT))
                 .forEach(event -> faults.put(field(event, "id"), List.of()));
-        Phase.HEAL.record(writer);
+        if (crash.first().isEmpty()) Phase.HEAL.record(writer);
         faults.forEach((id, evidence) -> {
             journal.healing(id);
             journal.healed(id, evidence.isEmpty() ? List.of(Evidence.note("crash", "it ended the fault")) : List.of(),
@@ -103,7 +104,7 @@ final class CutHistory {
         // A report names the last fault before a violation, which should be the power cut.
         for (FaultKind kind : List.of(FaultKind.KILL, FaultKind.POWER_CUT)) {
             boolean cutsPower = kind == FaultKind.POWER_CUT;
-            String id = cutsPower ? "crash" : "stop";
+            String id = (crash.first().isPresent() ? "second-" : "") + (cutsPower ? "crash" : "stop");
             List<String> nodes = crash.disks().keySet().stream()
                     .filter(node -> crash.powerless().contains(node) == cutsPower).toList();
             List<Evidence> evidence = new ArrayList<>();
@@ -111,7 +112,8 @@ final class CutHistory {
                 evidence.add(Evidence.proof("disk", crash.disk(node).describe(id, node, commands))
                         .stating(crash.disk(node).facts(node)));
             }
-            evidence.add(Evidence.note("moment", crash.moment()));
+            evidence.add(Evidence.note("moment",
+                    (crash.first().isPresent() ? "in the recovery, " : "") + crash.moment()));
             if (!nodes.isEmpty()) {
                 journal.injecting(id, FaultSpec.of(kind, new Target.Named(nodes)), nodes);
                 faults.put(id, evidence);

@@ -1,6 +1,5 @@
 package io.minos.scenarios.sweep.internal;
 
-import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Quantity;
@@ -12,16 +11,15 @@ import io.minos.nemesis.internal.crash.CrashState;
 import io.minos.nemesis.internal.crash.DiskJournal;
 import io.minos.nemesis.internal.crash.OutsideFiles;
 import io.minos.nemesis.internal.crash.RecordedDisk;
-import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.summary.CommandSummary;
+import io.minos.scenarios.cluster.BypassRestart;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.logs.internal.Brief;
 import io.minos.scenarios.plan.Plan;
@@ -29,18 +27,20 @@ import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Progress;
 import io.minos.scenarios.runner.Run;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.internal.SweepAim;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -52,11 +52,10 @@ public final class RecoverySweep {
     /** The sweep's directory in that of a run which sweeps, until it has ended. */
     public static final String IN_RUN = "sweep";
     public static final int STATES_MAX = 10_000;
-    /** An earlier crash leaves the checks nothing to judge. */
-    private static final int OPERATIONS_MIN = 30;
     private static final String NOT_SWEPT = "No crash state was tried, because the recorded run has a violation of its"
             + " own. Another seed or other workloads may avoid it.";
-    private static final String SAVED_LOGS = "recording-logs";
+    /** Has a directory for each further cluster, until the sweep ends. */
+    private static final String JOBS = "jobs";
 
     /**
      * @param time no state is begun after it; the recording does not count
@@ -64,11 +63,13 @@ public final class RecoverySweep {
      */
     public record Limits(Duration time, int states, boolean failFast, boolean posix) {}
 
-    /** Shows a sweep to the user. */
-    public interface Display {
-        /** Performs the recorded run, and shows its progress. */
+    /** Performs a recorded run, and may show its progress. */
+    public interface Follower {
         Judgement follow(Function<Progress, Run> run) throws IOException, InterruptedException;
+    }
 
+    /** Shows a sweep to the user. */
+    public interface Display extends Follower {
         void conclude(Judgement judgement, Path run);
 
         /** Shows the result of the sweep, in full or briefly. */
@@ -84,14 +85,23 @@ public final class RecoverySweep {
         }
     }
 
+    /** Provides clusters beside the first one. Each records a run of its own, because files may name addresses. */
+    public interface FurtherClusters {
+        /** Creates a cluster with recorded disks for a run in this directory, hands it to the job, and closes it. */
+        void use(Path run, long seed, BypassRestart.Attempt<ManagedCluster, Boolean> job) throws Exception;
+    }
+
+    /** The judgement of a recorded run, and the time at which its history began. */
+    private record Recorded(Judgement judgement, long originNanos) {}
+
     private final Plan plan;
     private final Options options;
     private final Limits limits;
     private final Baseline baseline;
     private final Path directory;
     private final Display display;
-    private List<RecordedDisk> disks = List.of();
-    private long originNanos;
+    private IntPredicate allowsBeside = running -> false;
+    private FurtherClusters further = (run, seed, job) -> { };
     private BooleanSupplier isTimeUp = () -> false;
     private Predicate<String> isKnown = id -> false;
     private Optional<SweepResult> ended = Optional.empty();
@@ -112,13 +122,11 @@ public final class RecoverySweep {
      * @param cluster has recorded disks and is not started yet
      */
     public Verdict perform(ManagedCluster cluster) throws IOException, InterruptedException {
-        disks = cluster.capabilities().get(RecordedDisks.class).all();
-        disks.forEach(RecordedDisk::beginJournal);
-        Judgement recorded = record(cluster);
-        cluster.stopRecording();
-        cluster.killAll();
-        if (recorded.verdict() == Verdict.INVALID && !RunFindings.of(recorded).stream()
-                .allMatch(finding -> baseline.accepts(finding) || isKnown.test(finding.id()))) {
+        long startNanos = System.nanoTime();
+        var trial = new RecoveryTrial(cluster, options);
+        Recorded run = record(trial, display, isTimeUp);
+        Judgement recorded = run.judgement();
+        if (hasNewViolation(recorded)) {
             Judgement unswept = baseline.recordIn(SweepCheck.add(recorded, Verdict.UNKNOWN, NOT_SWEPT));
             Run.report(options.directory(), unswept, RunLogs.in(options.directory()));
             int exitCode = baseline.verdict(unswept).exitCode();
@@ -128,26 +136,22 @@ public final class RecoverySweep {
                     .write(directory, unswept.verdict().name(), exitCode, NOT_SWEPT, display::print);
             return baseline.verdict(unswept);
         }
-        List<DiskJournal> journals = new ArrayList<>();
-        for (RecordedDisk disk : disks) {
-            journals.add(disk.endJournal());
-        }
-        History history = HistoryReader.read(Reports.history(options.directory()));
-        Path nodes = options.directory().resolve(RunLogs.NODES);
-        var trial = new RecoveryTrial(cluster, options, history, originNanos, nodes);
-        trial.copyLogs(directory.resolve(SAVED_LOGS));
-        trial.deleteLogs();
-        try {
-            return sweep(trial, journals, history, recorded);
-        } finally {
-            trial.deleteLogs();
-            for (String node : RunLogs.in(directory.resolve(SAVED_LOGS)).keySet()) {
-                for (Path file : RunLogs.files(directory.resolve(SAVED_LOGS).resolve(RunLogs.NODES), node)) {
-                    Files.move(file, nodes.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-                }
-            }
-            FileTrees.delete(directory.resolve(SAVED_LOGS));
-        }
+        return sweep(trial, recording(trial, run), recorded, Duration.ofNanos(System.nanoTime() - startNanos));
+    }
+
+    private boolean hasNewViolation(Judgement recorded) {
+        return recorded.verdict() == Verdict.INVALID && !RunFindings.of(recorded).stream()
+                .allMatch(finding -> baseline.accepts(finding) || isKnown.test(finding.id()));
+    }
+
+    /**
+     * Lets further clusters sweep at the same time.
+     *
+     * @param allows takes the number of clusters that run, and says whether one more may start
+     */
+    public void addClusters(IntPredicate allows, FurtherClusters clusters) {
+        allowsBeside = allows;
+        further = clusters;
     }
 
     /** Sets a further reason to end the recorded load, and to begin no more states. */
@@ -201,72 +205,72 @@ public final class RecoverySweep {
         }
     }
 
-    private Judgement record(ManagedCluster cluster) throws IOException, InterruptedException {
-        return display.follow(progress -> new Run(plan, options, cluster, (recorder, random) -> {
-            progress.endLoadWhen(isTimeUp);
-            originNanos = ((HistoryWriter) recorder).originNanos();
+    private Recorded record(RecoveryTrial trial, Follower follower, BooleanSupplier endsLoad)
+            throws IOException, InterruptedException {
+        ManagedCluster cluster = trial.cluster();
+        trial.disks().forEach(RecordedDisk::beginJournal);
+        var originNanos = new AtomicLong();
+        Judgement judged = follower.follow(progress -> new Run(plan, trial.options(), cluster, (recorder, random) -> {
+            progress.endLoadWhen(endsLoad);
+            originNanos.set(((HistoryWriter) recorder).originNanos());
             return Faults.of(cluster.nemesis(recorder, random));
         }, progress));
+        cluster.stopRecording();
+        cluster.killAll();
+        return new Recorded(judged, originNanos.get());
     }
 
-    private long nanosOf(Phase phase, History history) {
-        return originNanos + history.events().get((int) history.phaseIndex(phase.text()).orElseThrow()).timeNanos();
+    private static Recording recording(RecoveryTrial trial, Recorded run) throws IOException {
+        List<DiskJournal> journals = new ArrayList<>();
+        for (RecordedDisk disk : trial.disks()) {
+            journals.add(disk.endJournal());
+        }
+        return Recording.ofRun(HistoryReader.read(Reports.history(trial.options().directory())), run.originNanos(),
+                journals);
     }
 
     private boolean cutsPower() {
         return plan.scenario().promises().covers(FaultKind.POWER_CUT.text());
     }
 
-    private Verdict sweep(RecoveryTrial trial, List<DiskJournal> journals, History history, Judgement recorded)
-            throws IOException, InterruptedException {
-        long loadNanos = nanosOf(Phase.LOAD, history);
-        long fromNanos = originNanos + history.operations().stream()
-                .filter(operation -> originNanos + operation.invokedNanos() >= loadNanos)
-                .filter(operation -> operation.ofLoad() && operation.ok()).limit(OPERATIONS_MIN)
-                .mapToLong(operation -> operation.completedNanos()).max()
-                .orElse(loadNanos - originNanos);
-        long toNanos = nanosOf(Phase.HEAL, history);
+    /** @param swept the points that this sweep has tried so far */
+    private CrashOrder order(Recording recording, long seed, SweptPoints swept) {
         Optional<SweepAim> aim = plan.scenario().sweepAt();
-        List<CrashState> states = !cutsPower() ? List.of(CrashState.EVERYTHING)
-                : aim.map(only -> List.of(only.state())).orElse(List.of(CrashState.values()));
-        var points = new CrashPoints(journals, fromNanos, toNanos, states, limits.posix(), options.seed(),
-                new SweptPoints(plan.scenario().swept()), aim);
-        aim.filter(SweepAim::setUpSynced).ifPresent(any -> points.syncSetUp(loadNanos));
-        List<String> doubts = new ArrayList<>();
-        if (points.missedAim()) {
-            doubts.add("The recorded run never reached the point \"" + aim.get().point() + "\".");
-        } else if (points.count() == 0) {
-            doubts.add("Minos saw no node change a file in its data directory during the load.");
-            outside(OutsideFiles::changed).ifPresent(doubts::add);
-        } else if (baseline.verdict(recorded) != Verdict.VALID) {
-            doubts.add("The recorded run is " + Headline.of(recorded).line());
-        }
-        var result = new SweepResult(options.command(), points.count(), notes(journals, toNanos), doubts, baseline);
+        List<CrashState> states = cutsPower() ? List.of(CrashState.values()) : List.of(CrashState.EVERYTHING);
+        var order = new CrashOrder(recording, states, limits.posix(), seed,
+                new SweptPoints(plan.scenario().swept()).then(swept), aim);
+        aim.filter(SweepAim::setUpSynced).ifPresent(any -> order.syncSetUp());
+        return order;
+    }
+
+    private Verdict sweep(RecoveryTrial trial, Recording recording, Judgement recorded, Duration recordingTime)
+            throws IOException, InterruptedException {
+        CrashOrder order = order(recording, options.seed(), new SweptPoints(List.of()));
+        boolean isAimed = plan.scenario().sweepAt().isPresent();
+        var result = new SweepResult(options.command(), order.points().names(), notes(recording, trial),
+                doubts(order.points(), trial, recorded), baseline);
         if (recorded.verdict() == Verdict.INVALID) {
             result.noteKnownViolation(Headline.of(recorded).sentence());
         }
         if (!plan.scenario().promises().durable()) {
             result.allowLosses();
         }
-        display.step("restarting on crash state 1",
-                "The recorded run has " + Quantity.of(points.count(), "crash point") + ".");
-        long endNanos = System.nanoTime() + limits.time().toNanos();
-        while (result.size() < limits.states() && System.nanoTime() - endNanos < 0 && !isTimeUp.getAsBoolean()
-                && !result.isInexact() && !(limits.failFast() && result.hasNewFinding(isKnown))
-                && !(aim.isPresent() && result.outcome() == Verdict.INVALID)) {
-            Optional<ClusterCrash> crash = points.next();
-            if (crash.isEmpty()) {
-                break;
-            }
-            boolean hadFinding = result.verdict() == Verdict.INVALID;
-            tryState(trial, crash.get(), journals, result);
-            if (!hadFinding && result.verdict() == Verdict.INVALID) {
-                // A file that the first start left unsynced would fail every state, and hide all other bugs.
-                points.syncSetUp(loadNanos);
-            }
+        var ledger = new StateLedger(result, directory, limits, display, soFar -> soFar.isInexact()
+                || (limits.failFast() && soFar.hasNewFinding(isKnown))
+                || (isAimed && soFar.outcome() == Verdict.INVALID), isTimeUp);
+        ledger.say("The recorded run has " + Quantity.of(order.points().count(), "crash point") + ".");
+        try (var jobs = new FurtherJobs(allowsBeside, recordingTime, ledger, number -> sweepBeside(number, ledger))) {
+            new SweepJob(trial, recording, order, baseline, ledger).perform();
+            jobs.await();
         }
-        if (result.outcome() != Verdict.INVALID && !result.isInexact() && aim.isEmpty() && points.next().isPresent()) {
-            result.note("States are left. Each point has up to eight kinds, and a bug may show in only one of them.");
+        FileTrees.delete(directory.resolve(JOBS));
+        if (result.outcome() != Verdict.INVALID && !result.isInexact()) {
+            order.missedAimInRecovery()
+                    .ifPresent(point -> result.doubt("No recovery reached the point \"" + point + "\"."));
+            if (!isAimed && order.next().isPresent()) {
+                result.note("States are left. Each point has up to eight kinds, and a bug may show in only one of"
+                        + " them.");
+            }
         }
         result.write(directory, true);
         result.summarize(directory, true, display::print);
@@ -274,53 +278,48 @@ public final class RecoverySweep {
         return result.outcome();
     }
 
-    private void tryState(RecoveryTrial trial, ClusterCrash crash, List<DiskJournal> journals, SweepResult result)
-            throws IOException, InterruptedException {
-        String name = STATES + "/" + (result.size() + 1);
-        disks.forEach(disk -> disk.outside().watchReads());
-        Judgement judgement = baseline.recordIn(SweepCheck.withoutLoad(trial.perform(crash, directory.resolve(name))));
-        if (judgement.failed()) {
-            throw new IOException(String.join(" ", judgement.harnessFailures()));
+    /** Records a run with another seed on a further cluster, and adds its states to those of the sweep. */
+    private void sweepBeside(int number, StateLedger ledger) throws Exception {
+        Path run = Files.createDirectories(directory.resolve(Path.of(JOBS, Integer.toString(number), RECORDING)));
+        long seed = options.seed() + number - 1;
+        var own = new Options(plan.scenario(), seed, options.command(), run, false, false, options.timePerCheck());
+        ScenarioCopy.write(run, plan.scenario(), seed);
+        ledger.say("Cluster " + number + " records a run of its own.");
+        further.use(run, seed, cluster -> {
+            var trial = new RecoveryTrial(cluster, own);
+            Recorded recorded = record(trial, runs -> runs.apply(new Progress()).perform(), ledger::isOver);
+            if (SweepJob.isSuspect(recorded.judgement())) {
+                cluster.close();
+                ledger.addRecordedRun(baseline.recordIn(recorded.judgement()), run);
+            } else if (!ledger.isOver()) {
+                Recording recording = recording(trial, recorded);
+                CrashOrder order = order(recording, seed, ledger.query(SweepResult::swept));
+                ledger.update(result -> result.addPoints(order.points().names()));
+                new SweepJob(trial, recording, order, baseline, ledger).perform();
+            }
+            return true;
+        });
+    }
+
+    /** Returns why the sweep cannot pass, whatever its states show. */
+    private List<String> doubts(CrashPoints points, RecoveryTrial trial, Judgement recorded) {
+        List<String> doubts = new ArrayList<>();
+        if (points.missedAim()) {
+            doubts.add("The recorded run never reached the point \"" + plan.scenario().sweepAt().orElseThrow().point()
+                    + "\".");
+        } else if (points.count() == 0) {
+            doubts.add("Minos saw no node change a file in its data directory during the load.");
+            SweepJob.outside(trial, OutsideFiles::changed).ifPresent(doubts::add);
+        } else if (baseline.verdict(recorded) != Verdict.VALID) {
+            doubts.add("The recorded run is " + Headline.of(recorded).line());
         }
-        // A state without the unsynced writes to a mapping is harder than a kill, so only its pass counts.
-        Optional<String> inexact = notRebuilt(journals)
-                .or(() -> mapped(journals).filter(any -> judgement.verdict() == Verdict.INVALID));
-        SweepResult.State state = result.add(crash, judgement, inexact, name);
-        if (state.directory().isEmpty()) {
-            FileTrees.delete(directory.resolve(name));
-        } else {
-            trial.keep(crash, judgement, inexact.isEmpty(), directory.resolve(name));
-        }
-        display.step("restarting on crash state " + (result.size() + 1)
-                + (result.verdict() == Verdict.INVALID ? ", after a violation" : ""), state.line());
-        result.write(directory, false);
-        result.summarize(directory, false, warning -> { });
+        return doubts;
     }
 
-    /** Returns why the state that was just tried is one that no crash leaves. */
-    private Optional<String> notRebuilt(List<DiskJournal> journals) {
-        return journals.stream().flatMap(one -> one.unseen().stream()).findFirst()
-                .map(file -> "Minos could not see how " + (file.isEmpty() ? "the data directory" : file)
-                        + " changed, so it cannot rebuild the files of a crash.")
-                .or(() -> outside(OutsideFiles::neededForRecovery));
-    }
-
-    private Optional<String> outside(Function<OutsideFiles, Optional<Path>> selected) {
-        return disks.stream().flatMap(disk -> selected.apply(disk.outside()).stream()).findFirst()
-                .map(file -> "The store keeps " + file + " outside its data directory, where Minos cannot rebuild it;"
-                        + " move it into {data}.");
-    }
-
-    /** Returns why a state may lack changes that no crash within the guarantees would lose. */
-    private Optional<String> mapped(List<DiskJournal> journals) {
-        return journals.stream().flatMap(one -> one.mapped().stream().filter(any -> !cutsPower()))
-                .findFirst().map(file -> "Minos could not see when " + file
-                        + " changed, so a state that fails is UNKNOWN and not INVALID.");
-    }
-
-    private List<String> notes(List<DiskJournal> journals, long nanos) {
-        List<String> notes = new ArrayList<>(mapped(journals).stream().toList());
-        List<String> saved = journals.stream().flatMap(one -> one.savedWithoutDirectorySync(nanos).stream())
+    private List<String> notes(Recording recording, RecoveryTrial trial) {
+        List<String> notes = new ArrayList<>(SweepJob.mapped(recording, trial).stream().toList());
+        List<String> saved = recording.journals().stream()
+                .flatMap(one -> one.savedWithoutDirectorySync(recording.window().toNanos()).stream())
                 .map(CrashPoints::withoutNumbers).distinct().limit(3).toList();
         if (!cutsPower()) {
             notes.add("The store's guarantees do not cover power cuts, so every state keeps all that was written.");

@@ -2,17 +2,13 @@ package io.minos.scenarios.sweep.internal;
 
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryWriter;
-import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.nemesis.fault.Evidence;
-import io.minos.nemesis.fault.FaultJournal;
-import io.minos.nemesis.fault.FaultKind;
-import io.minos.nemesis.fault.FaultSpec;
-import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.internal.crash.DiskJournal;
 import io.minos.nemesis.internal.crash.RecordedDisk;
 import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.reports.Reports;
@@ -27,22 +23,38 @@ import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
+import io.minos.scenarios.runner.internal.recovery.RestartedLoad;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Starts the cluster of the recorded run on one crash state at a time, and judges what it recovers.
  *
- * @param originNanos when the recorded history began, by {@link System#nanoTime}
- * @param nodes where the nodes write their logs
+ * @param options of the recorded run
  */
-record RecoveryTrial(ManagedCluster cluster, Options options, History recorded, long originNanos, Path nodes) {
+record RecoveryTrial(ManagedCluster cluster, Options options) {
+    /** A node that has exited so often seems to be in a crash loop. */
+    private static final int EXITS_OF_STUCK_NODE = 3;
+
+    /**
+     * @param took how long the nodes were waited for
+     * @param seemedStuck whether that wait was given up, so that the judgement cannot be a pass
+     * @param exits what the nodes logged when they exited by themselves, without numbers
+     * @param recovery is present if it was recorded, and can be rebuilt
+     */
+    record Outcome(Judgement judgement, Duration took, boolean seemedStuck, Set<String> exits,
+            Optional<Recording> recovery) {}
+
     /** Returns the checks that keep a state from passing. */
     static List<CheckResult> objections(Judgement judgement) {
         return judgement.checks().stream()
@@ -50,31 +62,63 @@ record RecoveryTrial(ManagedCluster cluster, Options options, History recorded, 
                 .sorted(Comparator.comparing(check -> check.verdict() != Verdict.INVALID)).toList();
     }
 
-    /** Leaves the history and the logs in the directory. Only a state that does not pass at once may settle. */
-    Judgement perform(ClusterCrash crash, Path directory) throws IOException, InterruptedException {
-        Judgement prompt = perform(crash, directory, Duration.ZERO);
+    /**
+     * Leaves the history and the logs in the directory. Only a state that does not pass at once may settle.
+     *
+     * @param patience how long the nodes may take to serve; without it, they have the whole bound of the check
+     */
+    Outcome perform(CrashOrder.Turn turn, Path directory, Optional<Duration> patience)
+            throws IOException, InterruptedException {
+        Outcome prompt = perform(turn, directory, patience, Duration.ZERO);
+        List<CheckResult> objections = objections(prompt.judgement());
         Duration settle = options.scenario().promises().waitBeforeFinalReads();
-        boolean isDown = objections(prompt).stream().anyMatch(check -> check.check().equals(RecoveryCheck.NAME));
-        return settle.isZero() || isDown || objections(prompt).isEmpty() ? prompt : perform(crash, directory, settle);
+        boolean isDown = prompt.seemedStuck()
+                || objections.stream().anyMatch(check -> check.check().equals(RecoveryCheck.NAME));
+        return settle.isZero() || isDown || objections.isEmpty() ? prompt : perform(turn, directory, patience, settle);
     }
 
-    private Judgement perform(ClusterCrash crash, Path directory, Duration settle)
+    private Outcome perform(CrashOrder.Turn turn, Path directory, Optional<Duration> patience, Duration settle)
             throws IOException, InterruptedException {
         FileTrees.delete(directory);
         Files.createDirectories(directory);
-        for (String node : crash.disks().keySet()) {
-            crash.disk(node).write(cluster.capabilities().get(RecordedDisks.class).of(node).directory());
+        for (RecordedDisk disk : disks()) {
+            turn.crash().disk(disk.node()).write(disk.directory());
+            if (turn.recordsRecovery()) disk.beginJournalOfOneLife();
         }
-        var before = new CutHistory(recorded, crash.nanos() - originNanos);
-        try (HistoryWriter writer = before.write(directory, crash);
-                var assertions = AssertionCollector.open(options.directory())) {
+        long crashNanos = turn.crash().nanos() - turn.recording().originNanos();
+        var before = new CutHistory(turn.recording().history(), crashNanos);
+        RestartedLoad load;
+        long originNanos;
+        try (HistoryWriter writer = before.write(directory, turn.crash())) {
+            originNanos = writer.originNanos();
             ProcessIds ids = before.unusedIds();
-            assertions.recordIn(writer);
             cluster.continueIn(writer, ids);
+            load = new RestartedLoad(options.scenario(), cluster, writer, ids, before.actions(), settle);
+            if (turn.recordsRecovery()) load.writeOnceMore();
+            recover(load, patience, writer, turn.recording().history(), directory);
+        }
+        deleteLogs();
+        History history = Run.history(directory, Reports.history(directory));
+        Judgement judgement = Run.judge(directory, history, RunLogs.in(directory),
+                new Judge(Runnable::run, options.timePerCheck()).withWorkloads(options.scenario().definitions()));
+        Set<String> exits = EventIndex.of(history).exits().stream()
+                .filter(exit -> exit.isUnexpected() && exit.nanos() > crashNanos)
+                .map(exit -> CrashPoints.withoutNumbers(exit.logged())).collect(Collectors.toSet());
+        List<DiskJournal> journals = turn.recordsRecovery() ? endJournals() : List.of();
+        Optional<Recording> recovery = journals.size() < disks().size() || !exits.isEmpty() ? Optional.empty()
+                : Optional.of(Recording.ofRecovery(history, originNanos, journals, turn.crash()));
+        return new Outcome(judgement, load.took(), load.hasGivenUp(), exits,
+                recovery.filter(recorded -> recorded.unseen().isEmpty()));
+    }
+
+    private void recover(RestartedLoad load, Optional<Duration> patience, HistoryWriter writer, History recorded,
+            Path directory) throws IOException, InterruptedException {
+        try (var assertions = AssertionCollector.open(options.directory())) {
+            assertions.recordIn(writer);
             try {
                 cluster.launchAll();
-                Optional<Runnable> again = crash.isPartial() ? Optional.of(() -> restart(writer)) : Optional.empty();
-                if (!Run.recoverAndRead(options.scenario(), cluster, writer, ids, before.actions(), settle, again)) {
+                patience.ifPresent(time -> load.giveUpWhen(seemsStuck(time)));
+                if (!Run.recoverAndRead(writer, load) && !load.hasGivenUp()) {
                     try (var hangs = new HangMonitor(cluster, writer, directory)) {
                         hangs.dumpAtEnd("a node did not recover");
                         hangs.beforeStop();
@@ -88,25 +132,31 @@ record RecoveryTrial(ManagedCluster cluster, Options options, History recorded, 
                 cluster.killAll();
             }
         }
-        deleteLogs();
-        return Run.judge(directory, Reports.history(directory), RunLogs.in(directory),
-                new Judge(Runnable::run, options.timePerCheck()).withWorkloads(options.scenario().definitions()));
     }
 
-    /** A wrong repair, such as appending behind a torn record, shows only at the next start. */
-    private void restart(Recorder recorder) {
-        var journal = new FaultJournal(recorder);
-        String id = "restart";
-        journal.injecting(id, FaultSpec.of(FaultKind.KILL, new Target.All()), cluster.capabilities().names());
-        try {
-            cluster.killAll();
-            journal.active(id, List.of(Evidence.proof("process", "all nodes were killed after their recovery")));
-            journal.healing(id);
-            cluster.launchAll();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private BooleanSupplier seemsStuck(Duration patience) {
+        long endNanos = System.nanoTime() + patience.toNanos();
+        Map<String, Integer> exitsBefore = cluster.capabilities().names().stream()
+                .collect(Collectors.toMap(node -> node, node -> cluster.crashesNanos(node).size()));
+        return () -> System.nanoTime() - endNanos > 0 || exitsBefore.entrySet().stream().anyMatch(node ->
+                cluster.crashesNanos(node.getKey()).size() - node.getValue() >= EXITS_OF_STUCK_NODE);
+    }
+
+    private List<DiskJournal> endJournals() throws IOException {
+        List<DiskJournal> journals = new ArrayList<>();
+        for (RecordedDisk disk : disks()) {
+            disk.endJournalOfOneLife().ifPresent(journals::add);
         }
-        journal.healed(id, List.of(), true);
+        return journals;
+    }
+
+    List<RecordedDisk> disks() {
+        return cluster.capabilities().get(RecordedDisks.class).all();
+    }
+
+    /** Returns where the nodes write their logs. */
+    Path nodes() {
+        return options.directory().resolve(RunLogs.NODES);
     }
 
     void copyLogs(Path directory) throws IOException {
@@ -118,12 +168,12 @@ record RecoveryTrial(ManagedCluster cluster, Options options, History recorded, 
 
     void deleteLogs() throws IOException {
         for (String node : cluster.logs().keySet()) {
-            for (Path file : RunLogs.files(nodes, node)) Files.delete(file);
+            for (Path file : RunLogs.files(nodes(), node)) Files.delete(file);
         }
     }
 
     private List<Path> files() throws IOException {
-        return FileTrees.entries(nodes).stream().filter(Files::isRegularFile).toList();
+        return FileTrees.entries(nodes()).stream().filter(Files::isRegularFile).toList();
     }
 
     /**

@@ -22,6 +22,7 @@ import io.minos.reports.internal.finding.TriageJson;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.internal.summary.CommandSummary;
 import io.minos.scenarios.logs.internal.Brief;
+import io.minos.scenarios.scenario.internal.SweepAim;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,12 +50,17 @@ final class SweepResult {
     private static final int KEPT_PER_FINDING = 3;
     private static final int UNKNOWN_ONE_IN = 5;
 
-    /** @param directory relative to the sweep's; empty if the state's files were not kept */
+    /**
+     * @param point of the first crash
+     * @param recoveryPoint of the second crash, if the recovery had one
+     * @param moment the words that follow the fault, which also tell of a second crash
+     * @param directory relative to the sweep's; empty if the state's files were not kept
+     */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
-    record State(int number, String point, String moment, String fault, Verdict verdict, String reason,
-            String directory) {
+    record State(int number, String point, String recoveryPoint, String moment, String fault, Verdict verdict,
+            String reason, String directory) {
         String line() {
-            return String.format(Locale.ROOT, "%5d  %-8s %s %s", number, verdict, fault, moment);
+            return SweepResult.line(Integer.toString(number), verdict.name(), fault, moment);
         }
     }
 
@@ -62,7 +68,7 @@ final class SweepResult {
     record Group(String id, List<String> symptoms, boolean known, List<Integer> states) {}
 
     private final String command;
-    private final int points;
+    private final Set<String> points;
     private final List<String> notes;
     private final List<String> doubts;
     private final List<String> toConfirm = new ArrayList<>();
@@ -74,22 +80,43 @@ final class SweepResult {
     /** The numbers of the undecided states, by the check that could not decide. */
     private final Map<String, List<Integer>> undecided = new LinkedHashMap<>();
     private final long startNanos = System.nanoTime();
+    /** The points of the states that seemed stuck like an earlier one, and were not waited for. */
+    private final List<String> repeats = new ArrayList<>();
     private SweepTally tally = SweepTally.NONE;
     private boolean isInexact;
     private boolean allowsLosses;
     private Verdict ofRecording = Verdict.VALID;
 
     /** @param doubts why the sweep cannot pass, whatever its states show */
-    SweepResult(String command, int points, List<String> notes, List<String> doubts, Baseline baseline) {
+    SweepResult(String command, List<String> points, List<String> notes, List<String> doubts, Baseline baseline) {
         this.baseline = baseline;
         this.command = command;
-        this.points = points;
+        this.points = new HashSet<>(points);
         this.notes = new ArrayList<>(notes);
         this.doubts = new ArrayList<>(doubts);
     }
 
+    static String line(String number, String verdict, String fault, String moment) {
+        return String.format(Locale.ROOT, "%5s  %-8s %s %s", number, verdict, fault, moment);
+    }
+
     void note(String sentence) {
-        notes.add(sentence);
+        if (!notes.contains(sentence)) notes.add(sentence);
+    }
+
+    /** Adds a reason why the sweep cannot pass. */
+    void doubt(String sentence) {
+        doubts.add(sentence);
+    }
+
+    /** Adds the points of a further cluster's recorded run. */
+    void addPoints(List<String> names) {
+        points.addAll(names);
+    }
+
+    /** Counts a state without a verdict, whose symptom an earlier state has shown to last. */
+    void skipRepeat(ClusterCrash crash) {
+        repeats.add(crash.aim().point());
     }
 
     /** A violation of the recorded run keeps the sweep's verdict INVALID, even if the baseline accepts it. */
@@ -99,7 +126,7 @@ final class SweepResult {
     }
 
     SweptPoints swept() {
-        return SweptPoints.named(states.stream().map(State::point));
+        return SweptPoints.named(Stream.concat(states.stream().map(State::point), repeats.stream()));
     }
 
     int size() {
@@ -113,6 +140,19 @@ final class SweepResult {
 
     /** @param inexact why the state may be one that no crash leaves, so that it proves nothing */
     State add(ClusterCrash crash, Judgement judgement, Optional<String> inexact, String directory) {
+        var unjudged = new State(size() + 1, crash.aim().point(),
+                crash.aim().inRecovery().map(SweepAim::point).orElse(""), crash.moments(), crash.firstFault(),
+                Verdict.UNKNOWN, "", directory);
+        return add(unjudged, Optional.of(crash), judgement, inexact);
+    }
+
+    /** Adds the recorded run of a further cluster, which has a violation before any crash state. */
+    State addRecordedRun(Judgement judgement, String directory) {
+        return add(new State(size() + 1, "", "", "on a further cluster", "recorded run", Verdict.UNKNOWN, "",
+                directory), Optional.empty(), judgement, Optional.empty());
+    }
+
+    private State add(State state, Optional<ClusterCrash> crash, Judgement judgement, Optional<String> inexact) {
         List<CheckResult> objections = RecoveryTrial.objections(judgement);
         Verdict verdict = inexact.isPresent() ? Verdict.UNKNOWN
                 : objections.isEmpty() ? Verdict.VALID : judgement.verdict();
@@ -128,7 +168,7 @@ final class SweepResult {
                     .map(sign -> List.of(finding.id(), sign.cause()))).toList());
             findings.put(name, own);
             if (kept) {
-                noteExt4(crash);
+                crash.ifPresent(this::noteExt4);
             }
             kept |= triage().all().stream()
                     .anyMatch(item -> item.runs().size() <= KEPT_PER_FINDING && item.runs().contains(name));
@@ -146,7 +186,7 @@ final class SweepResult {
             undecidedBy = Optional.of(objections.get(0).check());
         }
         if (inexact.isEmpty() && !judgement.toConfirm().isEmpty()) {
-            toConfirm.add("in crash " + name + " (" + crash.fault() + " " + crash.moment() + "), "
+            toConfirm.add("in crash " + name + " (" + state.fault() + " " + state.moment() + "), "
                     + judgement.toConfirm().get(0));
             kept |= toConfirm.size() <= KEPT_PER_FINDING;
         }
@@ -155,9 +195,9 @@ final class SweepResult {
             alike.add(size() + 1);
             kept |= alike.size() <= KEPT_PER_FINDING;
         }
-        tally = tally.plus(SweepTally.of(verdict, !crash.powerless().isEmpty()));
-        states.add(new State(size() + 1, crash.kind().point(), crash.moment(), crash.fault(), verdict, reason,
-                kept ? directory : ""));
+        tally = tally.plus(SweepTally.of(verdict, crash.filter(ClusterCrash::cutsPower).isPresent()));
+        states.add(new State(state.number(), state.point(), state.recoveryPoint(), state.moment(), state.fault(),
+                verdict, reason, kept ? state.directory() : ""));
         return states.get(size() - 1);
     }
 
@@ -222,15 +262,20 @@ final class SweepResult {
 
     String sentence() {
         long seconds = Math.max(1, Duration.ofNanos(System.nanoTime() - startNanos).toSeconds());
+        long second = states.stream().filter(state -> !state.recoveryPoint().isEmpty()).count();
         return String.format(Locale.ROOT,
                 "%sThe cluster recovered from %,d of %s, taken at %,d of %s, in %,d s.%s",
                 findings.isEmpty() ? "" : triage().fresh().stream().limit(1)
                         .map(item -> TriageText.sentence(item.finding()) + " ").collect(Collectors.joining())
                         + "Findings: " + triage().sentence() + " ",
                 states.stream().filter(state -> state.verdict() == Verdict.VALID).count(),
-                Quantity.of(size(), "crash state"), states.stream().map(State::point).distinct().count(),
-                Quantity.of(points, "crash point"), seconds,
+                Quantity.of(size(), "crash state"),
+                states.stream().map(State::point).filter(point -> !point.isEmpty()).distinct().count(),
+                Quantity.of(points.size(), "crash point"), seconds,
                 undecided.isEmpty() ? "" : " " + undecidedCount() + " stayed undecided.")
+                + (second == 0 ? "" : " In " + second + " of the states, Minos had also crashed the recovery.")
+                + (repeats.isEmpty() ? "" : " Minos did not wait for " + Quantity.of(repeats.size(), "further state")
+                        + " that seemed stuck like one of these.")
                 + (toConfirm.isEmpty() ? "" : " An exit or a hang may be a bug: " + toConfirm.get(0) + ".")
                 + (allowsLosses ? LOSSES_ALLOWED : "") + doubts.stream().map(" "::concat).collect(Collectors.joining());
     }
@@ -353,7 +398,8 @@ final class SweepResult {
         ObjectNode all = json.createObjectNode().put("formatVersion", FORMAT_VERSION)
                 .putPOJO("verdict", verdict().and(ofRecording).and(best)).put("exitCode", outcome().and(best).exitCode())
                 .putPOJO("triage", TriageJson.of(triage))
-                .put("reason", sentence()).put("finished", finished).put("command", command).put("points", points)
+                .put("reason", sentence()).put("finished", finished).put("command", command)
+                .put("points", points.size())
                 .putPOJO("notes", notes).putPOJO("findings", groups).putPOJO("states", states);
         Reports.replace(directory.resolve(FILE), json.writerWithDefaultPrettyPrinter().writeValueAsString(all) + "\n");
     }

@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CrashPointsTest {
     @ParameterizedTest
@@ -31,9 +33,34 @@ class CrashPointsTest {
     }
 
     private static List<ClusterCrash> crashes(String script, Optional<SweepAim> aim) {
-        var points = new CrashPoints(List.of(ScriptedJournal.of("n1", "create log; create 7.tmp; sync_all .; " + script)),
-                3, 100, List.of(CrashState.NOTHING), false, 1, new SweptPoints(List.of()), aim);
+        var points = new CrashPoints(window(script, List.of()), List.of(CrashState.NOTHING), false, 1,
+                new SweptPoints(List.of()), aim);
         return Stream.generate(points::next).takeWhile(Optional::isPresent).map(Optional::orElseThrow).toList();
+    }
+
+    /** The script's calls have the times 4, 5 and so on. */
+    private static CrashWindow window(String script, List<Acknowledgements.Write> writes) {
+        return new CrashWindow(List.of(ScriptedJournal.of("n1", "create log; create 7.tmp; sync_all .; " + script)),
+                3, 1_000, new Acknowledgements(writes), Optional.empty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void the_first_crash_follows_an_early_acknowledgement_and_every_point_still_has_its_turn(long seed) {
+        // The writes at 4, 6, … 42 are acknowledged after their syncs, except for the one at 24.
+        List<Acknowledgements.Write> writes = LongStream.range(2, 22)
+                .mapToObj(i -> new Acknowledgements.Write(2 * i - 1, i == 12 ? 2 * i : 2 * i + 1)).toList();
+        var points = new CrashPoints(window("write log; fsync log; ".repeat(20) + "rename 7.tmp db; fsync .", writes),
+                List.of(CrashState.values()), false, seed, new SweptPoints(List.of()), Optional.empty());
+
+        List<ClusterCrash> pass =
+                Stream.generate(points::next).limit(points.count() + 1L).map(Optional::orElseThrow).toList();
+
+        assertThat(pass.get(0).nanos()).isEqualTo(25);
+        assertThat(pass.get(0).moment()).isEqualTo("after n1's write to log and an acknowledgement");
+        assertThat(pass.get(0).disk("n1").dropped()).isNotEmpty();
+        assertThat(pass.get(0).kind().state()).isEqualTo(CrashState.NOTHING);
+        assertThat(points.hasVisitedAll()).isTrue();
     }
 
     @Test

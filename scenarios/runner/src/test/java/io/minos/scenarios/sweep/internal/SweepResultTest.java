@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SweepResultTest {
-    private final SweepResult result = new SweepResult("minos sweep", 2, List.of(), List.of(), Baseline.NONE);
+    private final SweepResult result =
+            new SweepResult("minos sweep", List.of("a", "b"), List.of(), List.of(), Baseline.NONE);
 
     @TempDir
     private Path directory;
@@ -32,8 +33,8 @@ class SweepResultTest {
     private void add(Verdict verdict) {
         SweepAim aim = SweepAim.ofRun(Map.of("crashPoint",
                 Map.of("point", "after the sync of wal", "state", "everything"))).orElseThrow();
-        result.add(new ClusterCrash(aim, "after n1's sync of wal", 0, List.of(), Map.of()), judged(verdict),
-                Optional.empty(), "states/" + (result.size() + 1));
+        result.add(new ClusterCrash(aim, "after n1's sync of wal", 0, List.of(), Map.of(), Optional.empty()),
+                judged(verdict), Optional.empty(), "states/" + (result.size() + 1));
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.minos.scenarios.launch.internal.ClassPath;
 import io.minos.scenarios.launch.internal.PlannedSweep;
 import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.launch.internal.RunSeries;
+import io.minos.scenarios.launch.internal.SideBySide;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
@@ -20,6 +21,7 @@ import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.sweep.internal.RecoverySweep;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,6 +71,11 @@ public final class SweepCommand extends StoreCommand {
             description = "Let a crash lose the name of a synced file until its directory is synced, as POSIX allows.")
     private boolean posix;
 
+    @Option(names = "--jobs", paramLabel = "N",
+            description = "Run this many clusters at once, up to 32. Each records a run of its own (default: 1, and "
+                    + "for a built-in --target one more while a processor is idle).")
+    private @Nullable Integer jobs;
+
     @Option(names = "--seed", paramLabel = "SEED", description = "Seed of the load and the states (default: random).")
     private @Nullable Long seed;
 
@@ -99,12 +106,16 @@ public final class SweepCommand extends StoreCommand {
                 Optional.empty(), Optional.empty()).setting(set.values()));
         Baseline accepted = baseline.read();
         PlannedSweep sweep = PlannedSweep.of(new CommandLineEnvironment(accepted), subject);
+        var sideBySide = new SideBySide(ENVIRONMENT, sweep.plan().scenario(),
+                jobs == null ? OptionalInt.empty() : OptionalInt.of(jobs), terminal()::println);
         long chosen = seed != null ? seed : RunRequest.freshSeed();
         RunLine again = ENVIRONMENT.line("sweep", file).with("--target", target).with("--nodes", nodes)
                 .with("--classpath", ClassPath.option(() -> subject)).with("--seed", chosen)
                 .with("--time-limit", timeLimit).with("--states", states).flag("--fail-fast", failFast)
-                .flag("--posix", posix).with("--baseline", accepted.given() ? accepted.file() : null);
+                .flag("--posix", posix).with("--jobs", jobs)
+                .with("--baseline", accepted.given() ? accepted.file() : null);
         set.values().forEach((name, value) -> again.with("--set", Passwords.masked(name + "=" + value)));
-        return sweep.perform(RunSeries.directory("sweep", out), chosen, again.toString(), limits, terminal());
+        return sweep.perform(RunSeries.directory("sweep", out), chosen, again.toString(), limits, sideBySide,
+                terminal());
     }
 }

@@ -13,12 +13,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Waits until the nodes serve, and knows which of them never did. */
@@ -41,6 +41,7 @@ public final class NodeRecovery {
     /** By node, when the first probe after its last successful one had failed. */
     private final Map<String, Long> failingSinceNanos = new ConcurrentHashMap<>();
     private int written;
+    private BooleanSupplier givesUp = () -> false;
 
     /** @param timeout of a request that goes by the way clients go */
     public NodeRecovery(Duration timeout, SystemUnderTest system, Recorder recorder, ProcessIds ids) {
@@ -115,16 +116,14 @@ public final class NodeRecovery {
         return probe.down().isEmpty();
     }
 
-    /** Writes a key before a restart and reads it afterwards, and returns whether every node serves again. */
-    public boolean writeAcross(Runnable restart) throws InterruptedException {
-        String key = SystemUnderTest.OWN_PREFIX + "restart";
-        Optional<String> node = system.nodes().stream().findFirst().filter(any -> system.answers(F.READ));
-        node.ifPresent(one -> client.send(one, system::connect, ProbeClient.READ_TIMEOUT,
-                Operation.request(new Action.Write(key, "recovered-" + written++))).join());
-        restart.run();
-        boolean recovered = awaitRecovery();
-        node.ifPresent(one -> client.attempt(one, Operation.request(new Action.Read(key))));
-        return recovered;
+    /** Makes the probes' values differ from those of an earlier recovery in the same history. */
+    void numberWritesFrom(int first) {
+        written = first;
+    }
+
+    /** Lets {@link #awaitRecovery} end early, with a history that proves no outage. */
+    void giveUpWhen(BooleanSupplier condition) {
+        givesUp = condition;
     }
 
     /** Returns whether every node serves during the load, as {@link RecoveryProbe#pollRound} finds out. */
@@ -199,7 +198,7 @@ public final class NodeRecovery {
 
     /** Returns whether all nodes that are still down, or too many for a quorum, are in a crash loop. */
     private boolean cannotRecover() {
-        return hasLostQuorum() || down.stream().allMatch(this::isInCrashLoop);
+        return givesUp.getAsBoolean() || hasLostQuorum() || down.stream().allMatch(this::isInCrashLoop);
     }
 
     /** Returns whether the quorum is lost for good, so that nothing is left to wait for. */
