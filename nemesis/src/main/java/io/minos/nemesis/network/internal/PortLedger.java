@@ -1,11 +1,11 @@
 package io.minos.nemesis.network.internal;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ public final class PortLedger implements AutoCloseable {
     private static final ThreadLocal<PortLedger> OPEN = new ThreadLocal<>();
 
     private final Deque<Integer> wanted;
-    private final List<Integer> given = new ArrayList<>();
+    private final List<Integer> given = new CopyOnWriteArrayList<>();
     private final @Nullable PortLedger outer = OPEN.get();
 
     /** @param wanted are given first, as far as they are free */

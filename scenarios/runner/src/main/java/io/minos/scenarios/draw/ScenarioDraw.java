@@ -147,8 +147,13 @@ public final class ScenarioDraw {
 
     /** Returns the first run of a hunt, which also injects these faults, one after the other. */
     public Scenario first(List<FaultSpec> recording) {
+        return first(recording, false);
+    }
+
+    /** @param storms whether a storm follows the faults that measure the store */
+    public Scenario first(List<FaultSpec> recording, boolean storms) {
         Setup setup = widest(subject.scenario().cluster().nodes());
-        return FirstScenario.of(setup, judged(setup.subject().promises()), recording);
+        return FirstScenario.of(setup, judged(setup.subject().promises()), recording, storms);
     }
 
     /** Draws the scenario for an idle machine. */

@@ -24,18 +24,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -46,16 +45,23 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs drawn runs, and shrinks what they find. A run is judged while the next one starts, and shrinking takes the
- * place of one cluster. One thread calls {@link #perform}; any other may call {@link #status} and {@link #stop}.
+ * Performs drawn runs, and shrinks what they find. A run is judged while the next one starts, a run that only waits
+ * for its cluster leaves its place to the next one, and shrinking takes the place of one cluster. One thread calls
+ * {@link #perform}; any other may call {@link #status} and {@link #stop}.
  */
 public final class Hunt implements AutoCloseable {
-    /** The seed of a run that prepares the hunt. */
+    /** The seed of the first run, which also measures the store. */
     public static final long PREPARATION_SEED = 0;
     /** More failures in a row than chance explains: the store does not start, or the disk is full. */
     static final int FAILURES_IN_A_ROW_MAX = 3;
-    /** A hunt with less time than this needs all of it for its runs. */
-    private static final Duration PREPARED_FROM = Duration.ofMinutes(1);
+    /** A hunt with less time than this would hardly get to use its measurements. */
+    private static final Duration MEASURED_FROM = Duration.ofMinutes(1);
+    /** A sound cluster mostly serves again within this time, or has been read back. */
+    private static final Duration WAITS_FROM = Duration.ofSeconds(2);
+    /** Elections and restarts are over by then, also on a busy machine. */
+    private static final Duration STUCK_FROM = Duration.ofSeconds(15);
+    private static final long LOOK_MILLIS = 100;
+    private static final int LOOKS_PER_TURN = 10;
 
     /**
      * How a hunt measures and bounds time.
@@ -74,6 +80,7 @@ public final class Hunt implements AutoCloseable {
         private final long seed;
         private final long startNanos;
         private Optional<DrawnScenario> scenario = Optional.empty();
+        private boolean measures;
         private volatile boolean hasNodes = true;
         private volatile long stoppedNanos;
         /** Whether it still had its nodes when the time was up. */
@@ -115,6 +122,8 @@ public final class Hunt implements AutoCloseable {
     private volatile boolean foundNew;
     private @Nullable OpenShrinking shrinking;
     private long markNanos;
+    /** Until when the effort has the time with and without load. */
+    private long lookedNanos;
 
     Hunt(HuntDirectory directory, HuntRunner runner, HuntLimits limits, Consumer<String> console, Timing timing) {
         this.directory = directory;
@@ -128,6 +137,7 @@ public final class Hunt implements AutoCloseable {
         baseline = hunt.triage().baseline();
         order = new SeedOrder(hunt, runner, timing.nanos());
         markNanos = timing.nanos().getAsLong();
+        lookedNanos = markNanos;
         clock = new HuntClock(timing.nanos(), hunt.spent(), limits.time());
         status = HuntText.status(hunt, limits);
     }
@@ -184,6 +194,7 @@ public final class Hunt implements AutoCloseable {
     /** Counts the time that it took to open the hunt. Call it before {@link #perform}, on the same thread. */
     public void countStartUp(Duration took) {
         markNanos -= took.toNanos();
+        lookedNanos -= took.toNanos();
         clock = new HuntClock(timing.nanos(), clock.spent().plus(took), limits.time());
     }
 
@@ -197,41 +208,18 @@ public final class Hunt implements AutoCloseable {
         return findings.contains(id);
     }
 
-    /** Returns whether a run that prepared the hunt counts already, so that a second one would have no place. */
-    public boolean hasAdopted() {
-        return directory.isJudged(PREPARATION_SEED);
+    /** Returns whether there is time for a first run, and no earlier one has left a finding in its place. */
+    public boolean mayMeasure() {
+        return clock.hasLeft(MEASURED_FROM) && !hasFindingOrSuspicion(PREPARATION_SEED);
     }
 
-    public boolean hasTimeToPrepare() {
-        return clock.hasLeft(PREPARED_FROM);
-    }
-
-    /**
-     * Performs a run that prepares the hunt, within the hunt's time.
-     *
-     * @param run its directory
-     * @throws ExecutionException if it failed or was cut off; it may have a violation to {@link #adopt} all the same
-     */
-    public <T> T prepare(Path run, Scenario scenario, Callable<T> work)
-            throws ExecutionException, InterruptedException {
-        var preparation = new OpenRun(PREPARATION_SEED, timing.nanos().getAsLong());
-        var step = new DeadlineThread<>("hunt-run", work);
-        activity = "measuring the store";
-        try {
-            if (cutsOff(preparation, step, run, scenario)) {
-                throw new ExecutionException(new TimeoutException("the hunt's time ran out"));
-            }
-            return steps.await(step, scenario.expectedRunTime());
-        } catch (InterruptedException e) {
-            DeadlineThread.stopAll(List.of(step), timing.grace());
-            throw e;
-        } finally {
-            addEffort(HuntEffort.ofPhase("learning", since(preparation.startNanos)));
-        }
+    private boolean hasFindingOrSuspicion(long seed) {
+        return directory.judgement(seed)
+                .filter(judged -> judged.verdict() == Verdict.INVALID || !judged.toConfirm().isEmpty()).isPresent();
     }
 
     private void addEffort(HuntEffort phases) {
-        directory.addEffort(phases.plus(new HuntEffort(0, Map.of(), processors.take())));
+        directory.addEffort(phases.plus(HuntEffort.ofProcessors(processors.take())));
     }
 
     /** Returns the seeds of a shard. Those of different shards are disjoint, whichever first seed each has. */
@@ -296,7 +284,9 @@ public final class Hunt implements AutoCloseable {
      * violations are findings like any other. Its scenario file stays behind too, for its replay command.
      *
      * @param took counts toward the hunt's time
+     * @deprecated the hunt performs that run itself; see {@link HuntRunner#isMeasuring}
      */
+    @Deprecated
     public void adopt(Path run, Duration took) throws IOException {
         lock.lock();
         try {
@@ -327,19 +317,39 @@ public final class Hunt implements AutoCloseable {
         return perform(1);
     }
 
-    /** Does the same with up to this many clusters at once. */
+    /** Does the same with this many clusters at once. If they are several, those that only wait do not count. */
     public Optional<HuntResult> perform(int jobs) throws IOException, InterruptedException {
         if (jobs < 1) {
             throw new IllegalArgumentException("jobs must be positive: " + jobs);
         }
-        return perform(running -> running < jobs);
+        return perform(OptionalInt.of(jobs), FreeProcessors.ofThisMachine(0, console));
     }
 
-    /** Does the same with as many clusters as the free processors allow. */
+    /** Does the same with as many clusters as the free processors and the memory allow. */
     public Optional<HuntResult> performOnFreeProcessors() throws IOException, InterruptedException {
-        // A cluster that hangs may spin, so a run that is overdue does not keep the next one from starting.
-        return perform(FreeProcessors.ofThisMachine(0).or(running -> running == 1 && shrinking == null
-                && open.stream().filter(run -> run.hasNodes).allMatch(this::isOverdue)));
+        return perform(OptionalInt.empty(), FreeProcessors.ofThisMachine(0, console));
+    }
+
+    Optional<HuntResult> perform(OptionalInt jobs, FreeProcessors machine) throws IOException, InterruptedException {
+        return perform(running -> allows(running, jobs, machine));
+    }
+
+    /** Returns whether a cluster may start beside so many others. */
+    private boolean allows(int running, OptionalInt jobs, FreeProcessors machine) {
+        if (jobs.isPresent() && (running < jobs.getAsInt() || jobs.getAsInt() == 1)) return running < jobs.getAsInt();
+        if (jobs.isEmpty() && !runner.mayShareMachine()) return running == 0;
+        List<Duration> waits = waits();
+        if (!waits.isEmpty() && running - waits.size() < jobs.orElse(1)) {
+            return machine.allowsReplacement(running, waits.size(), Collections.min(waits).compareTo(STUCK_FROM) >= 0);
+        }
+        return jobs.isEmpty() && machine.allows(running, waits.size());
+    }
+
+    /** Returns the times of the runs that only wait. One that is overdue may hang where it cannot say so. */
+    private List<Duration> waits() {
+        return open.stream().filter(run -> run.hasNodes && !run.ended)
+                .map(run -> isOverdue(run) ? STUCK_FROM : runner.waitingTime(run.seed))
+                .filter(waited -> waited.compareTo(WAITS_FROM) >= 0).toList();
     }
 
     private boolean isOverdue(OpenRun run) {
@@ -387,6 +397,8 @@ public final class Hunt implements AutoCloseable {
             recordEndedRuns();
             recordShrinking();
             Optional<String> over = whyOver();
+            lookAtLoad();
+            if (runner.isMeasuring() && awaitsMeasurements(tried, over.isEmpty())) continue;
             OptionalLong seed = nextSeed(tried);
             Optional<Duration> budget = shrinkBudget();
             if (budget.isPresent() && jobs.test(open.size())) {
@@ -404,6 +416,18 @@ public final class Hunt implements AutoCloseable {
         return whyOver().orElseThrow();
     }
 
+    /** Begins the first run or waits for it. Returns false if it has ended, or will never begin. */
+    private boolean awaitsMeasurements(Set<Long> tried, boolean mayBegin) throws IOException, InterruptedException {
+        if (mayBegin && tried.add(PREPARATION_SEED)) {
+            begin(PREPARATION_SEED);
+            open.get(0).measures = true;
+        }
+        if (open.stream().noneMatch(run -> run.measures)) return false;
+        describeActivity();
+        awaitNews();
+        return true;
+    }
+
     /**
      * Each job has one cluster and at most one more run that is being judged, which bounds the memory. With
      * {@code --fail-fast} a job waits for the verdict, or the hunt would end a whole run later.
@@ -413,14 +437,28 @@ public final class Hunt implements AutoCloseable {
         return jobs.test(Math.max(clusters, open.size() / 2) + (shrinking == null ? 0 : 1));
     }
 
-    /** Processors may also become free without any news. */
+    /** Processors may also become free without any news, and a run may begin to wait. */
     private void awaitNews() throws InterruptedException {
-        lock.unlock();
-        try {
-            if (news.tryAcquire(1, TimeUnit.SECONDS)) news.drainPermits();
-        } finally {
-            lock.lock();
+        int waiting = waits().size();
+        for (int look = 0; look < LOOKS_PER_TURN && waits().size() <= waiting; look++) {
+            boolean hasNews;
+            lock.unlock();
+            try {
+                hasNews = news.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            } finally {
+                lock.lock();
+            }
+            lookAtLoad();
+            if (hasNews) break;
         }
+        news.drainPermits();
+    }
+
+    private void lookAtLoad() {
+        long millis = since(lookedNanos).toMillis();
+        lookedNanos += TimeUnit.MILLISECONDS.toNanos(millis);
+        directory.addEffort(HuntEffort.ofLoad(
+                open.stream().anyMatch(run -> run.hasNodes && !run.ended && runner.isUnderLoad(run.seed)), millis));
     }
 
     private Optional<String> whyOver() {
@@ -522,7 +560,11 @@ public final class Hunt implements AutoCloseable {
             open.remove(run);
             measure(run);
             Throwable failure = run.failure;
-            if (failure != null) {
+            if (run.measures && limits.runs() < Suite.RUNS_MAX && !hasFindingOrSuspicion(run.seed)) {
+                order.ended(run.seed, false); // It is none of the runs that were asked for.
+                directory.drop(run.seed, sinceMark());
+                continue;
+            } else if (failure != null) {
                 HuntSteps.writeFailure(failure, directory.place(run.seed));
             } else if (run.late && directory.judgement(run.seed)
                     .map(judged -> !judged.failed() && judged.toConfirm().isEmpty()

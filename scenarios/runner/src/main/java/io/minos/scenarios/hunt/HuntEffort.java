@@ -1,5 +1,6 @@
 package io.minos.scenarios.hunt;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.history.Event;
@@ -18,11 +19,14 @@ import java.util.stream.Stream;
 /**
  * Where a hunt's time has gone, as {@code hunt.json} keeps it across resumptions.
  *
- * @param otherMillis the time that no recorded run or finding has: for learning, and for runs dropped at the limit
+ * @param otherMillis the time that no recorded run or finding has: for the start, and for runs that were dropped
  * @param secondsByPhase summed over runs, which overlap
+ * @param millisUnderLoad the time in which some run was sending its load or sweeping
+ * @param millisWithoutLoad the rest of the time, in which runs only started, waited or were judged
  */
-record HuntEffort(long otherMillis, Map<String, Double> secondsByPhase, Map<String, Double> processorSeconds) {
-    static final HuntEffort NONE = new HuntEffort(0, Map.of(), Map.of());
+record HuntEffort(long otherMillis, Map<String, Double> secondsByPhase, Map<String, Double> processorSeconds,
+        long millisUnderLoad, long millisWithoutLoad) {
+    static final HuntEffort NONE = new HuntEffort(0, Map.of(), Map.of(), 0, 0);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     HuntEffort {
@@ -31,11 +35,24 @@ record HuntEffort(long otherMillis, Map<String, Double> secondsByPhase, Map<Stri
     }
 
     static HuntEffort ofPhase(String phase, Duration time) {
-        return new HuntEffort(0, Map.of(phase, time.toMillis() / 1e3), Map.of());
+        return new HuntEffort(0, Map.of(phase, time.toMillis() / 1e3), Map.of(), 0, 0);
     }
 
     static HuntEffort outsideRuns(Duration time) {
-        return new HuntEffort(time.toMillis(), Map.of(), Map.of());
+        return new HuntEffort(time.toMillis(), Map.of(), Map.of(), 0, 0);
+    }
+
+    static HuntEffort ofProcessors(Map<String, Double> seconds) {
+        return new HuntEffort(0, Map.of(), seconds, 0, 0);
+    }
+
+    static HuntEffort ofLoad(boolean underLoad, long millis) {
+        return new HuntEffort(0, Map.of(), Map.of(), underLoad ? millis : 0, underLoad ? 0 : millis);
+    }
+
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    double shareWithoutLoad() {
+        return Math.round(1e3 * millisWithoutLoad / Math.max(1, millisUnderLoad + millisWithoutLoad)) / 1e3;
     }
 
     /** @param rest the name for the part of the time that lies in no finished phase of the history */
@@ -60,7 +77,8 @@ record HuntEffort(long otherMillis, Map<String, Double> secondsByPhase, Map<Stri
 
     HuntEffort plus(HuntEffort more) {
         return new HuntEffort(otherMillis + more.otherMillis, sum(secondsByPhase, more.secondsByPhase),
-                sum(processorSeconds, more.processorSeconds));
+                sum(processorSeconds, more.processorSeconds), millisUnderLoad + more.millisUnderLoad,
+                millisWithoutLoad + more.millisWithoutLoad);
     }
 
     private static Map<String, Double> sum(Map<String, Double> some, Map<String, Double> more) {

@@ -40,6 +40,29 @@ public interface HuntRunner {
         run(scenarioFile, seed);
     }
 
+    /**
+     * Returns whether the other runs have to wait for what the run of {@link Hunt#PREPARATION_SEED} measures. The hunt
+     * then begins with that run, and asks again and again.
+     */
+    default boolean isMeasuring() {
+        return false;
+    }
+
+    /** Returns whether the store's clusters may run side by side although nobody has asked for that. */
+    default boolean mayShareMachine() {
+        return true;
+    }
+
+    /** Returns whether a run that has its nodes is sending its load. Any thread may ask. */
+    default boolean isUnderLoad(long seed) {
+        return waitingTime(seed).isZero();
+    }
+
+    /** Returns for how long a run has only waited for its cluster. Any thread may ask. */
+    default Duration waitingTime(long seed) {
+        return Duration.ZERO;
+    }
+
     /** Returns for how long a run may hold its cluster at a violation, during which it does not count as hung. */
     default Duration holdTime() {
         return Duration.ZERO;

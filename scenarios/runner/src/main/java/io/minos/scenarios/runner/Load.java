@@ -22,6 +22,7 @@ import io.minos.scenarios.runner.internal.OpenLoopNotes;
 import io.minos.scenarios.runner.internal.companion.UnansweredRequests;
 import io.minos.scenarios.runner.internal.companion.VanishingClients;
 import io.minos.scenarios.runner.internal.episode.SteeredClients;
+import io.minos.scenarios.runner.internal.round.RoundSeries;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.shape.internal.ScriptedGenerator;
@@ -199,6 +200,7 @@ final class Load implements AutoCloseable {
         steeredNanos += steered ? nowNanos - askedNanos : 0;
         askedNanos = nowNanos;
         steered = rate.isPresent();
+        progress.reported().ease(steered && rate.getAsDouble() <= RoundSeries.EASED_RATE);
         plan.setRate(rate.orElse(scenario.rate()), nowNanos);
     }
 

@@ -101,6 +101,8 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
             if (!episodes.isEmpty()) {
                 BooleanSupplier played = scheduler.lane("episodes", () -> rounds.playEpisodes(episodes));
                 load.workUntil(clock.nanos() + EPISODES_MAX.toNanos(), () -> isOver.getAsBoolean() || played.getAsBoolean());
+                run.recorder.flush();
+                run.progress.reported().endMeasuring();
             }
             if (isOver.getAsBoolean()) {
                 scheduler.stop();
@@ -120,7 +122,7 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
     /** Returns whether a violation has been found. Before a hold, that also freezes the faults where they are. */
     private static BooleanSupplier watch(RunContext run, FailFast failFast, FaultScheduler scheduler,
             RoundSeries rounds) {
-        if (run.hold().isEmpty()) return failFast::hasFoundViolation;
+        if (run.hold().isEmpty()) return () -> failFast.hasFoundViolation() && !run.progress.reported().isMeasuring();
         rounds.afterEachRound(() -> scheduler.until(CLEARED_WITHIN, LOOK_MILLIS, failFast.clearance()));
         return () -> {
             if (!failFast.hasFoundViolation()) return false;

@@ -3,6 +3,7 @@ package io.minos.scenarios.runner;
 import io.minos.checker.history.Event;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
+import io.minos.scenarios.runner.internal.RunActivity;
 import io.minos.scenarios.runner.internal.hold.Hold;
 import java.util.Locale;
 import java.util.Optional;
@@ -30,6 +31,7 @@ public final class Progress {
     private volatile Runnable afterStop = () -> { };
     private volatile BooleanSupplier timeUp = () -> false;
     private volatile Optional<Hold> hold = Optional.empty();
+    private volatile RunActivity activity = new RunActivity(System::nanoTime);
     private long rateAtNanos = startNanos;
     private long rateAtOk;
     private long rate;
@@ -57,6 +59,15 @@ public final class Progress {
     /** Lets the run hold its cluster at the first violation. The type is internal. */
     public void holdBy(Hold atViolation) {
         hold = Optional.of(atViolation);
+    }
+
+    /** Lets a hunt see whether the run is under load or only waits. The type is internal. */
+    public void reportTo(RunActivity followed) {
+        activity = followed;
+    }
+
+    RunActivity reported() {
+        return activity;
     }
 
     Optional<Hold> hold() {
@@ -93,6 +104,7 @@ public final class Progress {
 
     public void completed(Event.Type outcome) {
         (outcome == Event.Type.OK ? ok : outcome == Event.Type.FAIL ? fail : info).incrementAndGet();
+        activity.completed(outcome == Event.Type.OK);
     }
 
     /** @deprecated an abort condition reads the errors from the history; use {@link #completed(Event.Type)} */
@@ -103,6 +115,7 @@ public final class Progress {
 
     void phase(String name) {
         phase = name;
+        activity.enter(name);
         reason = "";
     }
 

@@ -68,8 +68,9 @@ public final class ClusterFootprint implements AutoCloseable {
         }
     }
 
-    /** Returns why two such clusters might disturb each other. */
+    /** Ends the observation, and returns why two such clusters might disturb each other. Any thread may ask. */
     public Optional<String> objection() {
+        sampler.interrupt();
         if (disks.stream().noneMatch(RecordedDisk::wasUsed)) {
             return Optional.of("Minos saw no node write to its data directory");
         }

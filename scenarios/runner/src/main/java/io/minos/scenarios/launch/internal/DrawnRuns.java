@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Fingerprint;
+import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.IoPoints;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.RunFindings;
 import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.cluster.internal.ClusterFootprint;
 import io.minos.scenarios.console.internal.Console;
 import io.minos.scenarios.console.internal.ExitCodes;
 import io.minos.scenarios.console.internal.FailureLog;
@@ -34,6 +36,7 @@ import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
 import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
+import io.minos.scenarios.runner.internal.RunActivity;
 import io.minos.scenarios.runner.internal.hold.HoldOption;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Overrides;
@@ -68,12 +71,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -101,10 +104,15 @@ public final class DrawnRuns implements HuntRunner {
     private final boolean failFast;
     private final String set;
     private final MachineSpeed speed = new MachineSpeed(MachineSpeed::freeProcessors);
-    private final Set<Long> running = ConcurrentHashMap.newKeySet();
+    private final Map<Long, RunActivity> running = new ConcurrentHashMap<>();
     private final AtomicInteger clustersBegun = new AtomicInteger();
     private final long createdNanos = System.nanoTime();
     private volatile ScenarioDraw draw;
+    private volatile @Nullable FirstRun first;
+    private Optional<IoPointCache> pointCache = Optional.empty();
+    private Path huntDirectory = Path.of("");
+    private Consumer<String> notices = line -> { };
+    private @Nullable Boolean sharesMachine;
     private Optional<Path> previous = Optional.empty();
     private String command = "";
     private OptionalInt jobs = OptionalInt.empty();
@@ -232,9 +240,9 @@ public final class DrawnRuns implements HuntRunner {
         return Executables.filesOf(words, programs.directory()).stream().filter(file -> !executable.contains(file)).toList();
     }
 
-    /** Performs the first run, unless the hunt has its results. The I/O points are learned once for each build. */
+    /** Plans a first run, unless the hunt has its results. The I/O points are learned once for each build. */
     private void prepare(Hunt hunt, HuntSubject store, HuntLimits limits, Path directory, PrintWriter terminal)
-            throws IOException, InterruptedException {
+            throws IOException {
         if (subject.cluster().isMaelstrom()) return;
         Path file = directory.resolve(IoPointLearning.FILE);
         // Without the files of a build, a changed store could not be told from the one that was traced.
@@ -248,12 +256,11 @@ public final class DrawnRuns implements HuntRunner {
             kept.get().write(file);
         }
         boolean learns = lacksPoints && kept.isEmpty();
-        boolean measures = limits.runs() == Suite.RUNS_MAX && FirstRun.read(directory).isEmpty() && !hunt.hasAdopted();
-        if ((learns || measures) && hunt.hasTimeToPrepare()) {
-            boolean clean = new FirstRun(environment, subject, directory, terminal)
-                    .perform(hunt, draw, learns, !isBuiltIn() && SideBySide.canObserve(environment, subject));
-            // A violation may have cut the run short, and the next hunt must be able to find it too.
-            if (clean && learns && Files.exists(file) && cache.isPresent()) cache.get().write(IoPoints.read(file));
+        boolean isTimed = limits.runs() == Suite.RUNS_MAX;
+        if ((learns || (isTimed && FirstRun.read(directory).isEmpty())) && hunt.mayMeasure()) {
+            first = FirstRun.of(environment, subject, draw, learns, isTimed,
+                    !isBuiltIn() && SideBySide.canObserve(environment, subject), directory, terminal);
+            pointCache = learns ? cache : Optional.empty();
         } else if (learns) {
             terminal.println("There is too little time to learn the store's I/O points, so io-point aims at any call.");
         }
@@ -273,7 +280,31 @@ public final class DrawnRuns implements HuntRunner {
 
     @Override
     public DrawnScenario draw(long seed) {
-        return draw.draw(seed, speed.slowdown());
+        FirstRun due = first;
+        return due != null && seed == Hunt.PREPARATION_SEED ? due.drawn() : draw.draw(seed, speed.slowdown());
+    }
+
+    @Override
+    public boolean isMeasuring() {
+        FirstRun open = first;
+        if (open == null) return false;
+        open.poll();
+        if (sharesMachine == null) open.whyAlone().ifPresent(why -> sharesMachine = canShareMachine(Optional.of(why)));
+        if (open.isRead()) {
+            first = null;
+            useIoPoints(huntDirectory);
+        }
+        return open.whyAlone().isEmpty();
+    }
+
+    @Override
+    public boolean isUnderLoad(long seed) {
+        return Optional.ofNullable(running.get(seed)).filter(RunActivity::isUnderLoad).isPresent();
+    }
+
+    @Override
+    public Duration waitingTime(long seed) {
+        return Optional.ofNullable(running.get(seed)).map(RunActivity::waitingTime).orElse(Duration.ZERO);
     }
 
     @Override
@@ -315,14 +346,23 @@ public final class DrawnRuns implements HuntRunner {
                 .unsegmented(scenarioFile.toString(), seed);
         int begun = clustersBegun.incrementAndGet();
         var alone = new AtomicBoolean(running.isEmpty());
-        running.add(seed);
+        var activity = new RunActivity(System::nanoTime);
+        running.put(seed, activity);
         Runnable stopped = () -> {
-            if (running.remove(seed) && clustersBegun.get() != begun) alone.set(false);
+            if (running.remove(seed) != null && clustersBegun.get() != begun) alone.set(false);
             if (!SideBySide.usesOtherHosts(subject)) nodesStopped.run();
         };
         try (var transcript = PlainText.on(Console.on(Files.newOutputStream(directory.resolve(TRANSCRIPT)), UTF_8))) {
-            run.perform(directory, transcript,
-                    new RunControl(stopped, () -> isTimeUp.getAsBoolean() || hasHeld(), true, isKnown, Optional.empty()));
+            Consumer<Optional<ClusterFootprint>> play = footprint -> run.perform(directory, transcript,
+                    new RunControl(stopped, () -> isTimeUp.getAsBoolean() || hasHeld(), true, isKnown, footprint,
+                            Optional.empty(), activity));
+            FirstRun due = first;
+            if (due != null && seed == Hunt.PREPARATION_SEED) {
+                due.perform(directory, activity, isTimeUp, play);
+                cachePoints(directory);
+                return; // Its requests have queued up on purpose.
+            }
+            play.accept(Optional.empty());
         } finally {
             running.remove(seed);
         }
@@ -335,13 +375,31 @@ public final class DrawnRuns implements HuntRunner {
         }
     }
 
+    /** A violation may have cut the first run short, and the next hunt must be able to find it too. */
+    private void cachePoints(Path firstRun) throws IOException {
+        Path points = huntDirectory.resolve(IoPointLearning.FILE);
+        if (pointCache.isEmpty() || !Files.exists(points)) return;
+        Judgement judged = JudgementFile.read(firstRun.resolve(Reports.RESULT));
+        if (judged.verdict() != Verdict.INVALID && judged.toConfirm().isEmpty()) {
+            pointCache.get().write(IoPoints.read(points));
+        }
+    }
+
+    @Override
+    public boolean mayShareMachine() {
+        if (sharesMachine == null) {
+            sharesMachine = canShareMachine(FirstRun.read(huntDirectory).map(FirstRun.Result::whyAlone));
+        }
+        return sharesMachine;
+    }
+
     /** A hunt that fails fast wants its first verdict. */
-    private boolean canShareMachine(Path directory, PrintWriter terminal) {
+    private boolean canShareMachine(Optional<String> whyAlone) {
+        if (jobs.isPresent()) return jobs.getAsInt() > 1;
         if (failFast || environment.hold().isPresent() || SideBySide.usesOtherHosts(subject)) return false;
         if (isBuiltIn() || !SideBySide.canObserve(environment, subject)) return isBuiltIn();
-        Optional<String> whyAlone = FirstRun.read(directory).map(FirstRun.Result::whyAlone);
         whyAlone.filter(why -> !why.isEmpty())
-                .ifPresent(why -> terminal.println(PlainText.line(SideBySide.whyAlone(why, environment))));
+                .ifPresent(why -> notices.accept(PlainText.line(SideBySide.whyAlone(why, environment))));
         return whyAlone.filter(String::isEmpty).isPresent();
     }
 
@@ -437,9 +495,10 @@ public final class DrawnRuns implements HuntRunner {
             hunt.countStartUp(Duration.ofNanos(System.nanoTime() - createdNanos));
             isTimeUp = hunt::isTimeUp;
             isKnown = hunt::hasFinding;
+            huntDirectory = directory;
+            notices = terminal::println;
             prepare(hunt, store, limits, directory, terminal);
-            result = jobs.isEmpty() && canShareMachine(directory, terminal) ? hunt.performOnFreeProcessors()
-                    : hunt.perform(jobs.orElse(1));
+            result = jobs.isEmpty() ? hunt.performOnFreeProcessors() : hunt.perform(jobs.getAsInt());
         }
         result.ifPresent(ended -> ended.lines().forEach(line -> Screen.detail(terminal, line)));
         return result.orElse(new HuntResult(ExitCodes.HARNESS_FAILED, List.of()));

@@ -76,7 +76,7 @@ public final class IoPointLearning {
         return points(run);
     }
 
-    /** Performs a run silently, under the seed of a hunt's first run. */
+    /** Performs a run silently. */
     static void perform(RunEnvironment environment, Scenario scenario, Path run, Optional<ClusterFootprint> footprint)
             throws IOException {
         StoreProgram program = environment.program(scenario.cluster().target());

@@ -92,6 +92,7 @@ public record MaelstromSession(RunEnvironment environment, MaelstromScenario sce
             ScenarioCopy.write(options.directory(), options.scenario(), seed);
         }
         var progress = ProgressLine.withNotices(terminal);
+        progress.reportTo(control.activity());
         if (scenario.program().test().availability() == 0) { // A share of successes holds only for the whole load.
             progress.endLoadWhen(control.isTimeUp());
         }

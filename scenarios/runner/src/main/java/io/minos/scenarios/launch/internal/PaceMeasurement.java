@@ -5,6 +5,7 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.RecordedFault;
+import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.scenario.internal.StorePace;
@@ -45,8 +46,11 @@ final class PaceMeasurement {
         return outages.getCount() == 0 || outages.getMin() == 0 ? 0 : outages.getMax();
     }
 
+    /** The faults of a storm, which follows the episode, overlap and so measure nothing. */
     private static Stream<RecordedFault> faults(History history, FaultKind kind) {
-        return EventIndex.of(history).faults().stream()
+        long endNanos = PlayedEpisode.of(history).stream().mapToLong(PlayedEpisode::endedNanos).min()
+                .orElse(Long.MAX_VALUE);
+        return EventIndex.of(history).faults().stream().filter(fault -> fault.inForceNanos() < endNanos)
                 .filter(fault -> fault.record().kind().equals(kind.text()) && fault.record().effective());
     }
 

@@ -8,6 +8,7 @@ import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.console.internal.Interruption;
 import io.minos.scenarios.console.internal.ProgressLine;
+import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.Faults;
@@ -91,12 +92,14 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
     /** Runs in this JVM, or in a second one if namespaces need that. A bypass of the proxies leads here again. */
     private Judgement placeCluster(ClusterSpec spec, Path directory, PrintWriter terminal, RunControl control)
             throws Exception {
-        if (RootlessRun.isNeededFor(spec.cluster())) {
+        boolean sweeps = !plan.scenario().sweep().isZero();
+        boolean isRootless = RootlessRun.isNeededFor(spec.cluster());
+        if (sweeps || isRootless) control.activity().enter(Phase.LOAD.text()); // They do not report their phases.
+        if (isRootless) {
             String hold = environment.hold().filter(option -> !option.isUsed()).map(HoldOption::arguments).orElse("");
             return environment.ownsProcess() ? RootlessRun.perform(spec, options(directory), hold, terminal)
                     : LaunchedRun.perform(again + hold, directory);
         }
-        boolean sweeps = !plan.scenario().sweep().isZero();
         if (sweeps && segments > 1) {
             throw new ScenarioException("a long run cannot be swept; remove sweep, or shorten the run");
         }
@@ -120,6 +123,7 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
         var progress = ProgressLine.withNotices(terminal);
         progress.whenNodesStop(control.nodesStopped());
         progress.endLoadWhen(control.isTimeUp());
+        progress.reportTo(control.activity());
         control.hold().ifPresent(progress::holdBy);
         control.footprint().ifPresent(footprint -> footprint.observe(cluster.capabilities()));
         try (var printer = ProgressLine.of(progress, terminal)) {

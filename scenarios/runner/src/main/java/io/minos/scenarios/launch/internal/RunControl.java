@@ -1,6 +1,7 @@
 package io.minos.scenarios.launch.internal;
 
 import io.minos.scenarios.cluster.internal.ClusterFootprint;
+import io.minos.scenarios.runner.internal.RunActivity;
 import io.minos.scenarios.runner.internal.hold.Hold;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -16,18 +17,21 @@ import org.jspecify.annotations.Nullable;
  * @param isKnown says of a finding's id whether the search has it already, so that a sweep goes on beside it
  * @param footprint is to observe the cluster
  * @param hold is present if the run is to hold its cluster at the first violation
+ * @param activity is told whether the run is under load
  */
 public record RunControl(Runnable nodesStopped, BooleanSupplier isTimeUp, boolean mayAbandon, Predicate<String> isKnown,
-        Optional<ClusterFootprint> footprint, Optional<Hold> hold) {
+        Optional<ClusterFootprint> footprint, Optional<Hold> hold, RunActivity activity) {
     static final RunControl NONE = new RunControl(() -> { }, () -> false, false, id -> false, Optional.empty());
 
     public RunControl(Runnable nodesStopped, BooleanSupplier isTimeUp, boolean mayAbandon, Predicate<String> isKnown,
             Optional<ClusterFootprint> footprint) {
-        this(nodesStopped, isTimeUp, mayAbandon, isKnown, footprint, Optional.empty());
+        this(nodesStopped, isTimeUp, mayAbandon, isKnown, footprint, Optional.empty(),
+                new RunActivity(System::nanoTime));
     }
 
     RunControl holdingBy(@Nullable Hold atViolation) {
-        return new RunControl(nodesStopped, isTimeUp, mayAbandon, isKnown, footprint, Optional.ofNullable(atViolation));
+        return new RunControl(nodesStopped, isTimeUp, mayAbandon, isKnown, footprint, Optional.ofNullable(atViolation),
+                activity);
     }
 
     static RunControl abandonable(Optional<ClusterFootprint> footprint) {

@@ -31,7 +31,7 @@ public final class SideBySide implements ScenarioRunner, IntPredicate {
     private final OptionalInt jobs;
     private final Consumer<String> notices;
     /** Scripts wait for signs most of the time, and have no calms that could pass for that. */
-    private final IntPredicate processors = FreeProcessors.ofThisMachine(1);
+    private final IntPredicate processors;
     private final AtomicBoolean observes;
     private volatile boolean keepsApart;
 
@@ -43,6 +43,7 @@ public final class SideBySide implements ScenarioRunner, IntPredicate {
         this.environment = environment;
         this.jobs = jobs;
         this.notices = notices;
+        processors = FreeProcessors.ofThisMachine(1, notices);
         jobs.ifPresent(count -> requireJobs(count, environment, scenario));
         keepsApart = isBuiltIn(scenario) && canObserve(environment, scenario);
         observes = new AtomicBoolean(jobs.isEmpty() && !keepsApart && canObserve(environment, scenario)

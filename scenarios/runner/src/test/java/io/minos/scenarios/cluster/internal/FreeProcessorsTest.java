@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Test;
 class FreeProcessorsTest {
     private long seconds;
     private double idle = 2;
-    private final FreeProcessors jobs = new FreeProcessors(8, 3, () -> idle, () -> seconds * 1_000_000_000);
+    private final FreeProcessors jobs = new FreeProcessors(8, 3, any -> true, () -> idle, () -> seconds * 1_000_000_000);
 
     @Test
     void more_clusters_than_processors_need_a_whole_idle_one() {
-        var two = new FreeProcessors(2, 6, () -> idle, () -> seconds * 1_000_000_000);
+        var two = new FreeProcessors(2, 6, any -> true, () -> idle, () -> seconds * 1_000_000_000);
         seconds += 10;
         idle = 0.9;
         assertThat(two.test(2)).isFalse();

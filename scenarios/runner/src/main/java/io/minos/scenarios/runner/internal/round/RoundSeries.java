@@ -31,7 +31,7 @@ public final class RoundSeries {
     private static final int LEAD_WRITES = 100;
     /** A cluster that a burst has overloaded would never work off its queues under the full load. */
     private static final Duration EASED_AFTER = Duration.ofSeconds(2);
-    private static final double EASED_RATE = 10;
+    public static final double EASED_RATE = 10;
     private static final long PROBE_MILLIS = 30;
     private static final Duration SHORT_CALM = Duration.ofMillis(300);
     /** The checks for hangs have what they need by then. */
