@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.checker.judge.JudgementFile;
@@ -29,6 +30,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,6 +122,56 @@ class CampaignCommandTest {
 
     private String file(String name) throws IOException {
         return Files.readString(directory.resolve(name)).replaceAll("moment \\d+", "a moment");
+    }
+
+    /** The built-in scenario {@code storm} has a limit on outages. */
+    @Test
+    void jobs_run_side_by_side_with_their_output_apart_and_a_run_with_limits_runs_alone() {
+        suite = Suites.of(directory, "scenarios: [smoke, kills, storm]", "seeds: 1..2");
+        var pair = new CyclicBarrier(2);
+        Set<String> running = ConcurrentHashMap.newKeySet();
+        Function<SuiteRun, RunSeries.Part> planned = run -> new RunSeries.Part() {
+            @Override
+            public String name() {
+                return run.name();
+            }
+
+            @Override
+            public Duration length() {
+                return Duration.ZERO;
+            }
+
+            @Override
+            public Judgement perform(Path place, PrintWriter terminal) {
+                running.add(name());
+                terminal.print(name() + " begins, ");
+                if (run.scenario().hasLimits()) {
+                    assertThat(running).containsExactly(name());
+                } else {
+                    assertThatNoException().isThrownBy(() -> pair.await(1, TimeUnit.MINUTES));
+                }
+                terminal.println("and ends");
+                running.remove(name());
+                synchronized (pair) {
+                    return fake(run).perform(place, terminal);
+                }
+            }
+        };
+
+        assertThat(CampaignRuns.perform(suite, Shard.WHOLE, directory.resolve("out"), Optional.empty(), baseline,
+                planned, 2, new PrintWriter(out, true))).isZero();
+
+        assertThat(suite.runs()).hasSize(6)
+                .allSatisfy(run -> assertThat(out.toString()).contains(run.name() + " begins, and ends"));
+    }
+
+    @Test
+    void jobs_are_limited_as_those_of_a_hunt() {
+        String[] line = {"campaign", directory.resolve("nightly.yaml").toString(), "--jobs", "0", "--out",
+            directory.resolve("out").toString()};
+
+        assertThat(Main.execute(line, new PrintWriter(out, true), new PrintWriter(out, true))).isEqualTo(254);
+        assertThat(out.toString()).contains("--jobs must be from 1 to 32, not 0");
     }
 
     @Test

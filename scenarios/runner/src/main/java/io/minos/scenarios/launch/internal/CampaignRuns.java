@@ -1,11 +1,15 @@
 package io.minos.scenarios.launch.internal;
 
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.scenarios.console.internal.Interruption;
 import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.plan.Place;
+import io.minos.scenarios.scenario.Abort;
 import io.minos.scenarios.scenario.Endpoints;
+import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.suite.CampaignDirectory;
@@ -22,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Performs the runs of a campaign. */
 public final class CampaignRuns {
@@ -50,26 +55,58 @@ public final class CampaignRuns {
         return part.equals(Shard.WHOLE) ? out : out.resolve("shard-" + part.index() + "-of-" + part.count());
     }
 
+    /** @throws ScenarioException if the number is out of range, or the clusters would share other hosts */
+    public static void requireJobs(int count, Suite suite, RunEnvironment environment) {
+        suite.runs().forEach(run -> SideBySide.requireJobs(count, environment, run.scenario()));
+    }
+
+    /** Another cluster would count against a limit, and an existing cluster or a command's fault is there only once. */
+    private static boolean hasToRunAlone(Scenario scenario) {
+        return scenario.hasLimits() || !scenario.experiment().abort().equals(Abort.NEVER) || scenario.openLoop()
+                || Place.of(scenario.cluster()).isAttached() || scenario.faultKinds().contains(FaultKind.COMMAND);
+    }
+
+    /** Runs what is left of the campaign in {@code directory}, one run at a time. */
+    public static int perform(Suite given, Shard shard, Path directory, Optional<Duration> timeLimit, Baseline baseline,
+            Function<SuiteRun, RunSeries.Part> planned, PrintWriter terminal) {
+        return perform(given, shard, directory, timeLimit, baseline, planned, 1, terminal);
+    }
+
     /**
-     * Runs what is left of the campaign in {@code directory}.
+     * Does the same with up to {@code jobs} clusters at once.
      *
      * @param planned how a run is done; what is wrong with one is found out here, before anything starts
      * @return the exit code, for all runs of the shard
      */
     public static int perform(Suite given, Shard shard, Path directory, Optional<Duration> timeLimit, Baseline baseline,
-            Function<SuiteRun, RunSeries.Part> planned, PrintWriter terminal) {
+            Function<SuiteRun, RunSeries.Part> planned, int jobs, PrintWriter terminal) {
         Suite suite = given.namedFor(directory);
         try (var campaign = CampaignDirectory.open(directory, suite.campaign(shard), baseline)) {
             Set<String> names = campaign.left();
             List<RunSeries.Renamed> left = suite.runs().stream().filter(run -> names.contains(run.name()))
                     .map(run -> new RunSeries.Renamed(run.name(), new RetriedRun(planned.apply(run), run.retries()),
-                            () -> campaign.end(run.name())))
+                            () -> end(campaign, run.name())))
                     .toList();
+            Set<String> alone = suite.runs().stream().filter(run -> jobs > 1 && hasToRunAlone(run.scenario()))
+                    .map(SuiteRun::name).collect(Collectors.toSet());
             Screen.detail(terminal, campaign.campaign().sentence());
             try (var interruption = new Interruption(terminal, () -> "the same command resumes where it stopped: " + campaign.campaign().sentence())) {
-                new RunSeries(left, campaign::begin, timeLimit, terminal).perform();
+                new RunSeries(left, name -> begin(campaign, name), timeLimit, terminal)
+                        .sideBySide(jobs, run -> alone.contains(run.name())).perform();
             }
             return concluded(campaign, directory, terminal);
+        }
+    }
+
+    private static Path begin(CampaignDirectory campaign, String run) {
+        synchronized (campaign) {
+            return campaign.begin(run);
+        }
+    }
+
+    private static void end(CampaignDirectory campaign, String run) {
+        synchronized (campaign) {
+            campaign.end(run);
         }
     }
 

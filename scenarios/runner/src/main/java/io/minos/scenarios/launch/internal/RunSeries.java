@@ -8,6 +8,7 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
@@ -25,6 +26,7 @@ import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
 import io.minos.scenarios.suite.Suite;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,15 +41,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Several runs, one after the other, with one verdict at the end. One that fails does not keep the others from running. */
+/** Several runs with one verdict at the end. One that fails does not keep the others from running. */
 public final class RunSeries {
     /** One of them. */
     public interface Part {
@@ -105,6 +110,9 @@ public final class RunSeries {
     private record Ended(@Nullable Verdict verdict, int exitCode, Path directory, String checks, int position,
             String reason) {}
 
+    /** A run on a thread of its own. Its output is printed when it ends, so that it is not mixed with another's. */
+    private record Open(int position, Path directory, StringWriter output, CompletableFuture<Judgement> judgement) {}
+
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("EEE HH:mm", Locale.ROOT);
 
@@ -112,6 +120,9 @@ public final class RunSeries {
     private final Function<String, Path> place;
     private final Optional<Duration> budget;
     private Predicate<Ended> endsSeries = run -> false;
+    private int jobs = 1;
+    private Predicate<Part> runsAlone = run -> true;
+    private final List<Open> open = new ArrayList<>();
     private String endedBy = "";
     /** How many runs were not begun because of how an earlier one ended. */
     private int skipped;
@@ -135,6 +146,13 @@ public final class RunSeries {
     public RunSeries failFast(boolean yes) {
         endsSeries = run -> yes && run.exitCode() == Verdict.INVALID.exitCode();
         endedBy = "by --fail-fast";
+        return this;
+    }
+
+    /** Performs so many runs at once. One that has to run alone waits for the others, and they for it. */
+    RunSeries sideBySide(int count, Predicate<Part> hasToRunAlone) {
+        jobs = count;
+        runsAlone = hasToRunAlone;
         return this;
     }
 
@@ -189,6 +207,8 @@ public final class RunSeries {
         try (var progress = ProgressLine.of("", terminal)) {
             for (int i = 0; i < runs.size(); i++) {
                 Part run = runs.get(i);
+                boolean isAlone = jobs == 1 || runsAlone.test(run);
+                awaitOpenRuns(isAlone ? 0 : jobs - 1);
                 if (!ended.isEmpty() && endsSeries.test(ended.get(ended.size() - 1))) {
                     skipped++;
                 } else if (fits(run)) {
@@ -196,12 +216,49 @@ public final class RunSeries {
                     Path directory = place.apply(run.name());
                     // A job that is killed must leave neither an earlier command's pass nor no verdict at all.
                     summarize(i, warning -> { });
-                    ended.add(perform(run, directory, i));
-                    foreseen = foreseen.plus(run.length());
+                    if (isAlone) {
+                        ended.add(end(run, directory, i, () -> run.perform(directory, terminal)));
+                    } else {
+                        begin(run, directory, i);
+                    }
                 }
             }
+            awaitOpenRuns(0);
+        } finally { // No cluster may outlive the series.
+            open.forEach(run -> run.judgement().exceptionally(failure -> null).join());
         }
         return this;
+    }
+
+    /** A brief screen shows only the end of a run in any case. */
+    private void begin(Part run, Path directory, int position) {
+        var output = new StringWriter();
+        PrintWriter out = Screen.brief(terminal).isPresent() ? terminal : new PrintWriter(output);
+        open.add(new Open(position, directory, output,
+                CompletableFuture.supplyAsync(() -> run.perform(directory, out), task -> Daemons.start("run", task))));
+    }
+
+    /** Returns when at most so many are left. */
+    private void awaitOpenRuns(int left) {
+        while (open.size() > left) {
+            CompletableFuture.anyOf(open.stream().map(Open::judgement).toArray(CompletableFuture<?>[]::new))
+                    .exceptionally(failure -> null).join();
+            Open done = open.stream().filter(run -> run.judgement().isDone()).findFirst().orElseThrow();
+            open.remove(done);
+            Part run = runs.get(done.position());
+            Screen.detail(terminal, "");
+            Screen.detail(terminal, "run " + (done.position() + 1) + " of " + runs.size() + " has ended: " + run.name());
+            done.output().toString().lines().forEach(terminal::println);
+            ended.add(end(run, done.directory(), done.position(), () -> judgement(done)));
+        }
+    }
+
+    private static Judgement judgement(Open run) {
+        try {
+            return run.judgement().join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
     }
 
     /** The end is estimated only once a run has been timed. */
@@ -229,9 +286,10 @@ public final class RunSeries {
         return budget.map(all -> all.minus(spent())).filter(rest -> rest.compareTo(left) < 0).orElse(left);
     }
 
-    private Ended perform(Part run, Path directory, int position) {
+    private Ended end(Part run, Path directory, int position, Supplier<Judgement> outcome) {
+        foreseen = foreseen.plus(run.length());
         try {
-            Judgement judgement = run.perform(directory, terminal);
+            Judgement judgement = outcome.get();
             boolean attached = judgement.run().containsKey("attached");
             if ((attached && !judgement.harnessFailures().isEmpty()) || mayHaveLeftCommand(judgement, directory)) {
                 endAfterFault(attached);

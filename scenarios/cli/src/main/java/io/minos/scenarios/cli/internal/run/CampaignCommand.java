@@ -54,6 +54,11 @@ public final class CampaignCommand extends StoreCommand {
                     + "it is not started (default: no limit).")
     private @Nullable String timeLimit;
 
+    @Option(names = "--jobs", paramLabel = "N",
+            description = "Run this many clusters at once, up to 32. Allow about two processors for each. A run "
+                    + "with limits still runs alone (default: 1, since a gate may judge any run's latency).")
+    private int jobs = 1;
+
     @Mixin
     private BaselineOption baseline = new BaselineOption();
 
@@ -65,9 +70,10 @@ public final class CampaignCommand extends StoreCommand {
         Suite read = SuiteFile.read(suite, set.values());
         Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
         var environment = new CommandLineEnvironment(baseline.read());
+        CampaignRuns.requireJobs(jobs, read, environment);
         CampaignRuns.requireSameBuilds(read, CampaignRuns.directory(out, part), environment);
         return CampaignRuns.perform(read, part, CampaignRuns.directory(out, part),
                 Optional.ofNullable(timeLimit).map(Overrides::duration), environment.baseline(),
-                CampaignRuns.planner(environment), terminal());
+                CampaignRuns.planner(environment), jobs, terminal());
     }
 }
