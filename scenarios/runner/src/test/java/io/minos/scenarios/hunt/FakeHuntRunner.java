@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
@@ -53,6 +54,13 @@ final class FakeHuntRunner implements HuntRunner {
     final List<Duration> shrinkBudgets = new CopyOnWriteArrayList<>();
     /** By the name of a run, the family of faults that shrinking finds it to need. */
     final Map<String, String> needs = new HashMap<>();
+    /** By seed, for how long a run has only waited. */
+    final Map<Long, Duration> waits = new ConcurrentHashMap<>();
+    /** How often the hunt has considered what to start. */
+    final AtomicInteger turns = new AtomicInteger();
+    Duration runTime = Duration.ofSeconds(20);
+    volatile boolean measures;
+    boolean keepsApart = true;
     boolean shrinkingFails;
     boolean sweeps;
     LongFunction<String> themes = seed -> "";
@@ -114,6 +122,22 @@ final class FakeHuntRunner implements HuntRunner {
     }
 
     @Override
+    public boolean isMeasuring() {
+        turns.incrementAndGet();
+        return measures;
+    }
+
+    @Override
+    public boolean mayShareMachine() {
+        return keepsApart;
+    }
+
+    @Override
+    public Duration waitingTime(long seed) {
+        return waits.getOrDefault(seed, Duration.ZERO);
+    }
+
+    @Override
     public String theme(long seed) {
         return themes.apply(seed);
     }
@@ -127,7 +151,7 @@ final class FakeHuntRunner implements HuntRunner {
     @Override
     public void run(Path scenarioFile, long seed) throws IOException {
         performed.add(seed);
-        nanos.addAndGet(Duration.ofSeconds(20).toNanos());
+        nanos.addAndGet(runTime.toNanos());
         try {
             behaviours.getOrDefault(seed, ending(Verdict.VALID)).perform(scenarioFile.resolveSibling(""), seed);
         } catch (InterruptedException e) {

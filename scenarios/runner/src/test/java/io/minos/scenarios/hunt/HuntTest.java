@@ -245,6 +245,7 @@ class HuntTest extends HuntFixture {
     }
 
     @Test
+    @SuppressWarnings("deprecation")
     void a_violation_in_the_run_that_prepared_the_hunt_is_a_finding() throws Exception {
         Path prepared = Files.createDirectories(root.resolve("prepared"));
         Files.writeString(prepared.resolve("scenario.yaml"), FakeHuntRunner.DRAWN.text());
@@ -262,6 +263,7 @@ class HuntTest extends HuntFixture {
     }
 
     @Test
+    @SuppressWarnings("deprecation")
     void a_finding_of_the_run_that_prepared_it_ends_a_hunt_that_fails_fast() throws Exception {
         Path prepared = Files.createDirectories(root.resolve("prepared"));
         Files.writeString(prepared.resolve("scenario.yaml"), FakeHuntRunner.DRAWN.text());

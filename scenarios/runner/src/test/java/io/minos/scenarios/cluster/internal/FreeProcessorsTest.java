@@ -10,6 +10,15 @@ class FreeProcessorsTest {
     private final FreeProcessors jobs = new FreeProcessors(8, 3, any -> true, () -> idle, () -> seconds * 1_000_000_000);
 
     @Test
+    void on_busy_processors_only_a_few_stuck_clusters_are_replaced() {
+        var two = new FreeProcessors(2, 6, any -> true, () -> 0, () -> ++seconds * 1_000_000_000);
+
+        assertThat(two.allowsReplacement(1, 1, false)).isFalse();
+        assertThat(two.allowsReplacement(2, 2, true)).isTrue();
+        assertThat(two.allowsReplacement(3, 3, true)).isFalse();
+    }
+
+    @Test
     void more_clusters_than_processors_need_a_whole_idle_one() {
         var two = new FreeProcessors(2, 6, any -> true, () -> idle, () -> seconds * 1_000_000_000);
         seconds += 10;

@@ -70,7 +70,8 @@ public final class HuntCommand extends StoreCommand {
 
     @Option(names = "--jobs", paramLabel = "N",
             description = "Run this many clusters at once, up to 32. Allow about two processors for each "
-                    + "(default: 1, and for a built-in --target one more while a processor is idle).")
+                    + "(default: one more while a processor is idle and memory suffices, if the clusters keep to "
+                    + "their own ports and directories).")
     private @Nullable Integer jobs;
 
     @Option(names = "--out", paramLabel = "DIR",
