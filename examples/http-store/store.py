@@ -9,6 +9,7 @@ import http.client
 import http.server
 import json
 import os
+import socket
 import threading
 import time
 
@@ -17,9 +18,13 @@ for flag in ("--name", "--port", "--peer-port", "--cluster", "--data"):
     flags.add_argument(flag, required=True)
 flags.add_argument("--host", default="127.0.0.1")
 flags.add_argument("--stale", action="store_true", help="a bug: the others answer for a second with what they read before")
+flags.add_argument("--resolve-once", action="store_true", help="a bug: the first node's name is looked up only at the start")
 flags = flags.parse_args()
 
 first, address = flags.cluster.split(",")[0].split("=")
+if flags.resolve_once:
+    host, port = address.split(":")
+    address = f"{socket.gethostbyname(host)}:{port}"
 data, lock, read_before = {}, threading.Lock(), {}
 log = open(os.path.join(flags.data, "log"), "ab+", buffering=0)
 

@@ -15,9 +15,10 @@ public enum Ground {
 
     boolean has(FaultKind kind) {
         return switch (this) {
-            case HERE -> !kind.needs().contains(Capability.PACKETS);
+            case HERE -> Collections.disjoint(kind.needs(), EnumSet.of(Capability.PACKETS, Capability.ADDRESSES));
             case HOSTS -> Collections.disjoint(kind.needs(),
-                    EnumSet.of(Capability.PROXIES, Capability.DISKS, Capability.SPARE_NODE, Capability.FAILPOINTS));
+                    EnumSet.of(Capability.PROXIES, Capability.DISKS, Capability.SPARE_NODE, Capability.FAILPOINTS,
+                            Capability.ADDRESSES));
             case ATTACHED -> EnumSet.of(Capability.LINKS, Capability.PACKETS, Capability.NAMES, Capability.COMMANDS)
                     .containsAll(kind.needs());
             case SIMULATOR -> kind != FaultKind.COMMAND && kind != FaultKind.CLOCK_DRIFT && kind != FaultKind.DISK_ERROR

@@ -20,6 +20,8 @@ public enum Capability {
     PROXIES,
     /** Single packets between nodes can be lost, duplicated or reordered. */
     PACKETS,
+    /** A node can be given another IP address. */
+    ADDRESSES,
     /** Nodes find each other by name, through a name server. */
     NAMES,
     /** Each node has a file system of Minos's own. */

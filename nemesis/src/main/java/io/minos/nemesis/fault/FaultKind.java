@@ -5,6 +5,7 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.address.NewAddress;
 import io.minos.nemesis.internal.canary.Canary;
 import io.minos.nemesis.internal.clock.FalseClock;
 import io.minos.nemesis.internal.command.ByCommand;
@@ -157,7 +158,9 @@ public enum FaultKind {
     /** The targets' responses reach the clients {@code latency} ± {@code jitter} late. */
     CLIENT_LATENCY(Delay.OF_CLIENTS),
     /** Requests reach the targets and take effect, and no response reaches the clients. */
-    RESPONSE_LOSS(Cut.OF_RESPONSES);
+    RESPONSE_LOSS(Cut.OF_RESPONSES),
+    /** The targets are killed and return at other IP addresses; with {@code swap=true}, at each other's. */
+    NEW_ADDRESS(NewAddress.DEFINITION);
 
     /** By kind; found out once, since many runs may ask. */
     private static final Map<FaultKind, Optional<String>> MISSING = new ConcurrentHashMap<>();

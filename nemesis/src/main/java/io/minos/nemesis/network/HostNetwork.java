@@ -22,6 +22,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,11 +43,18 @@ public final class HostNetwork implements Network, AutoCloseable {
 
     /** Empty: clients go straight to the nodes. */
     private final Optional<Fabric> clients;
+    /** Its keys never change, so a node's entry can be replaced while others read. */
     private final Map<String, HostedNode> nodes = new LinkedHashMap<>();
+    /** The tables of the filters in force, which are written again when a node moves. */
+    private final Map<Held, Table> tables = new ConcurrentHashMap<>();
+    /** Filters come and go side by side, but not while a node moves. */
+    private final ReadWriteLock moving = new ReentrantReadWriteLock();
     private final String run;
     private final Map<String, Held> metered = new HashMap<>();
     private final Set<Held> onHosts = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("hosts"));
+
+    private record Table(Host host, String name, UnaryOperator<String> rules) {}
 
     /**
      * @param clients knows the same nodes, and leads clients to them; closed with this
@@ -109,17 +118,36 @@ public final class HostNetwork implements Network, AutoCloseable {
         return tablePrefix() + label + "-" + to;
     }
 
-    /** @param rules by the name of their table */
+    /** @param rules by the name of their table; they are asked for again after a node has moved */
     Held filter(String label, String node, UnaryOperator<String> rules) throws IOException {
         String table = table(label, node);
         Host host = nodes.get(node).host();
         boolean expires = !label.equals(METER) && !host.heartbeatTimeout().isZero();
         String expiry = expires ? PacketRules.expiry(table, host.heartbeatTimeout().multipliedBy(2)) : "";
+        moving.readLock().lock();
         try {
-            return kept(Held.renewed(host, FILTER, expires ? PacketRules.RENEW : "true", UNFILTER,
+            Held held = kept(Held.renewed(host, FILTER, expires ? PacketRules.RENEW : "true", UNFILTER,
                     table, rules.apply(table) + expiry));
+            tables.put(held, new Table(host, table, rules));
+            return held;
         } catch (IOException e) {
             throw new IOException(node + ": nft: " + e.getMessage(), e);
+        } finally {
+            moving.readLock().unlock();
+        }
+    }
+
+    /** Rewrites the filters in force for nodes that have these new addresses. Their counters go on. */
+    void follow(Map<String, String> addresses) throws IOException {
+        moving.writeLock().lock();
+        try {
+            addresses.forEach((node, address) -> nodes.put(node, nodes.get(node).at(address)));
+            for (Table table : tables.values()) {
+                table.host().run(FILTER, table.name(),
+                        "flush table ip " + table.name() + "\n" + table.rules().apply(table.name()));
+            }
+        } finally {
+            moving.writeLock().unlock();
         }
     }
 
@@ -140,6 +168,12 @@ public final class HostNetwork implements Network, AutoCloseable {
 
     void letGo(Collection<Held> some) {
         List<Held> going = List.copyOf(some);
+        moving.readLock().lock();
+        try {
+            going.forEach(tables::remove);
+        } finally {
+            moving.readLock().unlock();
+        }
         going.forEach(Held::release);
         going.forEach(Held::letGo);
         going.forEach(onHosts::remove);

@@ -3,6 +3,7 @@ package io.minos.nemesis.network;
 import io.minos.nemesis.process.Host;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +15,13 @@ public record HostedNode(NodeAddress address, Host host, boolean dedicated) {
     /** Creates one on a host that others may use too. */
     public HostedNode(NodeAddress address, Host host) {
         this(address, host, false);
+    }
+
+    /** Returns the same node with its ports at this address. */
+    HostedNode at(String ip) {
+        UnaryOperator<InetSocketAddress> moved = port -> new InetSocketAddress(ip, port.getPort());
+        return new HostedNode(new NodeAddress(name(), address.peers().stream().map(moved).toList(),
+                moved.apply(address.client())), host, dedicated);
     }
 
     String name() {

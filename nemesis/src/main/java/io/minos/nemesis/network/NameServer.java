@@ -6,9 +6,9 @@ import io.minos.nemesis.process.Host;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** A dnsmasq for nodes in {@link Namespaces}: where nodes know each other by their addresses, a DNS that fails does nothing to them. It asks no other server. */
 public final class NameServer {
@@ -35,14 +35,25 @@ public final class NameServer {
         return address.getHostString().endsWith("." + DOMAIN) ? address.getHostString() : address.getAddress().getHostAddress();
     }
 
-    /** @param nodes the addresses of {@code n1}, {@code n2} and so on */
-    static Held start(Host host, String address, List<String> nodes) throws IOException {
+    /** @param nodes the address of each node */
+    static Held start(Host host, String address, Map<String, String> nodes) throws IOException {
         Optional<String> missing = missing();
         if (missing.isPresent()) {
             throw new IOException("a name server for the nodes " + missing.get());
         }
-        Stream<String> records = IntStream.range(0, nodes.size()).mapToObj(i -> "--host-record=" + name("n" + (i + 1)) + "," + nodes.get(i));
-        return Held.on(host, START, "kill \"$server\"", Stream.concat(Stream.of("--listen-address=" + address, "--local=/#/"), records).toArray(String[]::new));
+        return Held.on(host, START, "kill \"$server\"; rm -f \"$records\"", records(nodes),
+                "--listen-address=" + address, "--local=/#/");
+    }
+
+    /** Replaces the records of a running server, which answers all the while. No answer may be cached. */
+    static void update(Held server, Map<String, String> nodes) throws IOException {
+        List<String> said = server.said();
+        Host.HERE.run("printf %s \"$1\" >\"$3\" && kill -HUP \"$2\"", records(nodes), said.get(0), said.get(1));
+    }
+
+    private static String records(Map<String, String> nodes) {
+        return nodes.entrySet().stream().map(node -> node.getValue() + " " + name(node.getKey()) + "\n")
+                .collect(Collectors.joining());
     }
 
     /** @param host with mounts of its own, so that this machine's files stay as they are */

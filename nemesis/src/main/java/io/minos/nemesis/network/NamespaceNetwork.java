@@ -25,22 +25,29 @@ public final class NamespaceNetwork implements Network, AutoCloseable {
     static final String SWITCH = "minos-switch";
     private static final String METER = "datagrams";
 
+    private final Namespaces namespaces;
+    private final List<String> names;
+    private final Redirection redirection;
+    private final Map<Way, InetSocketAddress> gates = new LinkedHashMap<>();
     private final Fabric fabric;
     private final HostNetwork filters;
 
     /**
      * Redirects the namespaces' traffic. The caller closes the namespaces after this.
      *
-     * @param nodes in the order of the namespaces, at their addresses
+     * @param nodes in the order of the namespaces, at their addresses. A node that may {@link #move} is given with an
+     *     address of the subnet that no node has, at which this process then always reaches it.
      * @param toxiproxy an API to use in place of the built-in one
      * @throws IOException if the kernel or nft refuses the rules, or the Toxiproxy does not answer
      */
     public NamespaceNetwork(Namespaces namespaces, List<NodeAddress> nodes, Optional<URI> toxiproxy,
             RandomGenerator random) throws IOException {
-        List<String> names = nodes.stream().map(NodeAddress::name).toList();
-        var redirection = new Redirection(namespaces, names);
+        this.namespaces = namespaces;
+        names = nodes.stream().map(NodeAddress::name).toList();
+        redirection = new Redirection(namespaces, nodes);
         List<HostedNode> hosts = new ArrayList<>();
-        nodes.forEach(node -> hosts.add(new HostedNode(node, namespaces.host(hosts.size()), true)));
+        nodes.forEach(node -> hosts.add(new HostedNode(node, namespaces.host(hosts.size()), true)
+                .at(namespaces.address(hosts.size()))));
         var atSwitch = new InetSocketAddress(namespaces.switchAddress(), 0);
         hosts.add(new HostedNode(new NodeAddress(SWITCH, atSwitch, atSwitch), namespaces.atSwitch(), true));
         fabric = Fabric.routed(toxiproxy, nodes, random, redirection::onwards);
@@ -48,14 +55,11 @@ public final class NamespaceNetwork implements Network, AutoCloseable {
         try {
             List<Way> links = Way.fromTo(names, names);
             InetAddress own = InetAddress.getByName(namespaces.ownAddress());
-            Map<Way, InetSocketAddress> gates = new LinkedHashMap<>();
             for (Way link : links) {
                 gates.put(link, fabric.gate(link, own, redirection::dialedPort));
             }
             load(namespaces.atBorder(), redirection.ofBorder());
-            load(namespaces.atSwitch(), redirection.ofSwitch(gates));
-            filters.atOnce(names, node ->
-                    load(filters.node(node).host(), redirection.ofNode(portsOfOthers(node, names))));
+            redirect("");
             filters.filter(METER, SWITCH, table -> PacketRules.datagramMeter(table, links, filters::node));
         } catch (IOException | RuntimeException e) {
             close();
@@ -63,7 +67,29 @@ public final class NamespaceNetwork implements Network, AutoCloseable {
         }
     }
 
-    private List<Integer> portsOfOthers(String node, List<String> names) {
+    /** @param before commands that run in the same transaction */
+    private void redirect(String before) throws IOException {
+        load(namespaces.atSwitch(), before + redirection.ofSwitch(gates));
+        filters.atOnce(names, node ->
+                load(filters.node(node).host(), before + redirection.ofNode(portsOfOthers(node))));
+    }
+
+    /**
+     * Gives nodes that do not run other addresses. Their links, the faults in force on those, and their names follow
+     * them. It may be repeated after a failure.
+     *
+     * @param addresses by node
+     */
+    public void move(Map<String, String> addresses) throws IOException {
+        Map<Integer, String> byIndex = new LinkedHashMap<>();
+        addresses.forEach((node, address) -> byIndex.put(names.indexOf(node), address));
+        namespaces.move(byIndex);
+        redirect("flush table ip minos\n");
+        filters.follow(addresses);
+        namespaces.updateNames();
+    }
+
+    private List<Integer> portsOfOthers(String node) {
         List<Integer> own = filters.node(node).ports();
         return names.stream().flatMap(other -> filters.node(other).ports().stream())
                 .filter(port -> !own.contains(port)).distinct().toList();

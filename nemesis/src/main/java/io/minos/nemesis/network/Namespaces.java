@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -40,15 +42,17 @@ public final class Namespaces implements AutoCloseable {
     private final int number;
     private final int nodes;
     private final boolean ownMounts;
-    private final List<String> ownAddresses;
+    private final List<String> addresses;
     private Optional<Held> nameServer = Optional.empty();
+    private List<String> names = List.of();
 
     private Namespaces(Held held, int number, int nodes, boolean ownMounts, List<String> ownAddresses) {
-        this.ownAddresses = ownAddresses;
         this.held = held;
         this.number = number;
         this.nodes = nodes;
         this.ownMounts = ownMounts;
+        addresses = new CopyOnWriteArrayList<>(!ownAddresses.isEmpty() ? ownAddresses
+                : IntStream.rangeClosed(1, nodes).mapToObj(this::inSubnet).toList());
     }
 
     /**
@@ -89,10 +93,47 @@ public final class Namespaces implements AutoCloseable {
      * @param askers have mounts of their own, and ask no other server from now on
      */
     public void serveNames(List<Host> askers) throws IOException {
-        List<String> addresses = IntStream.range(0, nodes).mapToObj(this::address).toList();
-        nameServer = Optional.of(NameServer.start(atSwitch(), switchAddress(), addresses));
+        serveNames(IntStream.rangeClosed(1, nodes).mapToObj(node -> "n" + node).toList(), askers);
+    }
+
+    /** Does the same for nodes that have these names, in the order of the namespaces. */
+    public void serveNames(List<String> ofNodes, List<Host> askers) throws IOException {
+        names = List.copyOf(ofNodes);
+        nameServer = Optional.of(NameServer.start(atSwitch(), switchAddress(), records()));
         for (Host asker : askers) {
             NameServer.beAskedBy(asker, switchAddress());
+        }
+    }
+
+    private Map<String, String> records() {
+        return IntStream.range(0, nodes).boxed().collect(Collectors.toMap(names::get, this::address));
+    }
+
+    /**
+     * Gives nodes other addresses of the subnet, whatever they have now. The switch drops all packets to an address
+     * that no node has, without a refusal. The names follow with {@link #updateNames}.
+     */
+    void move(Map<Integer, String> to) throws IOException {
+        List<String> atSwitch = new ArrayList<>(List.of("route replace blackhole " + inSubnet(0) + "/24"));
+        to.keySet().forEach(node -> atSwitch.add("addr flush dev n" + (node + 1) + " scope global"));
+        for (Map.Entry<Integer, String> move : to.entrySet()) {
+            int node = move.getKey();
+            configure(host(node), List.of("addr flush dev eth0 scope global",
+                    "addr add " + move.getValue() + "/32 dev eth0",
+                    "route replace default via " + switchAddress() + " dev eth0 onlink"));
+            atSwitch.add("addr add " + switchAddress() + " peer " + move.getValue() + " dev n" + (node + 1));
+        }
+        configure(atSwitch(), atSwitch);
+        to.forEach(addresses::set);
+    }
+
+    private static void configure(Host host, List<String> commands) throws IOException {
+        host.run("printf '%s\\n' \"$@\" | ip -batch -", commands.toArray(String[]::new));
+    }
+
+    void updateNames() throws IOException {
+        if (nameServer.isPresent()) {
+            NameServer.update(nameServer.get(), records());
         }
     }
 
@@ -123,7 +164,12 @@ public final class Namespaces implements AutoCloseable {
     }
 
     public String address(int node) {
-        return ownAddresses.isEmpty() ? SUBNET + number + "." + (node + 1) : ownAddresses.get(node);
+        return addresses.get(node);
+    }
+
+    /** Returns the address of this run's subnet that ends with this byte. */
+    public String inSubnet(int host) {
+        return SUBNET + number + "." + host;
     }
 
     /** Returns the TCP sockets that listen in a node's namespace. */

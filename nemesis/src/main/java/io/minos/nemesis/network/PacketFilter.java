@@ -17,8 +17,8 @@ public final class PacketFilter implements Disturbance {
     private final HostNetwork network;
     private final String label;
     private final List<Way> ways;
-    private final Map<String, List<HostedNode>> sendersTo;
-    private final Map<String, List<HostedNode>> receiversOf;
+    private final Map<String, List<String>> sendersTo;
+    private final Map<String, List<String>> receiversOf;
     private final Optional<Disturbance> ofClients;
     private final Map<String, Held> tables = new ConcurrentHashMap<>();
     private final Map<String, Held> lanes = new ConcurrentHashMap<>();
@@ -32,8 +32,8 @@ public final class PacketFilter implements Disturbance {
         this.network = network;
         this.label = label;
         this.ways = ways;
-        this.sendersTo = ways.stream().collect(Collectors.groupingBy(Way::to, Collectors.mapping(way -> network.node(way.from()), Collectors.toList())));
-        this.receiversOf = ways.stream().collect(Collectors.groupingBy(Way::from, Collectors.mapping(way -> network.node(way.to()), Collectors.toList())));
+        this.sendersTo = ways.stream().collect(Collectors.groupingBy(Way::to, Collectors.mapping(Way::from, Collectors.toList())));
+        this.receiversOf = ways.stream().collect(Collectors.groupingBy(Way::from, Collectors.mapping(Way::to, Collectors.toList())));
         this.ofClients = ofClients;
     }
 
@@ -47,30 +47,35 @@ public final class PacketFilter implements Disturbance {
 
     /** Loses a part of the packets between nodes. */
     public void lose(double part) throws IOException {
-        filter(sendersTo.keySet(), (table, to) -> PacketRules.drop(table, to, sendersTo.get(to.name()), part));
+        filter(sendersTo.keySet(), (table, to) -> PacketRules.drop(table, to, nodes(sendersTo.get(to.name())), part));
     }
 
     /** Sends a part of them twice. */
     public void duplicate(double part) throws IOException {
-        filter(receiversOf.keySet(), (table, from) -> PacketRules.duplicate(table, from, receiversOf.get(from.name()), part));
+        filter(receiversOf.keySet(), (table, from) -> PacketRules.duplicate(table, from, nodes(receiversOf.get(from.name())), part));
     }
 
     /** Holds a part of them back, so that later ones overtake. */
     public void reorder(double part) throws IOException {
         HostedNode atSwitch = network.node(NamespaceNetwork.SWITCH);
         if (atSwitch != null) { // the relay would put back in order what its sender held back
-            List<HostedNode> receivers = sendersTo.keySet().stream().map(network::node).toList();
+            List<HostedNode> receivers = nodes(sendersTo.keySet());
             lanes.put(atSwitch.name(), network.kept(SlowLane.open(atSwitch, receivers)));
             filter(List.of(atSwitch.name()), (table, at) -> PacketRules.holdBack(table, ways, network::node, part));
             return;
         }
-        network.atOnce(receiversOf.keySet(), from -> lanes.put(from, network.kept(SlowLane.open(network.node(from), receiversOf.get(from)))));
-        filter(receiversOf.keySet(), (table, from) -> PacketRules.holdBack(table, from, receiversOf.get(from.name()), part));
+        network.atOnce(receiversOf.keySet(), from -> lanes.put(from, network.kept(SlowLane.open(network.node(from), nodes(receiversOf.get(from))))));
+        filter(receiversOf.keySet(), (table, from) -> PacketRules.holdBack(table, from, nodes(receiversOf.get(from.name())), part));
     }
 
     /** Lets no question from these nodes' hosts reach a name server. */
     public void refuseLookups(Collection<String> nodes) throws IOException {
         filter(nodes, (table, node) -> PacketRules.refuseLookups(table));
+    }
+
+    /** Looks the nodes up anew, since they may have moved. */
+    private List<HostedNode> nodes(Collection<String> names) {
+        return names.stream().map(network::node).toList();
     }
 
     private void filter(Collection<String> nodes, Rules rules) throws IOException {

@@ -2,6 +2,7 @@ package io.minos.nemesis.network;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -34,11 +35,15 @@ final class Redirection {
 
     private final Namespaces namespaces;
     private final List<String> nodes;
+    /** The address at which this process dials each node that may move. */
+    private final Map<String, String> fixed = new LinkedHashMap<>();
 
-    /** @param nodes their names, in the order of the namespaces */
-    Redirection(Namespaces namespaces, List<String> nodes) {
+    /** @param nodes in the order of the namespaces, at the addresses that this process dials */
+    Redirection(Namespaces namespaces, List<NodeAddress> nodes) {
         this.namespaces = namespaces;
-        this.nodes = List.copyOf(nodes);
+        this.nodes = nodes.stream().map(NodeAddress::name).toList();
+        nodes.forEach(node -> fixed.put(node.name(), node.client().getAddress().getHostAddress()));
+        fixed.entrySet().removeIf(node -> node.getValue().equals(address(node.getKey())));
     }
 
     /** Returns what an outlet dials to reach this port in the name of the link's dialer. */
@@ -64,6 +69,8 @@ final class Redirection {
         }
         var destinations = new StringBuilder();
         var sources = new StringBuilder();
+        fixed.forEach((node, dialed) ->
+                destinations.append("iifname uplink ip daddr " + dialed + " dnat to " + address(node) + "\n"));
         gates.forEach((link, gate) -> {
             // The first 32 bits of a TCP header end with the port that is dialed. Newer versions of nft take such a
             // number for an address only as part of a concatenation.

@@ -1,6 +1,11 @@
 # shellcheck shell=sh
-# Arguments: its options. dnsmasq returns when it listens.
-file=$(mktemp) || exit 1
-dnsmasq --conf-file=/dev/null --no-resolv --no-hosts --bind-interfaces --pid-file="$file" "$@" </dev/null
+# Arguments: its records as in a hosts file, and its options. dnsmasq returns when it listens. It keeps its user, since
+# another one might not reach the records. Prints its process and the file of the records.
+file=$(mktemp) && records=$(mktemp) || exit 1
+printf %s "$1" >"$records"; shift
+dnsmasq --conf-file=/dev/null --no-resolv --no-hosts --addn-hosts="$records" --user=root --bind-interfaces \
+  --pid-file="$file" "$@" </dev/null
 server=$(cat "$file"); rm -f "$file"
-[ -n "$server" ] || exit 1
+[ -n "$server" ] || { rm -f "$records"; exit 1; }
+echo "$server"
+echo "$records"

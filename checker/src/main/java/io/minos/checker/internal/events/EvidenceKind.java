@@ -24,7 +24,9 @@ public enum EvidenceKind {
     /** It says what became of the system call that the fault waited for. */
     SYSTEM_CALL,
     /** The fault took effect, and stopped showing before its time was over. */
-    ENDED_EARLY;
+    ENDED_EARLY,
+    /** A target's process listens at the IP address to which the fault has moved it. */
+    AT_NEW_ADDRESS;
 
     /** Returns the name in a history, such as {@code heal-failed}. */
     public String text() {

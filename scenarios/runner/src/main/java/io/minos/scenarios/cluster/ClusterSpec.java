@@ -123,13 +123,14 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
                 workloads);
     }
 
-    /** Returns false if this kind needs devices, a spare node or a name server, and the cluster is made without. */
+    /** Returns false if this kind needs devices, a spare node, a name server or nodes that can move, and none was made. */
     public boolean isPreparedFor(FaultKind kind) {
         if (kind.needs().contains(Capability.DISKS) && !hasDisks()) {
             return false;
         }
         return kind == FaultKind.POWER_CUT ? hasRecordedDisks() || hasDevices() : kind.needsDevices() ? hasDevices()
-                : Stream.of(Capability.SPARE_NODE, Capability.NAMES).filter(kind.needs()::contains).allMatch(this::needs);
+                : Stream.of(Capability.SPARE_NODE, Capability.ADDRESSES, Capability.NAMES)
+                        .filter(kind.needs()::contains).allMatch(this::needs);
     }
 
     /** Returns whether the nodes' data is on disks of Minos's. Containers get those only if a fault needs them. */

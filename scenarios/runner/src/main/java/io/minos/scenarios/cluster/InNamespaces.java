@@ -4,6 +4,7 @@ import io.minos.checker.internal.events.RunHeader;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.Packets;
+import io.minos.nemesis.internal.address.NodeAddresses;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NameServer;
 import io.minos.nemesis.network.NamespaceNetwork;
@@ -15,15 +16,20 @@ import io.minos.nemesis.network.Way;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.InetSocket;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
+import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.internal.AddressFollower;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,6 +38,8 @@ import java.util.stream.Stream;
 final class InNamespaces extends LocalNodes {
     private final Namespaces namespaces;
     private final NamespaceNetwork network;
+    /** Present if a fault may give nodes other addresses. Their places then have fixed ones, which only Minos dials. */
+    private final Optional<NodeAddresses> moving;
 
     /** @throws ScenarioException if this machine does not allow it */
     InNamespaces(ClusterSpec spec) throws IOException {
@@ -48,9 +56,11 @@ final class InNamespaces extends LocalNodes {
             if (byName) {
                 serveNames();
             }
-            List<NodeAddress> addresses = addresses(spec.program());
-            place(addresses, (dialer, node) -> byName ? named(node) : node.peers());
+            boolean mayMove = spec.needs(Capability.ADDRESSES);
+            List<NodeAddress> addresses = addresses(spec.program(), mayMove);
+            place(addresses, (dialer, node) -> byName ? named(node.name(), node.peers()) : node.peers());
             network = new NamespaceNetwork(made, addresses, spec.toxiproxy(), spec.random());
+            moving = mayMove ? Optional.of(new NodeAddresses(made, network, addresses)) : Optional.empty();
         } catch (IOException e) {
             if (made != null) {
                 made.close();
@@ -63,22 +73,65 @@ final class InNamespaces extends LocalNodes {
     /** All nodes share the mounts of their disks, so that is where resolv.conf is covered. */
     private void serveNames() throws IOException {
         if (!disks.bounded()) {
-            throw new IOException("dns-failure needs a mount namespace, and the nodes have " + disks.describe());
+            throw new IOException("dns-failure and new-address need a mount namespace, and the nodes have "
+                    + disks.describe());
         }
-        namespaces.serveNames(List.of(new Host(disks.wrap(List.of()), false)));
+        namespaces.serveNames(names, List.of(new Host(disks.wrap(List.of()), false)));
     }
 
-    /** No two nodes share a port, so a node that looks for a peer at 127.0.0.1 does not find itself. */
-    private List<NodeAddress> addresses(StoreProgram program) {
+    /**
+     * No two nodes share a port, so a node that looks for a peer at 127.0.0.1 does not find itself. But nodes that may
+     * move all have the same ports, as pods do, so that a dial to an old address reaches whoever has that now.
+     */
+    private List<NodeAddress> addresses(StoreProgram program, boolean mayMove) {
         int each = 1 + program.peerPorts();
         return IntStream.range(0, names.size()).mapToObj(node -> Addresses.of(names.get(node), program,
-                IntStream.range(0, each).mapToObj(port -> new InetSocketAddress(namespaces.address(node),
-                        HostPorts.FIRST + node * each + port)).toList())).toList();
+                IntStream.range(0, each).mapToObj(port -> mayMove
+                        ? new InetSocketAddress(NodeAddresses.fixed(namespaces, node), HostPorts.FIRST + port)
+                        : new InetSocketAddress(namespaces.address(node), HostPorts.FIRST + node * each + port))
+                        .toList())).toList();
     }
 
-    private static List<InetSocketAddress> named(NodeAddress node) throws IOException {
-        var named = InetAddress.getByAddress(NameServer.name(node.name()), node.peer().getAddress().getAddress());
-        return node.peers().stream().map(peer -> new InetSocketAddress(named, peer.getPort())).toList();
+    private static List<InetSocketAddress> named(String node, List<InetSocketAddress> ports) {
+        try {
+            var named = InetAddress.getByAddress(NameServer.name(node), ports.get(0).getAddress().getAddress());
+            return ports.stream().map(peer -> new InetSocketAddress(named, peer.getPort())).toList();
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("the bytes of an address are an address", e);
+        }
+    }
+
+    @Override
+    public NodePlace current(NodePlace place) {
+        if (moving.isEmpty()) {
+            return place;
+        }
+        Map<String, List<InetSocketAddress>> reached = new LinkedHashMap<>();
+        place.reached().forEach((node, ports) -> reached.put(node, named(node, current(node, ports))));
+        return new NodePlace(place.name(), place.data(), current(place.name(), place.peerPorts()),
+                current(place.name(), List.of(place.client())).get(0), reached, place.bytesMax(), place.tls());
+    }
+
+    private List<InetSocketAddress> current(String node, List<InetSocketAddress> ports) {
+        return ports.stream().map(port -> new InetSocketAddress(address(node), port.getPort())).toList();
+    }
+
+    @Override
+    public StoreNodes nodes(ClusterSpec spec, List<NodePlace> places, Predicate<String> runs, Journal journal)
+            throws IOException {
+        StoreNodes store = super.nodes(spec, places, runs, journal);
+        if (store instanceof AddressFollower follower) {
+            follower.follow(this::current);
+        }
+        return store;
+    }
+
+    /** A node that a failed move has left without a network must not be blamed for its silence. */
+    @Override
+    public void requireIntact() throws IOException {
+        if (moving.filter(NodeAddresses::isUnsettled).isPresent()) {
+            throw new IOException("Minos could not give a node its new address; the fault's evidence says why");
+        }
     }
 
     @Override
@@ -98,7 +151,8 @@ final class InNamespaces extends LocalNodes {
 
     @Override
     public Capabilities stackOn(Capabilities cluster) {
-        return super.stackOn(cluster).with(Network.class, network).with(Packets.class, network::filter);
+        Capabilities all = super.stackOn(cluster).with(Network.class, network).with(Packets.class, network::filter);
+        return moving.map(addresses -> all.with(NodeAddresses.class, addresses)).orElse(all);
     }
 
     @Override
@@ -114,7 +168,8 @@ final class InNamespaces extends LocalNodes {
     }
 
     @Override
-    public Optional<String> unreachable(NodePlace node) throws IOException {
+    public Optional<String> unreachable(NodePlace place) throws IOException {
+        NodePlace node = current(place);
         List<InetSocket> listeners = namespaces.listeners(names.indexOf(node.name()));
         Optional<String> listens = Stream.concat(Stream.of(node.client()), node.peerPorts().stream())
                 .filter(wanted -> listeners.stream().noneMatch(socket -> socket.isBoundTo(wanted)))

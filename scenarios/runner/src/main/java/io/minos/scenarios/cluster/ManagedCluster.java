@@ -184,7 +184,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         Path log = spec.directory().resolve(place.name() + RunLogs.SUFFIX);
         Map<String, String> flags = new HashMap<>(spec.imposedFlags());
         flags.putAll(spec.cluster().flags());
-        var start = new StartLine(place, spec.program(), flags);
+        var start = new StartLine(() -> placement.current(place), spec.program(), flags);
         return new Member(place, start, placement.process(place, start, withheld, log,
                 (status, wanted) -> processes.exited(place.name(), status, wanted)).startedBy(start));
     }

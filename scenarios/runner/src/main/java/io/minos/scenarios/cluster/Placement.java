@@ -29,6 +29,11 @@ interface Placement extends Closeable {
     /** In the scenario's order; after them a spare one, if a fault needs it. */
     List<NodePlace> places();
 
+    /** Returns the place with the addresses that the nodes have now. Minos itself can always dial the given ones. */
+    default NodePlace current(NodePlace place) {
+        return place;
+    }
+
     /**
      * The node's process, not started yet.
      *

@@ -10,11 +10,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The command line that starts a node, with what faults and operators change between two starts of it. Thread-safe. */
 final class StartLine {
-    private final NodePlace place;
+    private final Supplier<NodePlace> place;
     private final Map<String, String> flags;
     private StoreProgram program;
     private StoreProgram started;
@@ -23,6 +24,11 @@ final class StartLine {
 
     /** @param flags the scenario's */
     StartLine(NodePlace place, StoreProgram program, Map<String, String> flags) {
+        this(() -> place, program, flags);
+    }
+
+    /** @param place is asked at each start, since a node may move */
+    StartLine(Supplier<NodePlace> place, StoreProgram program, Map<String, String> flags) {
         this.place = place;
         this.program = program;
         this.started = program;
@@ -67,7 +73,7 @@ final class StartLine {
 
     /** Returns the variables with passwords. The words lack them, since every user can read a command line. */
     synchronized Map<String, String> secrets() {
-        Map<String, String> secrets = new HashMap<>(program.environment(place, allFlags()));
+        Map<String, String> secrets = new HashMap<>(program.environment(place.get(), allFlags()));
         secrets.entrySet().removeIf(variable -> !isSecret(variable.getKey() + "=" + variable.getValue()));
         return secrets;
     }
@@ -86,14 +92,15 @@ final class StartLine {
     synchronized List<String> untied() {
         Map<String, String> all = allFlags();
         List<String> words = new ArrayList<>();
-        Map<String, String> variables = new LinkedHashMap<>(program.environment(place, all));
+        NodePlace now = place.get();
+        Map<String, String> variables = new LinkedHashMap<>(program.environment(now, all));
         variables.keySet().removeAll(secrets().keySet());
         if (!variables.isEmpty()) {
             words.add("env");
             variables.forEach((name, value) -> words.add(name + "=" + value));
         }
         started = program;
-        lastCommand = joins ? program.commandToJoin(place, all) : program.command(place, all);
+        lastCommand = joins ? program.commandToJoin(now, all) : program.command(now, all);
         words.addAll(lastCommand);
         return words;
     }

@@ -51,6 +51,7 @@ record ContainerOffer(ComposeProgram program, boolean isRoot) implements Offer {
             case FILES -> program.missingForFiles().flatMap(Lack::byNature);
             case DISKS -> program.missingForDisks().flatMap(Lack::byNature)
                     .or(() -> isRoot ? Optional.empty() : Lack.withRemedy(AS_ROOT));
+            case ADDRESSES -> Lack.byNature("needs addresses that Minos assigns, and the engine assigns a container's");
             case SPARE_NODE, BACKUPS -> Lack.byNature("needs one more node, which the Compose file does not have");
             case DOWNGRADES -> Lack.byNature(OTHER_VERSION);
             case FAILPOINTS -> Lack.byNature("needs a failpoint port, which Minos does not open in containers");

@@ -17,7 +17,7 @@ public enum Place implements Offer {
     LOCAL {
         @Override
         public Optional<Lack> lacks(Capability capability) {
-            return capability == Capability.PACKETS || capability == Capability.NAMES
+            return EnumSet.of(Capability.PACKETS, Capability.ADDRESSES, Capability.NAMES).contains(capability)
                     ? Lack.withRemedy("needs an address for each node: add --hosts namespaces") : Optional.empty();
         }
     },
@@ -35,6 +35,8 @@ public enum Place implements Offer {
                         + " other directly" + remedy);
                 case DISKS -> Lack.withRemedy("needs a file system that Minos has mounted, and on other hosts the"
                         + " nodes use the host's own" + remedy);
+                case ADDRESSES -> Lack.withRemedy("needs addresses that Minos assigns, and other hosts have their own:"
+                        + " use --hosts namespaces");
                 case NAMES -> Lack.withRemedy("needs nodes that know each other by name, and other hosts know each"
                         + " other by address: use --hosts namespaces, or --attach");
                 case SPARE_NODE -> Lack.withRemedy("needs one more node, and each host has one already" + remedy);

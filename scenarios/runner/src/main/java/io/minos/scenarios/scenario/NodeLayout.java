@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 public record NodeLayout(List<String> peerPorts, Map<String, AddressList> lists, Map<String, String> files) {
     /** Names the port for clients among the ports, if nodes reach each other there too. */
     public static final String CLIENT = "client";
+    /** The placeholder for the name that leads other nodes to a node, wherever it is. */
+    public static final String DNS_NAME = "dns-name";
     static final List<String> FIELDS = List.of("ports", "lists", "files");
     static final List<String> ROLE_FIELDS = List.of("nodes", "start", "adapter", "ready");
     /** The placeholders that name a node and its address for clients. */
@@ -53,7 +55,7 @@ public record NodeLayout(List<String> peerPorts, Map<String, AddressList> lists,
     /** Returns the placeholders of the commands that Minos runs on its own machine. */
     List<String> names() {
         return Stream.of(NODE_NAMES.stream(), peerPorts.stream().map(NodeLayout::placeholder), lists.keySet().stream(),
-                Stream.of("nodes")).flatMap(names -> names).toList();
+                Stream.of("nodes", DNS_NAME)).flatMap(names -> names).toList();
     }
 
     /** Returns the placeholders of the start command and of the files. */
@@ -101,14 +103,15 @@ public record NodeLayout(List<String> peerPorts, Map<String, AddressList> lists,
         Map<String, AddressList> lists = standardLists(ports.get(0));
         List<String> taken = new NodeLayout(ports, lists, Map.of()).namesWithData();
         // Another node's port for clients has no proxy between the nodes, unless it is among the ports.
-        List<String> inEach = taken.stream().filter(name -> NODE_NAMES.contains(name) || name.endsWith("-port"))
+        List<String> inEach = taken.stream()
+                .filter(name -> NODE_NAMES.contains(name) || name.equals(DNS_NAME) || name.endsWith("-port"))
                 .filter(name -> !name.equals("port") || ports.contains(CLIENT)).toList();
         List<String> names = cluster.namesIn("lists");
         Fields all = cluster.section("lists", names);
         for (String name : names) {
             if (!NAME.matcher(name).matches()) {
                 throw all.complaint(all.pathOf(name), NAME_RULE + "seeds");
-            } else if (taken.contains(name)) {
+            } else if (taken.contains(name) && !name.equals(DNS_NAME)) { // Older files may have a list of that name.
                 throw all.complaint(all.pathOf(name), "needs another name, since {" + name + "} has a meaning already");
             }
             lists.put(name, AddressList.read(all.mapping(name, AddressList.FIELDS), inEach, nodesByRole(cluster)));

@@ -3,9 +3,9 @@ package io.minos.scenarios.shrink;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.profile.StoreProfile;
-import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.scenarios.scenario.BlastRadius;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.store.SettingRange;
@@ -46,7 +46,7 @@ final class GuaranteeBounds {
     private static boolean needsMajority(FaultSpec fault) {
         FaultKind kind = fault.kind();
         return kind.definition().has(FaultTrait.DAMAGES_FILES, FaultTrait.CHANGES_MEMBERS, FaultTrait.RUNS_COMMAND)
-                || kind.needs().contains(Capability.NAMES)
+                || kind.definition().part() == FaultDefinition.Part.NAMES
                 // A store may refuse to start on a torn record, and then needs the other nodes.
                 || "torn-write".equals(fault.parameters().get("action"));
     }

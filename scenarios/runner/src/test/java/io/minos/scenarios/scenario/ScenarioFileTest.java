@@ -105,7 +105,7 @@ class ScenarioFileTest {
                 Arguments.of(SMALL + "cluster: {attach: [a:1, 'http://a:1']}\n", "f.yaml: cluster.attach names a member twice"),
                 Arguments.of(SMALL + "cluster: {attach: 'a:1', nodes: 3}\n", "f.yaml: cluster.nodes is for a cluster that Minos starts, and attach names an existing one"),
                 commands("start: ./kv", ".adapter is missing"),
-                commands("start: ./kv {prot}, adapter: a", ".start cannot have {prot}; there are {name}, {id}, {host}, {port}, {peer-port}, {peers}, {cluster}, {nodes}, {data}, {flags} (did you mean port?)"),
+                commands("start: ./kv {prot}, adapter: a", ".start cannot have {prot}; there are {name}, {id}, {host}, {port}, {peer-port}, {peers}, {cluster}, {nodes}, {dns-name}, {data}, {flags} (did you mean port?)"),
                 commands("start: ./kv, adapter: a {data}", ".adapter cannot have {data}; there are {name}, {id}, {host}, {port}"),
                 commands("start: ./kv 'x, adapter: a", ".start has a quote that nothing closes"),
                 commands("start: ' ', adapter: a", ".start must be a command"),

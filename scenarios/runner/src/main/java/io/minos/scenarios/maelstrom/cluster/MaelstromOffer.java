@@ -27,7 +27,7 @@ public record MaelstromOffer() implements Offer {
     public Optional<Lack> lacks(Capability capability) {
         return switch (capability) {
             case PROCESSES, FILES, COMMANDS -> Optional.empty();
-            case LINKS, CLIENT_LINKS, PROXIES, PACKETS, NAMES ->
+            case LINKS, CLIENT_LINKS, PROXIES, PACKETS, ADDRESSES, NAMES ->
                     Lack.byNature("needs TCP connections, and a Maelstrom program has only its standard streams");
             case DISKS ->
                     Lack.byNature("needs a file system of Minos's own, and a Maelstrom node has a plain directory");

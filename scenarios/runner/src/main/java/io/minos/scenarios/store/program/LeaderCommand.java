@@ -18,6 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +31,7 @@ final class LeaderCommand {
     private static final Logger log = LoggerFactory.getLogger(LeaderCommand.class);
     private static final long AGE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
-    private final List<NodePlace> nodes;
+    private final Supplier<List<NodePlace>> nodes;
     private final Predicate<String> runs;
     private final Function<NodePlace, CommandResult> command;
     /** The nodes whose command has not ended yet. A paused node must not collect more and more of them. */
@@ -39,8 +40,11 @@ final class LeaderCommand {
     private List<String> last = List.of();
     private long askedNanos = System.nanoTime() - AGE_NANOS_MAX;
 
-    /** @param command asks one node, and returns within its time limit */
-    LeaderCommand(List<NodePlace> nodes, Predicate<String> runs, Function<NodePlace, CommandResult> command) {
+    /**
+     * @param nodes returns them at the addresses that they have now
+     * @param command asks one node, and returns within its time limit
+     */
+    LeaderCommand(Supplier<List<NodePlace>> nodes, Predicate<String> runs, Function<NodePlace, CommandResult> command) {
         this.nodes = nodes;
         this.runs = runs;
         this.command = command;
@@ -48,7 +52,7 @@ final class LeaderCommand {
 
     /** Returns why the last attempt failed at some node; empty if it failed at none. */
     Optional<String> failure() {
-        return nodes.stream().map(NodePlace::name)
+        return nodes.get().stream().map(NodePlace::name)
                 .flatMap(node -> Stream.ofNullable(failures.get(node)).map(failure -> "at " + node + ", " + failure))
                 .findFirst();
     }
@@ -65,11 +69,11 @@ final class LeaderCommand {
     /** Asks all nodes that have clients at once, and waits for no more of them when a majority agrees. */
     private List<String> poll() {
         BlockingQueue<List<String>> answers = new LinkedBlockingQueue<>();
-        List<NodePlace> asked = nodes.stream().filter(node -> !Backends.includes(node.name()))
+        List<NodePlace> asked = nodes.get().stream().filter(node -> !Backends.includes(node.name()))
                 .filter(node -> runs.test(node.name()) && pending.add(node.name())).toList();
         asked.forEach(node -> askInBackground(node, answers));
         Map<List<String>, Integer> votes = new HashMap<>();
-        int half = NodeValues.tier(nodes.get(0), "n1").size() / 2;
+        int half = NodeValues.tier(nodes.get().get(0), "n1").size() / 2;
         try {
             for (int i = 0; i < asked.size() && votes.values().stream().allMatch(n -> n <= half); i++) {
                 List<String> named = answers.take();
@@ -98,7 +102,7 @@ final class LeaderCommand {
         CommandResult result = command.apply(place);
         List<String> lines = result.field().equals("leaders") ? result.lines() : List.of(result.lastLine());
         List<String> named = result.failure().isPresent() ? List.of()
-                : lines.stream().flatMap(line -> namedIn(line, nodes).stream()).distinct().sorted().toList();
+                : lines.stream().flatMap(line -> namedIn(line, nodes.get()).stream()).distinct().sorted().toList();
         boolean gibberish = named.isEmpty() && !result.lastLine().matches("\"\"|null|None|");
         Optional<String> failure = result.failure().or(() -> Optional.of(
                 "the command " + result.field() + " printed neither the name nor the address of one node" + result.output())
@@ -124,10 +128,13 @@ final class LeaderCommand {
                 .flatMap(from -> from.reached().getOrDefault(node.name(), List.of()).stream());
         Stream<InetSocketAddress> own = Stream.concat(Stream.of(node.client()), node.peerPorts().stream());
         Stream<String> ofService = node.peerPorts().stream().map(InetSocketAddress::getHostString);
+        Stream<String> byName = node.reached().getOrDefault(node.name(), List.of()).stream()
+                .filter(port -> !NodeValues.dnsName(port).equals(NodeValues.host(port)))
+                .flatMap(port -> Stream.of(NodeValues.dnsName(port), NodeValues.dnsName(port) + ":" + port.getPort()));
         InetSocketAddress now = NodeValues.current(node.client());
         boolean isLocal = !now.isUnresolved() && now.getAddress().isLoopbackAddress();
         return Stream.of(Stream.of(node.name(), NodeValues.host(node.client()), NodeValues.host(now)),
                 Stream.of(own, proxies, Stream.of(now)).flatMap(each -> each).map(NodeValues::text),
-                ofService.filter(any -> !isLocal)).flatMap(each -> each);
+                ofService.filter(any -> !isLocal), byName).flatMap(each -> each);
     }
 }

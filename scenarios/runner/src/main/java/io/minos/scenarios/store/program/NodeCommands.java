@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,7 @@ final class NodeCommands {
     private final Path logs;
     private final LeaderCommand leader;
     private volatile Map<String, String> settings = Map.of();
+    private volatile UnaryOperator<NodePlace> current = UnaryOperator.identity();
     /** By node, how long its ready command took at the first start. */
     private final Map<String, Duration> readyTimes = new ConcurrentHashMap<>();
     private boolean setUp;
@@ -52,7 +54,7 @@ final class NodeCommands {
         this.programs = programs;
         this.places = List.copyOf(places.subList(0, places.get(0).reached().size())); // A spare node starts later.
         this.direct = direct;
-        leader = new LeaderCommand(List.copyOf(places), runs, node -> programs.leaders()
+        leader = new LeaderCommand(() -> places.stream().map(this::current).toList(), runs, node -> programs.leaders()
                 .map(all -> run("leaders", all, node)).orElseGet(() -> run("leader", programs.leader().orElseThrow(), node)));
         setUp = programs.setup().isEmpty();
         leaderWorks = programs.leader().isEmpty() && programs.leaders().isEmpty();
@@ -62,13 +64,26 @@ final class NodeCommands {
         settings = values;
     }
 
+    void follow(UnaryOperator<NodePlace> moved) {
+        current = moved;
+    }
+
+    /** Returns the place with the addresses that the nodes have now. */
+    NodePlace current(NodePlace place) {
+        return current.apply(place);
+    }
+
+    private Map<String, List<String>> values(NodePlace node) {
+        return NodeValues.of(programs.layout(), current(node), settings);
+    }
+
     private CommandResult run(String field, Template command, NodePlace node) {
         return run(field, command, node, Map.of());
     }
 
     /** Runs a command with the node's placeholders and these others. */
     CommandResult run(String field, Template command, NodePlace node, Map<String, String> others) {
-        Map<String, List<String>> values = NodeValues.of(programs.layout(), node, settings);
+        Map<String, List<String>> values = values(node);
         others.forEach((name, value) -> values.put(name, List.of(value)));
         CommandResult result = direct.get().during(() -> CommandResult.run(programs, field, command, values));
         // A setup that exits with 0 may still be the reason why the cluster never serves.
@@ -144,7 +159,7 @@ final class NodeCommands {
     /** Returns whether the ready command succeeds within this time beyond its usual one; empty if there is none. */
     Optional<Boolean> isReady(NodePlace node, Duration within) {
         Duration limit = within.plus(readyTimes.getOrDefault(node.name(), Duration.ZERO).multipliedBy(2));
-        return readyCommand(node).map(ready -> programs.commandOf(ready, NodeValues.of(programs.layout(), node, settings)))
+        return readyCommand(node).map(ready -> programs.commandOf(ready, values(node)))
                 .map(command -> direct.get().during(() -> Question.run(command, limit)).status().orElse(1) == 0);
     }
 

@@ -1,5 +1,6 @@
 package io.minos.scenarios.store.program;
 
+import io.minos.nemesis.network.NameServer;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.scenarios.scenario.NodeLayout;
 import io.minos.scenarios.store.Backends;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Computes what the placeholders in a node's commands and files stand for. */
 final class NodeValues {
@@ -20,6 +22,8 @@ final class NodeValues {
         settings.forEach((name, value) -> values.put(name, List.of(value)));
         addresses(layout, node, node.name(), node.client(), node.peerPorts())
                 .forEach((name, value) -> values.put(name, List.of(value)));
+        Optional.ofNullable(settings.get(NodeLayout.DNS_NAME)) // An older profile may have a setting of that name.
+                .ifPresent(own -> values.put(NodeLayout.DNS_NAME, List.of(own)));
         values.put("data", List.of(node.data().toAbsolutePath().toString()));
         List<String> nodes = List.copyOf(node.reached().keySet());
         values.put("nodes", List.of(Integer.toString(tier(node, node.name()).size())));
@@ -52,6 +56,7 @@ final class NodeValues {
     private static Map<String, String> addresses(NodeLayout layout, NodePlace from, String node,
             InetSocketAddress first, List<InetSocketAddress> ports) {
         Map<String, String> values = new HashMap<>(identity(from, node, first));
+        values.put(NodeLayout.DNS_NAME, dnsName(from.reached().getOrDefault(node, List.of(first)).get(0)));
         for (int i = 0; i < Math.min(ports.size(), layout.peerPorts().size()); i++) {
             values.put(NodeLayout.placeholder(layout.peerPorts().get(i)), Integer.toString(ports.get(i).getPort()));
         }
@@ -77,6 +82,11 @@ final class NodeValues {
     /** Returns the IP address, or the name of a host whose address may change. */
     static String host(InetSocketAddress address) {
         return address.isUnresolved() ? address.getHostString() : address.getAddress().getHostAddress();
+    }
+
+    /** Returns the name by which nodes look each other up if the run has a name server, and else the {@link #host}. */
+    static String dnsName(InetSocketAddress address) {
+        return address.isUnresolved() ? host(address) : NameServer.told(address);
     }
 
     /** Returns the address that the host has now; it is unresolved if the host has none. */

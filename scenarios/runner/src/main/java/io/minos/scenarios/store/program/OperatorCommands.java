@@ -6,6 +6,7 @@ import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.store.NodePlace;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,7 +27,8 @@ record OperatorCommands(Programs programs, NodeCommands commands, Map<String, No
     @Override
     public Map<String, Boolean> members(String node) throws IOException {
         Map<String, Boolean> members = new TreeMap<>();
-        run("members", node, Map.of()).lines().forEach(line -> LeaderCommand.namedIn(line, places.values())
+        List<NodePlace> now = places.values().stream().map(commands::current).toList();
+        run("members", node, Map.of()).lines().forEach(line -> LeaderCommand.namedIn(line, now)
                 .ifPresent(member -> members.put(member, !LEARNER.matcher(line).find())));
         return members;
     }
@@ -49,7 +51,7 @@ record OperatorCommands(Programs programs, NodeCommands commands, Map<String, No
     private Map<String, String> values(Request request) {
         Map<String, String> values = new HashMap<>(
                 Map.of("data", request.data().toAbsolutePath().toString(), "keep", Long.toString(request.keep())));
-        NodePlace via = Objects.requireNonNull(places.get(request.via()));
+        NodePlace via = commands.current(Objects.requireNonNull(places.get(request.via())));
         NodeValues.identity(via, via.name(), via.client()).forEach((name, value) -> values.put("via-" + name, value));
         return values;
     }

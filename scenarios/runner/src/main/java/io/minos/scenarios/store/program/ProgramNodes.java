@@ -18,6 +18,7 @@ import io.minos.scenarios.store.Leader;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.internal.AdapterStarts;
+import io.minos.scenarios.store.internal.AddressFollower;
 import io.minos.scenarios.store.internal.LeaderRedirect;
 import io.minos.scenarios.store.internal.RunKeys;
 import java.io.IOException;
@@ -36,10 +37,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The nodes that a scenario's commands have started, as adapters and other commands tell of them. */
-final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts {
+final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts, AddressFollower {
     private static final Duration TRY_WITHIN = Duration.ofSeconds(3);
     private static final Duration PUT_WITHIN = Duration.ofMillis(2500);
     /** What is written at once, whether the adapter reads it or not. */
@@ -88,6 +90,11 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts {
     @Override
     public void announceDirectAccess(Supplier<DirectAccess> to) {
         direct = to.get();
+    }
+
+    @Override
+    public void follow(UnaryOperator<NodePlace> current) {
+        commands.follow(current);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -88,6 +89,24 @@ class DescribedProgramTest {
     }
 
     @Test
+    void without_a_name_server_a_dns_name_is_an_address_and_a_list_of_that_name_still_works() throws IOException {
+        assertThat(started("lists: {first: {of: first, each: '{dns-name}'}}\nstart: echo {first}"))
+                .containsExactly("10.0.0.1");
+        assertThat(started("lists: {dns-name: {of: first, each: '{name}'}}\nstart: echo {dns-name}"))
+                .containsExactly("n1");
+    }
+
+    @Test
+    void the_leader_is_known_by_its_dns_name() throws IOException {
+        NodePlace plain = place(1);
+        var named = new InetSocketAddress(InetAddress.getByAddress("n1.minos.test", new byte[] {10, 0, 0, 1}), 101);
+        var node = new NodePlace("n1", plain.data(), plain.peerPorts(), plain.client(), Map.of("n1", List.of(named)),
+                plain.bytesMax());
+
+        assertThat(LeaderCommand.namedIn("n1.minos.test:101", List.of(node, place(2)))).contains("n1");
+    }
+
+    @Test
     void the_port_for_clients_is_the_first_peer_port_if_nodes_use_it() throws IOException {
         DescribedProgram program = described("ports: [bus, client]\nstart: kv");
 
@@ -152,7 +171,7 @@ class DescribedProgramTest {
     }
 
     private LeaderCommand leaderCommand(Function<String, Question.Ended> answers) {
-        return new LeaderCommand(List.of(place(1), place(2), place(3)), node -> true,
+        return new LeaderCommand(() -> List.of(place(1), place(2), place(3)), node -> true,
                 node -> new CommandResult("leader", Duration.ofSeconds(2), answers.apply(node.name())));
     }
 
@@ -220,7 +239,7 @@ class DescribedProgramTest {
 
     @Test
     void a_sharded_store_has_the_leaders_that_most_nodes_list() {
-        var command = new LeaderCommand(List.of(place(1), place(2), place(3)), node -> true,
+        var command = new LeaderCommand(() -> List.of(place(1), place(2), place(3)), node -> true,
                 node -> new CommandResult("leaders", Duration.ofSeconds(2), new Question.Ended(
                         node.name().equals("n2") ? "n1\nn2" : "10.0.0.3:100@101 0-9\nn1", OptionalInt.of(0))));
 

@@ -4,6 +4,8 @@ guarantees:
   availableWith: majority
   # Records of the log and snapshot files have checksums. The pages of bbolt have none, and a lost end shows none.
   detects: {bit-flip: [member/wal/*.wal, member/snap/*.snap]}
+  # Members keep each other's URLs, and look up the names in them for every connection.
+  survives: [new-address]
 time: {electionTimeoutFlag: election-timeout}
 
 # Only a node with enable-pprof serves this page. Any other gets SIGQUIT when the run ends.

@@ -54,4 +54,5 @@ control:
     upgrade: the store has one version
     failpoint: adapters have no failpoints
     restore: adapters have no backups
-    dns-failure: the store looks up no names
+    dns-failure: &names the store looks up no names
+    new-address: *names
