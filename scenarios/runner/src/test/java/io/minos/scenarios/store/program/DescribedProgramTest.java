@@ -11,7 +11,6 @@ import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
