@@ -63,7 +63,8 @@ public final class Commands {
      * on with its next command.
      */
     static void kill(Process process) {
-        List<ProcessHandle> descendants = process.descendants().toList();
+        // The search reads every process of the machine, and one that has ended has lost its children.
+        List<ProcessHandle> descendants = process.isAlive() ? process.descendants().toList() : List.of();
         process.destroyForcibly();
         descendants.forEach(ProcessHandle::destroyForcibly);
     }
