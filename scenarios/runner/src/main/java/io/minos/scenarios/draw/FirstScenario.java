@@ -58,15 +58,15 @@ final class FirstScenario {
     private static List<EpisodeStep> steps(Setup setup, List<FaultSpec> recording) {
         List<EpisodeStep> steps = new ArrayList<>();
         var writes = new EpisodeStep.Writes(WRITES_AFTER_ELECTION, ELECTED_WITHIN);
-        if (setup.subject().statedElection().isEmpty() && setup.nodes() >= 3 && setup.has(FaultKind.PAUSE)
-                && setup.offer().lacks(Capability.STANDBYS).isPresent()) {
+        if ((setup.hasRoles() || setup.subject().statedElection().isEmpty()) && setup.nodes() >= 3
+                && setup.has(FaultKind.PAUSE) && setup.offer().lacks(Capability.STANDBYS).isPresent()) {
             for (String node : setup.hasRoles() ? List.of("leader") : setup.names()) {
                 var pause = new EpisodeStep.Inject(FaultKind.PAUSE, Target.parse(node), Map.of(), Duration.ZERO);
                 steps.addAll(List.of(writes, pause, writes, HEAL));
             }
         }
         steps.add(FaultDraw.CONTENTION);
-        if (setup.subject().startMillis() == 0 && setup.has(FaultKind.KILL)) {
+        if (setup.has(FaultKind.KILL)) {
             steps.addAll(List.of(new EpisodeStep.Inject(FaultKind.KILL, setup.hasRoles() ? new Target.Follower()
                     : Target.parse("n" + setup.nodes()), Map.of(), Duration.ofMillis(10)), HEAL));
         }
