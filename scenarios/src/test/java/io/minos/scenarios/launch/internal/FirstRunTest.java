@@ -7,6 +7,7 @@ import io.minos.nemesis.internal.canary.Canary;
 import io.minos.reports.Reports;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.cli.Cli;
+import io.minos.scenarios.cli.StoreRuns;
 import io.minos.scenarios.cli.internal.CommandLineEnvironment;
 import io.minos.scenarios.cluster.internal.ClusterFootprint;
 import io.minos.scenarios.scenario.Overrides;
@@ -64,6 +65,13 @@ class FirstRunTest {
         assertThat(out.toString()).contains(FirstRun.FILE, "seed 0  INVALID");
     }
 
+    /** Its nodes have fixed ports, to which the adapters connect from outside. */
+    @Test
+    void a_store_in_namespaces_may_share_the_machine(@TempDir Path directory) throws IOException {
+        StoreRuns.assumeNamespaces();
+        measure(", hosts: namespaces", "", "^$", directory);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             python3 -c "import socket, time; s = socket.socket(socket.AF_UNIX); s.bind(''); time.sleep(60)" & | ^$
@@ -72,18 +80,22 @@ class FirstRunTest {
             """)
     void a_store_is_measured_and_may_share_the_machine_only_if_it_keeps_to_its_ports_and_files(String further,
             String objection, @TempDir Path directory) throws IOException {
+        measure("", further, objection, directory);
+    }
+
+    private static void measure(String hosts, String further, String objection, Path directory) throws IOException {
         Canary.RECORDER.failure().filter(Canary.Failure::remediable)
                 .ifPresent(lack -> Assumptions.abort("recording " + lack.reason()));
         Files.writeString(directory.resolve("start.sh"),
                 further + "\nexec python3 '" + EXAMPLE + "/store.py' \"$@\" atomic-write true\n");
         Path file = Files.writeString(directory.resolve("store.yaml"), """
                 name: small
-                cluster: {nodes: 1, start: "sh start.sh {host} {port} {data}", adapter: "python3 '%s/adapter.py' {host} {port}"}
+                cluster: {nodes: 1, start: "sh start.sh {host} {port} {data}", adapter: "python3 '%s/adapter.py' {host} {port}"%s}
                 workloads: [{kind: register}]
                 concurrency: 2
                 duration: 1s
                 faults: [{kind: kill, at: 600ms, for: 10ms}]
-                """.formatted(EXAMPLE));
+                """.formatted(EXAMPLE, hosts));
         Path run = directory.resolve("run");
 
         try (var footprint = new ClusterFootprint(run)) {

@@ -8,6 +8,7 @@ import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.network.internal.PortLedger;
 import io.minos.nemesis.process.InetSocket;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -38,6 +40,7 @@ public final class ClusterFootprint implements AutoCloseable {
     private final List<ProcessHandle> earlier = ProcessHandle.current().descendants().toList();
     private final Thread sampler;
     private volatile List<RecordedDisk> disks = List.of();
+    private volatile Supplier<List<String>> hosts = List::of;
 
     public ClusterFootprint(Path run) {
         this.run = run.toAbsolutePath().normalize().toString();
@@ -49,6 +52,7 @@ public final class ClusterFootprint implements AutoCloseable {
     /** @param cluster has recorded disks, whose recorders see every file that a node writes */
     public void observe(Capabilities cluster) {
         disks = cluster.find(RecordedDisks.class).map(RecordedDisks::all).orElse(List.of());
+        hosts = () -> cluster.names().stream().map(cluster.nodes()::host).toList();
     }
 
     /** Adapters count too. The sockets of another network namespace are in no table here, and cannot collide. */
@@ -77,11 +81,17 @@ public final class ClusterFootprint implements AutoCloseable {
         List<Integer> given = ledger.given();
         return disks.stream().flatMap(disk -> disk.outside().shared().stream()).findFirst()
                 .map(file -> "the store writes " + file)
-                .or(() -> sockets.stream().filter(socket -> !given.contains(socket.local().getPort())
-                        && !given.contains(socket.remote().getPort())).min(Comparator.comparing(InetSocket::isConnected))
+                .or(() -> sockets.stream().filter(socket -> !isOwn(socket, given)).min(Comparator.comparing(InetSocket::isConnected))
                         .map(socket -> socket.isConnected() ? "the store connects to " + InetSocket.text(socket.remote())
                                 : "the store listens on " + InetSocket.text(socket.local())))
                 .or(() -> objections.stream().findFirst());
+    }
+
+    /** A node in a namespace has an address that no other cluster has, and so may have any port. */
+    private boolean isOwn(InetSocket socket, List<Integer> given) {
+        InetAddress peer = socket.remote().getAddress();
+        return given.contains(socket.local().getPort()) || given.contains(socket.remote().getPort())
+                || (socket.isConnected() && !peer.isLoopbackAddress() && hosts.get().contains(peer.getHostAddress()));
     }
 
     @Override
