@@ -21,7 +21,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +46,7 @@ public final class BuildObserver {
     /** Only the tasks of {@link #work} use it, one after another. An upgrade adds a build. */
     private final Map<BuildSource, ObservedBuild> builds = new LinkedHashMap<>();
     private CompletableFuture<Void> work = CompletableFuture.completedFuture(null);
+    private volatile @Nullable ObjectNode lastRecord;
 
     /** @param initial returns the same source each time, and only {@link #prepare} asks before a node has started */
     public BuildObserver(Supplier<BuildSource> initial, Supplier<List<Node>> running) {
@@ -135,7 +138,24 @@ public final class BuildObserver {
                     .put(Provenance.DOUBT, "Minos failed to observe the build: " + e.getMessage());
         }
         recorder.record(Event.RUNNER, null, Event.Type.INFO, F.BUILD, facts, null, null);
+        lastRecord = facts;
         return facts.findValuesAsText(Provenance.DOUBT).stream().findFirst();
+    }
+
+    /**
+     * Records the build in a further history of the same cluster. Listing its directories costs more than a small
+     * store's recovery, so the last record stands for as long as no known file has changed.
+     */
+    public void recordAgainIn(Recorder recorder, JsonNode header) {
+        var isSame = new AtomicBoolean();
+        later(() -> isSame.set(builds.values().stream().noneMatch(ObservedBuild::hasChanged)));
+        work().exceptionally(failure -> null).join(); // The full record reports a failure.
+        ObjectNode last = lastRecord;
+        if (last != null && isSame.get()) {
+            recorder.record(Event.RUNNER, null, Event.Type.INFO, F.BUILD, last, null, null);
+        } else {
+            recordIn(recorder, header);
+        }
     }
 
     private void describe(JsonNode header, ObjectNode facts) {

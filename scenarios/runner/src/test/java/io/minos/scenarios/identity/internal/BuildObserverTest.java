@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.history.Recorder;
 import io.minos.nemesis.process.Host;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.files.FileTrees;
@@ -29,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -165,10 +167,27 @@ class BuildObserverTest {
         running = List.of(new BuildObserver.Node("n1", host, node.pid(), source));
     }
 
+    @Test
+    void a_further_history_repeats_the_record_until_a_known_file_changes() throws IOException {
+        BuildObserver observer = start(source("exec sh kv.sh"));
+        Provenance first = recorded(observer);
+        write("created.txt", "only a new listing would show it");
+        observer.verify();
+        assertThat(recorded(observer::recordAgainIn)).isEqualTo(first);
+
+        append("kv.sh");
+        observer.verify();
+        assertThat(recorded(observer::recordAgainIn).buildDoubt().toString()).contains("changed during the run");
+    }
+
     private Provenance recorded(BuildObserver observer) throws IOException {
+        return recorded(observer::recordIn);
+    }
+
+    private Provenance recorded(BiConsumer<Recorder, JsonNode> record) throws IOException {
         Path file = Files.createTempDirectory(temporary, "run").resolve("history.jsonl");
         try (HistoryWriter history = HistoryWriter.create(file, JSON.createObjectNode())) {
-            observer.recordIn(history, header);
+            record.accept(history, header);
         }
         JsonNode facts = HistoryReader.read(file).notes(F.BUILD).get(0).value();
         return new Provenance(JSON.convertValue(facts, new TypeReference<Map<String, Object>>() {}));
