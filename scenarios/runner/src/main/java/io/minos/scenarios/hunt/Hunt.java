@@ -56,8 +56,8 @@ public final class Hunt implements AutoCloseable {
     static final int FAILURES_IN_A_ROW_MAX = 3;
     /** A hunt with less time than this would hardly get to use its measurements. */
     private static final Duration MEASURED_FROM = Duration.ofMinutes(1);
-    /** A sound cluster mostly serves again within this time, or has been read back. */
-    private static final Duration WAITS_FROM = Duration.ofSeconds(2);
+    /** The pause in which a calm compares the nodes is mostly shorter. */
+    private static final Duration WAITS_FROM = Duration.ofMillis(500);
     /** Elections and restarts are over by then, also on a busy machine. */
     private static final Duration STUCK_FROM = Duration.ofSeconds(15);
     private static final long LOOK_MILLIS = 100;
@@ -317,7 +317,7 @@ public final class Hunt implements AutoCloseable {
         return perform(1);
     }
 
-    /** Does the same with this many clusters at once. If they are several, those that only wait do not count. */
+    /** Does the same with this many clusters at once. If they are several, those that are stuck do not count. */
     public Optional<HuntResult> perform(int jobs) throws IOException, InterruptedException {
         if (jobs < 1) {
             throw new IllegalArgumentException("jobs must be positive: " + jobs);
@@ -338,18 +338,19 @@ public final class Hunt implements AutoCloseable {
     private boolean allows(int running, OptionalInt jobs, FreeProcessors machine) {
         if (jobs.isPresent() && (running < jobs.getAsInt() || jobs.getAsInt() == 1)) return running < jobs.getAsInt();
         if (jobs.isEmpty() && !runner.mayShareMachine()) return running == 0;
-        List<Duration> waits = waits();
+        // A number that the user has given is exceeded only for a stuck cluster.
+        List<Duration> waits = waits(jobs.isPresent() ? STUCK_FROM : WAITS_FROM);
         if (!waits.isEmpty() && running - waits.size() < jobs.orElse(1)) {
             return machine.allowsReplacement(running, waits.size(), Collections.min(waits).compareTo(STUCK_FROM) >= 0);
         }
         return jobs.isEmpty() && machine.allows(running, waits.size());
     }
 
-    /** Returns the times of the runs that only wait. One that is overdue may hang where it cannot say so. */
-    private List<Duration> waits() {
-        return open.stream().filter(run -> run.hasNodes && !run.ended)
-                .map(run -> isOverdue(run) ? STUCK_FROM : runner.waitingTime(run.seed))
-                .filter(waited -> waited.compareTo(WAITS_FROM) >= 0).toList();
+    /** Returns the times of the runs that only wait. An only run that is overdue may hang without saying so. */
+    private List<Duration> waits(Duration from) {
+        List<OpenRun> running = open.stream().filter(run -> run.hasNodes && !run.ended).toList();
+        return running.stream().map(run -> running.size() == 1 && isOverdue(run) ? STUCK_FROM : runner.waitingTime(run.seed))
+                .filter(waited -> waited.compareTo(from) >= 0).toList();
     }
 
     private boolean isOverdue(OpenRun run) {
@@ -439,8 +440,8 @@ public final class Hunt implements AutoCloseable {
 
     /** Processors may also become free without any news, and a run may begin to wait. */
     private void awaitNews() throws InterruptedException {
-        int waiting = waits().size();
-        for (int look = 0; look < LOOKS_PER_TURN && waits().size() <= waiting; look++) {
+        int waiting = waits(WAITS_FROM).size();
+        for (int look = 0; look < LOOKS_PER_TURN && waits(WAITS_FROM).size() <= waiting; look++) {
             boolean hasNews;
             lock.unlock();
             try {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.cluster.internal.FreeProcessors;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
@@ -42,7 +43,7 @@ class WaitingRunsTest extends HuntFixture {
     @CsvSource(textBlock = """
             # waited, idle, memory, keeps apart, jobs, replaced
             3,  2, true,  true,  0, true
-            1,  2, true,  true,  0, false
+            0,  2, true,  true,  0, false
             3,  0, true,  true,  0, false
             15, 0, true,  true,  0, true
             15, 2, false, true,  0, false
@@ -65,6 +66,28 @@ class WaitingRunsTest extends HuntFixture {
         hunt(runs(2), jobs == 0 ? OptionalInt.empty() : OptionalInt.of(jobs));
 
         assertThat(printed()).contains("seed 1  INVALID", "seed 2  VALID");
+    }
+
+    @Test
+    void a_given_number_of_jobs_is_exceeded_only_for_a_run_that_is_stuck() throws Exception {
+        runner.runTime = Duration.ZERO;
+        runner.behaviours.put(1L, (run, seed) -> {
+            runner.waits.put(seed, Duration.ofSeconds(14));
+            awaitTurns();
+            assertThat(run(3)).doesNotExist();
+            runner.waits.put(seed, Duration.ofSeconds(15));
+            endAfter(3, run, seed);
+        });
+        runner.behaviours.put(2L, (run, seed) -> endAfter(3, run, seed));
+
+        hunt(runs(3), OptionalInt.of(2));
+
+        assertThat(printed()).contains("seed 1  VALID", "seed 2  VALID", "seed 3  VALID");
+    }
+
+    private void endAfter(long begun, Path run, long seed) throws IOException, InterruptedException {
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> runner.performed.contains(begun));
+        ending(Verdict.VALID).perform(run, seed);
     }
 
     @Test
@@ -91,8 +114,7 @@ class WaitingRunsTest extends HuntFixture {
             awaitTurns();
             assertThat(run(1)).doesNotExist();
             runner.measures = false;
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> runner.performed.contains(1L));
-            ending(Verdict.VALID).perform(run, seed);
+            endAfter(1, run, seed);
         });
 
         hunt(minutes(1, 0), OptionalInt.of(2));
