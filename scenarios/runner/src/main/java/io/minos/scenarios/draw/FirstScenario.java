@@ -43,8 +43,10 @@ final class FirstScenario {
                 || (subject.ownWorkloads().contains(one) && StormDraw.suits(one) && !(one instanceof Workload.Watch)))
                 .map(StormDraw::lean).toList();
         boolean isLean = load.stream().anyMatch(Workload.Operating.class::isInstance);
+        // Without replicas, what a store can lose is mostly on its disk.
+        Setup stormy = setup.isReplicated() ? setup.withoutRecordedDisks() : setup;
         List<FaultSpec> storm = !(storms && isLean && StormDraw.applies(setup)) ? List.of()
-                : StormDraw.of(Dice.of(0, "first storm"), setup.withoutRecordedDisks(), List.of()).faults();
+                : StormDraw.of(Dice.of(0, "first storm"), stormy, List.of()).faults();
         Scenario base = subject.scenario();
         return new Scenario(ScenarioDraw.NAME, "the first run of a hunt", base.cluster(),
                 isLean ? load : base.workloads(), storm, storm.isEmpty() ? Duration.ofMillis(200) : STORM, RATE,
