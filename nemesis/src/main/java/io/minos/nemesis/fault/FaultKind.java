@@ -33,6 +33,7 @@ import io.minos.nemesis.internal.network.Flapping;
 import io.minos.nemesis.internal.network.Reset;
 import io.minos.nemesis.internal.process.CpuThrottle;
 import io.minos.nemesis.internal.process.Kill;
+import io.minos.nemesis.internal.process.MemoryLimit;
 import io.minos.nemesis.internal.process.Pause;
 import io.minos.nemesis.internal.process.RollingRestart;
 import io.minos.nemesis.internal.process.ThreadStall;
@@ -160,7 +161,9 @@ public enum FaultKind {
     /** Requests reach the targets and take effect, and no response reaches the clients. */
     RESPONSE_LOSS(Cut.OF_RESPONSES),
     /** The targets are killed and return at other IP addresses; with {@code swap=true}, at each other's. */
-    NEW_ADDRESS(NewAddress.DEFINITION);
+    NEW_ADDRESS(NewAddress.DEFINITION),
+    /** The targets may take only {@code leave} more bytes of memory; healing starts a node that the kernel killed. */
+    MEMORY_LIMIT(MemoryLimit.DEFINITION);
 
     /** By kind; found out once, since many runs may ask. */
     private static final Map<FaultKind, Optional<String>> MISSING = new ConcurrentHashMap<>();

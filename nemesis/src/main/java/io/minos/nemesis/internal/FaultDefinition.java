@@ -81,6 +81,8 @@ public final class FaultDefinition {
         STRACE,
         /** It limits the time of processes by a cgroup or by signals. */
         CPU_LIMIT,
+        /** It limits the memory of processes by a cgroup. */
+        MEMORY_LIMIT,
         /** It replaces the clock functions in the memory of a process. */
         VDSO,
         /** It lets the packet filter choose packets at random. */

@@ -36,6 +36,11 @@ public final class Prerequisites {
                 "recording needs perl, Linux 5.19, and user namespaces or the right to debug processes");
     }
 
+    public static void assumeMemoryCgroups() {
+        assumeTrue(succeeds("[ -w /sys/fs/cgroup/memory/memory.limit_in_bytes ] || { [ -w /sys/fs/cgroup/cgroup.procs ]"
+                + " && grep -qw memory /sys/fs/cgroup/cgroup.subtree_control; }"), "needs root, to make memory cgroups");
+    }
+
     public static void assumePrograms(String... programs) {
         for (String program : programs) {
             assumeTrue(succeeds("PATH=$PATH:/usr/sbin:/sbin command -v " + program), "there is no " + program + " on the PATH");

@@ -26,7 +26,11 @@ public enum EvidenceKind {
     /** The fault took effect, and stopped showing before its time was over. */
     ENDED_EARLY,
     /** A target's process listens at the IP address to which the fault has moved it. */
-    AT_NEW_ADDRESS;
+    AT_NEW_ADDRESS,
+    /** The kernel has reclaimed memory in the node's own cgroup, and killed no process there. */
+    MEMORY_RECLAIM,
+    /** The kernel has killed a process in the node's own cgroup, for lack of memory. */
+    OOM_KILL;
 
     /** Returns the name in a history, such as {@code heal-failed}. */
     public String text() {

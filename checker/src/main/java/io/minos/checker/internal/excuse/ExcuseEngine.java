@@ -15,6 +15,7 @@ import static io.minos.checker.internal.events.FaultTrait.WRITE_PROTECTS_DISK;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.History;
 import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.EvidenceKind;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.internal.events.RecordedFault;
@@ -245,12 +246,20 @@ public final class ExcuseEngine {
         if (fault.has(RUNS_COMMAND) || (fault.has(DAMAGES_FILES) && !isCovered(fault))) return true;
         if (isCrash(exit) && !FAIL_STOP_SIGNALS.contains(exit.signal())) return false;
         if (fault.hadOn(exit.node(), SETS_FAILPOINT)) return true;
+        // A wrapper reports the kill of its child in a way of its own.
+        if (hitProcess(fault, EvidenceKind.OOM_KILL, exit)) return !isCrash(exit);
         if (fault.has(CHANGES_MEMBERS, DAMAGES_FILES)) { // The heal of damage replaces the member.
             return exit.isOrderly() || (fault.has(ENDS_PROCESS) && exit.signal().equals("SIGKILL"));
         }
         // A process that a fault has started must recover, and only a power cut takes the disk from a running one.
         return fault.has(ENDS_PROCESS) && (!isCrash(exit) || fault.has(FaultTrait.LOSES_UNSYNCED_DATA))
                 && (exit.startNanos() < fault.injectedNanos() || mayLackBackend(exit));
+    }
+
+    /** Returns whether the fault has such evidence of the node, and the process that exited was the one that it hit. */
+    private static boolean hitProcess(RecordedFault fault, EvidenceKind kind, NodeExit exit) {
+        return exit.startNanos() < fault.inForceNanos()
+                && fault.evidence(kind).stream().anyMatch(seen -> seen.facts().node().equals(exit.node()));
     }
 
     /** Returns whether the way in which the process ended shows that the fault stopped it. */
@@ -271,7 +280,8 @@ public final class ExcuseEngine {
      */
     boolean mayHaveGivenUp(NodeExit exit) {
         return exitPeriods(events.faults(), fault -> fault.has(CUTS_LINKS, RUNS_COMMAND, FaultTrait.SKEWS_CLOCK,
-                FaultTrait.STALLS) || fault.targets().stream().anyMatch(other -> !other.equals(exit.node())
+                FaultTrait.STALLS) || hitProcess(fault, EvidenceKind.MEMORY_RECLAIM, exit)
+                || fault.targets().stream().anyMatch(other -> !other.equals(exit.node())
                         && (fault.injectedNanos() < exit.startNanos() || events.header().backends().contains(other))))
                 .last(exit.nanos(), exit.nanos()).isPresent();
     }

@@ -68,6 +68,14 @@ class UnloggedExitsTest {
             VALID;   failpoint n1, unexpected 2
             INVALID; failpoint n1, unexpected 139
             VALID;   command n1, unexpected 139
+            VALID;   memory-limit n1, unexpected 137, oom-kill n1
+            VALID;   memory-limit n1, unexpected 1, oom-kill n1
+            INVALID; memory-limit n1, unexpected 134, oom-kill n1
+            INVALID; memory-limit n1, unexpected 137, oom-kill n1, started, unexpected 1
+            UNKNOWN; memory-limit n1, unexpected 137, oom-kill n2
+            UNKNOWN; memory-limit n1, unexpected 137, memory-reclaim n1
+            UNKNOWN; memory-limit n1, unexpected 1, memory-reclaim n1
+            INVALID; memory-limit n1, unexpected 1
             """)
     void a_fault_excuses_only_the_exits_that_it_can_cause(Verdict expected, String happened) {
         run.putArray("nodes").add("n1").add("n2");
@@ -371,6 +379,14 @@ class UnloggedExitsTest {
                 case "started" -> note(F.NODE_STATE).put("node", "n1").put("state", "started");
                 case "wanted", "unexpected" -> note(F.NODE_STATE).put("node", "n1").put("state", "exited")
                         .put("detail", words[0] + ", exit status " + words[1]).put(CrashLoop.LOGGED, lastError);
+                case "memory-limit" -> {
+                    ObjectNode fault = note(F.FAULT_INJECT).put("id", "limit").put("kind", words[0]);
+                    fault.putArray("target").add(words[1]);
+                    fault.putArray("traits").add("conditional").add("stalls").add("ends-process");
+                    note(F.FAULT_ACTIVE).put("id", "limit");
+                }
+                case "oom-kill", "memory-reclaim" -> note(F.FAULT_ACTIVE).put("id", "limit").putArray("evidence")
+                        .addObject().put("what", "memory").put("kind", words[0]).put("node", words[1]);
                 default -> note(F.FAULT_INJECT).put("id", "f" + events.size()).put("kind", words[0])
                         .putArray("target").add(words[1]);
             }

@@ -5,6 +5,7 @@ import io.minos.nemesis.disk.Devices;
 import io.minos.nemesis.disk.IoTracer;
 import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
+import io.minos.nemesis.internal.process.MemoryCgroup;
 import io.minos.nemesis.process.Debugging;
 import io.minos.nemesis.process.HostNeed;
 import java.io.IOException;
@@ -30,6 +31,7 @@ public enum Canary {
     FAILED_SYNCS("failed syncs", Mechanism.FAILED_SYNCS, IoTracer::missing, Canary::failedSync),
     STALL("strace", Mechanism.STRACE, HostNeed.programs("strace").and(Debugging::missing), ProcessCanaries::stall),
     THROTTLE("cpu limit", Mechanism.CPU_LIMIT, HostNeed.NONE, ProcessCanaries::throttle),
+    MEMORY("memory limit", Mechanism.MEMORY_LIMIT, MemoryCgroup::missing, ProcessCanaries::memoryLimit),
     CLOCK("vdso", Mechanism.VDSO, ProcessClocks::missing, ProcessCanaries::clock),
     RANDOM_PACKETS("nft numgen", Mechanism.RANDOM_PACKETS, HostNeed.NONE, PacketCanaries::loss),
     COPIED_PACKETS("nft dup", Mechanism.COPIED_PACKETS, HostNeed.NONE, PacketCanaries::duplication),

@@ -7,6 +7,7 @@ import io.minos.nemesis.clock.ProcessClocks;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.process.CpuLimit;
+import io.minos.nemesis.internal.process.MemoryCgroup;
 import io.minos.nemesis.internal.process.ThreadStall;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
@@ -26,6 +27,10 @@ final class ProcessCanaries {
     private static final List<String> ECHO = List.of("sh", "-c", "while read -r _; do echo; done");
     /** It computes after its first line of input, for as long as this JVM lives. */
     private static final List<String> BUSY = List.of("sh", "-c", "read -r _; while kill -0 $PPID; do :; done");
+    /** After its second line of input, it doubles a text up to 16 MiB. */
+    private static final List<String> HUNGRY = List.of("sh", "-c", "read -r _; echo; read -r _; text=x;"
+            + " while [ ${#text} -lt 16000000 ]; do text=$text$text; done; echo; read -r _");
+    private static final long LEAVE_BYTES = 1 << 20;
     /** Attaching stops a process too, but only briefly. */
     private static final long STALL_MILLIS = 50;
     private static final int PERCENT = 10;
@@ -75,6 +80,22 @@ final class ProcessCanaries {
                 limit.held().letGo();
             }
             require(limit.held().isRemoved(), "the limit cannot be lifted");
+        }
+    }
+
+    static void memoryLimit() throws IOException {
+        try (var process = new CanaryProcess(HUNGRY)) {
+            process.call("");
+            var cgroup = MemoryCgroup.around(new NodeThreads(Host.HERE, List.of(process.pid())), LEAVE_BYTES);
+            MemoryCgroup.Counts counts;
+            try {
+                process.send("");
+                require(!process.awaitResponse(() -> false), "a process takes memory beyond its limit");
+            } finally {
+                counts = cgroup.lift();
+            }
+            require(counts.reclaims() > 0 && counts.oomKills() > 0, "the kernel does not count an OOM kill");
+            require(cgroup.held().isRemoved(), "the cgroup cannot be removed");
         }
     }
 

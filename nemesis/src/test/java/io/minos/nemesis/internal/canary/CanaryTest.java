@@ -33,6 +33,7 @@ final class CanaryTest {
         Prerequisites.assumeMounts();
         Prerequisites.assumeNetworkNamespaces();
         Prerequisites.assumeRecorder();
+        Prerequisites.assumeMemoryCgroups();
         Prerequisites.assumePrograms("strace", "tc", "mkfs.ext4", "xfs_io");
         assumeTrue(Files.isWritable(Path.of("/dev/loop-control")), "needs loop devices");
     }
@@ -67,6 +68,8 @@ final class CanaryTest {
         READ_ONLY # disk/fail-device.sh # device=$( # exit; device=$( # a read-only disk takes a write
         CLOCK # clock/write-vdso.sh # of="/proc/$pid/mem" # of=/dev/null # does not show the intended time
         THROTTLE # internal/process/throttle.sh # shift 4 # shift 4; quota=900000 run=9 stop=0 # not slowed down
+        MEMORY # internal/process/limit-memory.sh # bytes=$1; # bytes=1073741824; # takes memory beyond its limit
+        MEMORY # internal/process/lift-memory-limit.sh # s/^oom_kill //p # s/^oom_kill .*/0/p # does not count an OOM
         STALL # internal/process/stall-thread.sh # inject=all # inject=no-such-call # cannot attach
         RANDOM_PACKETS # internal/canary/send-packets.sh # dport 9 $2 # dport 9 # 64 of 64 packets
         """)

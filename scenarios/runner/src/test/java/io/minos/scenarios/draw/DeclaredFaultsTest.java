@@ -41,4 +41,17 @@ class DeclaredFaultsTest {
             assertThat(reason).get().asString().contains(whyNot);
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({"reference, '', false", "etcd:/bin/true, '', false", "reference, memory-limit, true"})
+    void short_memory_is_drawn_only_where_it_is_declared(String target, String survives, boolean isDrawn)
+            throws IOException {
+        Scenario scenario = ScenarioFile.parse("subject.yaml", "name: subject\nworkloads: [{kind: register}]\n"
+                + "cluster: {target: '" + target + "'}\npromises: {survives: [" + survives + "]}");
+        StoreProgram program = Stores.program(target);
+        var subject = new Subject(scenario, List.of(), Optional.of(program), "",
+                Plan.offerOfStoreAndPlace(scenario.cluster(), program), StorePace.UNKNOWN);
+
+        assertThat(subject.whyNot(FaultKind.MEMORY_LIMIT, 3).isEmpty()).isEqualTo(isDrawn);
+    }
 }

@@ -56,3 +56,4 @@ control:
     restore: adapters have no backups
     dns-failure: &names the store looks up no names
     new-address: *names
+    memory-limit: it needs a cgroup, and kill ends the store in the same way

@@ -1,0 +1,118 @@
+package io.minos.nemesis.internal.process;
+
+import static io.minos.nemesis.internal.Aim.FOLLOWER;
+import static io.minos.nemesis.internal.Aim.LEADER;
+
+import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.events.EvidenceFacts;
+import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.internal.events.FaultFacts;
+import io.minos.checker.internal.events.FaultTrait;
+import io.minos.nemesis.cluster.Capabilities;
+import io.minos.nemesis.cluster.Capability;
+import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.internal.Attempts;
+import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.DrawRule.Role;
+import io.minos.nemesis.internal.Fault;
+import io.minos.nemesis.internal.FaultDefinition;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
+import io.minos.nemesis.internal.FaultDefinition.Part;
+import io.minos.nemesis.internal.Injection;
+import io.minos.nemesis.internal.Parameters;
+import io.minos.nemesis.process.NodeThreads;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Puts each target into a {@link MemoryCgroup}. A node that the kernel kills there is started again to heal. */
+public final class MemoryLimit implements Fault {
+
+    private static final Parameter<Long> LEAVE = Parameters.bytes("leave", "1MiB");
+
+    public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, MemoryLimit::new, LEAVE)
+            .needs(Capability.PROCESSES)
+            .traits(FaultTrait.CONDITIONAL, FaultTrait.STALLS, FaultTrait.ENDS_PROCESS)
+            .traitsBy(parameters -> new FaultFacts(Set.of(), List.of("kill")))
+            .by(Mechanism.MEMORY_LIMIT)
+            .drawn(Role.OUTAGE.of(3, LEADER, LEADER, FOLLOWER).scaled("leave", 16, 2048, "KiB").ifDeclared())
+            .says("The targets may take only a little more memory; a node that the kernel kills is started again.");
+
+    private static final String WHAT = "memory";
+    private static final Duration EXIT_WITHIN = Duration.ofSeconds(2);
+
+    private final Capabilities cluster;
+    private final List<String> targets;
+    private final long leaveBytes;
+    private final Map<String, MemoryCgroup> cgroups = new LinkedHashMap<>();
+    /** The nodes that were limited, and have not been seen to run since their limit was lifted. */
+    private final Set<String> limited = new LinkedHashSet<>();
+
+    MemoryLimit(Injection injection) {
+        cluster = injection.cluster();
+        targets = injection.targets();
+        leaveBytes = LEAVE.in(injection.parameters());
+    }
+
+    @Override
+    public void inject(Consumer<Evidence> seen) throws IOException {
+        Attempts.each(targets, node -> limit(node, seen));
+    }
+
+    private void limit(String node, Consumer<Evidence> seen) throws IOException {
+        OptionalLong pid = cluster.pid(node);
+        if (pid.isEmpty()) {
+            seen.accept(Evidence.against(WHAT, node + " was not running"));
+            return;
+        }
+        NodeThreads threads = NodeThreads.of(cluster.nodes().machine(node), pid.getAsLong());
+        cgroups.put(node, MemoryCgroup.around(threads, leaveBytes));
+        limited.add(node);
+    }
+
+    @Override
+    public void heal(Consumer<Evidence> seen) throws IOException {
+        Attempts attempts = new Attempts();
+        attempts.attempt(() -> Attempts.each(cgroups.keySet(), node -> lift(node, cgroups.remove(node), seen)));
+        attempts.attempt(() -> Attempts.each(limited, node -> {
+            if (cluster.pid(node).isEmpty()) {
+                cluster.processes().start(node);
+                seen.accept(Evidence.note("process", node + " was started again"));
+            }
+            limited.remove(node);
+        }));
+        attempts.finish();
+    }
+
+    private void lift(String node, MemoryCgroup cgroup, Consumer<Evidence> seen) throws IOException {
+        MemoryCgroup.Counts counts = cgroup.lift();
+        seen.accept(evidence(node, counts));
+        cgroup.held().lapse().ifPresent(why ->
+                seen.accept(Evidence.malfunction("heartbeat", "the limit on " + node + " " + why)));
+        // The kernel kills one process. Kubernetes and systemd then end the others, so no store has to do without it.
+        if (counts.oomKills() > 0 && !Deadline.await(EXIT_WITHIN, () -> cluster.pid(node).isEmpty())) {
+            cluster.processes().kill(node);
+        }
+    }
+
+    private Evidence evidence(String node, MemoryCgroup.Counts counts) {
+        String limit = "its limit of " + (leaveBytes >> 10) + " KiB more";
+        String reclaims = node + " met " + limit + " " + Quantity.of(counts.reclaims(), "time");
+        if (counts.oomKills() > 0) {
+            return Evidence.proof(WHAT, reclaims + ", and its cgroup had " + Quantity.of(counts.oomKills(), "OOM kill"))
+                    .stating(EvidenceFacts.of(EvidenceKind.OOM_KILL, node, FaultTrait.STALLS, FaultTrait.ENDS_PROCESS));
+        }
+        if (counts.reclaims() > 0) {
+            return Evidence.proof(WHAT, reclaims + ", and the kernel reclaimed its memory")
+                    .stating(EvidenceFacts.of(EvidenceKind.MEMORY_RECLAIM, node, FaultTrait.STALLS));
+        }
+        return Evidence.against(WHAT, node + " never met " + limit + "; lower leave, or raise the load");
+    }
+}

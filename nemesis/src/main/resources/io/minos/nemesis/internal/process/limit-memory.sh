@@ -1,0 +1,57 @@
+# shellcheck shell=sh
+# Moves processes into a new cgroup with a memory limit, and prints its path. It writes to no other cgroup, except to
+# put the processes back. Arguments: the limit in bytes, and the processes; without any, it only tries the cgroup.
+bytes=$1; shift
+pids=$* group=''
+refuse() { echo "$1" >&2; exit 1; }
+leave() {
+  for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
+    # shellcheck disable=SC2013 # The list must be read before it changes.
+    for pid in $(cat "$group/cgroup.procs"); do
+      echo "$pid" >"$home/cgroup.procs" || [ -d "$home" ] || echo "$pid" >"$parent/cgroup.procs"
+    done
+    rmdir "$group" || [ ! -d "$group" ] && break
+    sleep 0.2
+  done
+  [ ! -d "$group" ]
+} 2>/dev/null
+if [ -f /sys/fs/cgroup/memory/memory.limit_in_bytes ]; then top=/sys/fs/cgroup/memory controller=memory
+elif grep -qsw memory /sys/fs/cgroup/cgroup.controllers; then top=/sys/fs/cgroup controller=
+else refuse "this machine has no memory controller at /sys/fs/cgroup"; fi
+cgroup_of() {
+  path=$(sed -n "s/^[0-9]*:$controller://p" "/proc/$1/cgroup") || return 1
+  # A container may see the host's path, and have only its own cgroup mounted.
+  [ -d "$top$path" ] || path=
+  echo "$top${path%/}"
+}
+home=$(cgroup_of "${1:-$$}" 2>/dev/null) || refuse "the process has ended"
+parent=$home
+if [ "$home" != "$(cgroup_of $$)" ]; then
+  # An engine removes a container's cgroup with all below it at its exit, and the count of OOM kills would be lost.
+  [ -n "$controller" ] || refuse "under cgroup v2, a process cannot leave its container's cgroup"
+  [ "$home" = "$top" ] || parent=${home%/*}
+fi
+# Under cgroup v2, a cgroup with processes cannot pass the controller down, so the new one lies beside it.
+while [ -z "$controller" ] && ! grep -qw memory "$parent/cgroup.subtree_control"; do
+  [ "$parent" != "$top" ] || refuse "no cgroup above $home has memory in its cgroup.subtree_control"
+  parent=${parent%/*}
+done
+prefix=$parent/minos-memory-$(readlink /proc/self/ns/pid | tr -cd 0-9)-
+# A script that was killed together with Minos has left its cgroup. The kernel removes only an empty one.
+for other in "$prefix"*; do
+  if [ "${other##*-}" = $$ ] || [ ! -e "/proc/${other##*-}" ]; then rmdir "$other" 2>/dev/null; fi
+done
+mkdir "$prefix$$" 2>/dev/null || refuse "Minos may not create a cgroup in $parent"
+group=$prefix$$
+limit() {
+  # With swap, the node would never run out of memory. A parent's setting could freeze it in place of a kill.
+  if [ -n "$controller" ]; then
+    echo 0 >"$group/memory.swappiness" && echo 0 >"$group/memory.oom_control" &&
+      echo "$bytes" >"$group/memory.limit_in_bytes"
+  else
+    { [ ! -f "$group/memory.swap.max" ] || echo 0 >"$group/memory.swap.max"; } && echo "$bytes" >"$group/memory.max"
+  fi || return 1
+  for pid in $pids; do echo "$pid" >"$group/cgroup.procs" || [ ! -e "/proc/$pid" ] || return 1; done
+} 2>/dev/null
+limit || { leave; refuse "Minos may not limit processes by a cgroup in $parent"; }
+echo "$group"
