@@ -239,6 +239,10 @@ public final class RecordedFault {
         return stage;
     }
 
+    public boolean hasHealBegun() {
+        return healBeganNanos != null || stage != Stage.IN_FORCE;
+    }
+
     boolean hasFailedHeal() {
         return stage == Stage.HEAL_FAILED || stage == Stage.UNHEALED;
     }

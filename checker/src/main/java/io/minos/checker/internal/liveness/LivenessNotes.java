@@ -19,6 +19,8 @@ public final class LivenessNotes {
     public static final String PROCESSORS = "processors";
     public static final String STACK_DUMP = ThreadDump.EVENT;
     public static final String RESOURCES = "resources";
+    /** How the memory of the healthy nodes grew while others were stalled. */
+    public static final String STALL_MEMORY = "stall-memory";
 
     private LivenessNotes() {}
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,6 +120,40 @@ class LivenessTest {
         if (afterWait != null) samples.add(sample(samples.size() - 1, 70_000, figure, afterWait));
         assertThat(judge(new LeakCheck(), "+1" + " | phase note".repeat(samples.size()), LivenessNotes.RESOURCES,
                 samples)).isEqualTo(expected);
+    }
+
+    /** The sizes are MiB. Each is sampled twice, and n3 is the stalled node. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = ';', textBlock = """
+            an unbounded queue;       leak-backlog; 20 120 220 320;   20 20 20 20;    20;  64; false
+            a bounded one;            VALID;        20 80 80 80;      20 20 20 20;    20;  64; false
+            one that is not yet full; VALID;        20 60 100 140;    20 20 20 20;    20;  64; false
+            a larger one;             UNKNOWN;      20 220 320 320;   20 20 20 20;    20;  64; false
+            data;                     VALID;        20 120 220 320;   20 60 100 140;  140; 64; false
+            data in freed memory;     VALID;        20 120 220 320;   200 200 200 200; 20; 64; false
+            data beside a witness;    UNKNOWN;      20 120 220 320;   20 20 20 20;    300; 64; false
+            the follower is gone;     UNKNOWN;      20 120 220 320;   20 20 20 20;    ;    64; false
+            the heap doubles;         VALID;        500 650 800 950;  20 20 20 20;    20;  64; false
+            a JVM;                    UNKNOWN;      20 120 220 320;   20 20 20 20;    20;  64; true
+            no bound is declared;     VALID;        20 120 220 320;   20 20 20 20;    20;  ;   false
+            beyond any usual bound;   UNKNOWN;      20 320 620 920;   20 20 20 20;    20;  ;   false
+            a JVM fills its heap;     VALID;        20 320 620 920;   20 20 20 20;    20;  ;   true
+            """)
+    void only_growth_beyond_data_garbage_and_a_declared_bound_is_a_violation(String name, String expected,
+            String leader, String follower, @Nullable Long caughtUp, @Nullable Long bound, boolean mayKeepGarbage) {
+        var stall = new StallMemory(List.of("n3"), 4_000, Map.of("n1", bytes(leader), "n2", bytes(follower)),
+                bytes(caughtUp), mayKeepGarbage, bytes(bound));
+        assertThat(judge(new LeakCheck(), "+1 | phase note", LivenessNotes.STALL_MEMORY, List.of(stall.toJson())))
+                .isEqualTo(expected);
+    }
+
+    private static List<Long> bytes(String mebibytes) {
+        return Stream.of(mebibytes.split(" ")).flatMap(size -> Stream.of(size, size))
+                .map(size -> Long.parseLong(size) << 20).toList();
+    }
+
+    private static OptionalLong bytes(@Nullable Long mebibytes) {
+        return mebibytes == null ? OptionalLong.empty() : OptionalLong.of(mebibytes << 20);
     }
 
     private static ObjectNode sample(int round, long waitedMillis, String figure, String value) {

@@ -59,6 +59,7 @@ import io.minos.scenarios.process.internal.ShutdownHook;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.Backends;
+import io.minos.scenarios.store.ClusterShape;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.ReplicatedProgram;
@@ -343,6 +344,12 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         return roster.alive().flatMap(member -> member.process().pid().stream().mapToObj(pid ->
                 new RunningNode(member.place(), placement.machine(member.name()), pid, placement.data(member.name()),
                         member.process().log(), directAccess, member.process()::victim))).toList();
+    }
+
+    @Override
+    public List<String> replicas() {
+        boolean isAlike = !ClusterShape.of(spec.program()).isSharded() && capabilities.nodes().backends().isEmpty();
+        return isAlike ? nodes() : List.of();
     }
 
     /** Returns what each node uses; nothing if they run on other hosts. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
@@ -24,6 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Heals a majority of a user's store, and finds its leaks. */
 class LivenessRunTest {
@@ -105,6 +108,34 @@ class LivenessRunTest {
                 "but refused to read the keys", "the table is damaged");
         assertThat(directory.resolve("unreadable/run/history.jsonl")).content().contains("n3 did not read its data");
         assertThat(directory.resolve("follower/run/report.html")).content().doesNotContain("timeline.html#violation");
+    }
+
+    @ParameterizedTest
+    @Tag("programs")
+    @CsvSource({"unbounded-queue, INVALID, the memory of n1 grew", "bounded-queue, VALID, no node outgrew its bound"})
+    void a_leader_may_queue_only_so_much_for_a_stalled_follower(String bug, Verdict expected, String reason,
+            @TempDir Path directory) throws Exception {
+        assumeTrue(Question.ask(List.of("python3", "--version"), 60).succeeded(), "there is no python3 here");
+        copyStoreTo(directory);
+        Files.writeString(directory.resolve("backlog.yaml"), "resources: {backlog: 4MiB}");
+        Path file = Files.writeString(directory.resolve("stall.yaml"), """
+                name: stall
+                cluster:
+                  start: python3 store.py {host} {port} {name} {data} shared %s
+                  adapter: python3 store.py {host} {port}
+                  profile: backlog.yaml
+                workloads: [{kind: register}]
+                concurrency: 3
+                rate: 30
+                duration: 4500ms
+                faults: [{kind: pause, target: n3, at: 200ms, for: 4s}]
+                """.formatted(bug));
+
+        Judgement judgement = ScenarioRun.of(file.toString()).seed(1).run(directory.resolve("run"));
+
+        assertThat(judgement.checks()).filteredOn(check -> check.check().equals("leaks")).singleElement()
+                .satisfies(check -> assertThat(check.verdict() + ": " + check.reason())
+                        .startsWith(expected.name()).contains(reason));
     }
 
     @Test

@@ -8,6 +8,7 @@ import socket
 import sys
 import threading
 import time
+from collections import deque
 from pathlib import Path
 from typing import Any
 
@@ -30,6 +31,18 @@ class Node:
         if bug == "follower" and self.started:
             (self.shared / f"{name}.pid").unlink()  # It still forwards requests, and no longer counts for a quorum.
         (self.data / "started").touch()
+        if bug.endswith("-queue") and name == "n1":
+            threading.Thread(target=self.replicate, daemon=True).start()
+
+    def replicate(self) -> None:
+        """Queues a message for each stalled follower, a hundred times a second."""
+        queue: deque[bytes] = deque(maxlen=12 if self.bug == "bounded-queue" else None)
+        while True:
+            time.sleep(0.01)
+            if self.running_nodes() < 3:
+                queue.append(b"m" * (256 << 10))
+            else:
+                queue.clear()
 
     def running_nodes(self) -> int:
         stats = [Path(f"/proc/{pid.read_text()}/stat") for pid in self.shared.glob("*.pid")]

@@ -11,6 +11,11 @@ public interface NodeInspection {
     /** Returns the nodes that have clients. {@link Capabilities#names} has a store's backends too. */
     List<String> nodes();
 
+    /** Returns the nodes that each store all the data. A sharded store and one with backends have none. */
+    default List<String> replicas() {
+        return List.of();
+    }
+
     List<RunningNode> runningNodes();
 
     ClusterState state();

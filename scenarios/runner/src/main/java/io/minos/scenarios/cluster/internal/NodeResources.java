@@ -5,11 +5,15 @@ import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.scenarios.store.internal.Diagnostics;
 import io.minos.scenarios.store.internal.NodeQuery;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +22,9 @@ import java.util.stream.Stream;
 public final class NodeResources {
 
     private static final String SCRIPT = ShellScripts.read(NodeResources.class, "resources.sh");
+    private static final Pattern ANONYMOUS = Pattern.compile("RssAnon:\\s*(\\d+) kB");
+    /** The JVM, .NET and V8. */
+    private static final Pattern LAZY_RUNTIME = Pattern.compile("(?m)/(libjvm\\.so|libcoreclr\\.so|libnode\\.so|node$)");
     private static final Pattern CREATOR = Pattern.compile("(?m)^created by (?:\\S*/)?(\\S+)");
 
     private NodeResources() {}
@@ -52,6 +59,28 @@ public final class NodeResources {
         profile.stacks().filter(query -> query.method() == NodeQuery.Method.HTTP)
                 .ifPresent(page -> figures.putAll(goroutines(node, page)));
         return new ResourceSample.OfNode(node.pid(), processors, figures, missing);
+    }
+
+    /**
+     * Returns the memory of a process on this machine, or 0 if it has ended. Mapped files do not count, since the
+     * kernel takes their pages back when it needs them.
+     */
+    public static long memoryBytes(long pid) {
+        Matcher found = ANONYMOUS.matcher(procFile(pid, "status"));
+        return found.find() ? Long.parseLong(found.group(1)) << 10 : 0;
+    }
+
+    /** Returns whether a process on this machine has a runtime that may fill its whole heap before it collects. */
+    public static boolean mayKeepGarbage(long pid) {
+        return LAZY_RUNTIME.matcher(procFile(pid, "maps")).find();
+    }
+
+    private static String procFile(long pid, String name) {
+        try {
+            return Files.readString(Path.of("/proc", Long.toString(pid), name), StandardCharsets.ISO_8859_1);
+        } catch (IOException ended) {
+            return "";
+        }
     }
 
     /** Reads one metric, which is 0 while the node does not list it. Returns nothing if the node does not respond. */

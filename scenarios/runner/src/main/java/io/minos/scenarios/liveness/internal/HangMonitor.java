@@ -43,7 +43,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Follows a run's history, and takes the stack dumps of nodes that hang. Thread-safe. */
+/** Follows a run's history, takes the stack dumps of nodes that hang, and samples memory in stalls. Thread-safe. */
 public final class HangMonitor implements AutoCloseable {
 
     private static final String DIRECTORY = "stacks";
@@ -68,6 +68,7 @@ public final class HangMonitor implements AutoCloseable {
     private final Map<String, Integer> dumps = new ConcurrentHashMap<>();
     private final ProcessorPressure pressure = new ProcessorPressure(Path.of("/proc"));
     private final ExecutorService samples = Executors.newSingleThreadExecutor(Daemons.named("processor-samples"));
+    private final StallSampler stalls;
     private volatile @Nullable String reasonAtEnd;
     // The recorder's lock guards the remaining fields, since it is held while an event is observed.
     private final EventIndex events = new EventIndex();
@@ -91,6 +92,7 @@ public final class HangMonitor implements AutoCloseable {
         logFormat = store.logs();
         recorder.tell(this::observe);
         cluster.capabilities().get(StuckMembers.class).diagnoseBy(this::isStuck);
+        stalls = new StallSampler(this);
     }
 
     NodeInspection cluster() {
@@ -105,6 +107,13 @@ public final class HangMonitor implements AutoCloseable {
     List<RecordedFault> faults() {
         synchronized (recorder) {
             return events.faults().stream().filter(fault -> !fault.targets().isEmpty()).toList();
+        }
+    }
+
+    /** Returns those of them whose heal has not begun, since a node that catches up takes memory too. */
+    List<RecordedFault> faultsInForce() {
+        synchronized (recorder) {
+            return !hasFault ? List.of() : faults().stream().filter(fault -> !fault.hasHealBegun()).toList();
         }
     }
 
@@ -206,6 +215,7 @@ public final class HangMonitor implements AutoCloseable {
 
     /** Takes the dumps that had to wait until no request is left. Go shows its stacks only as it exits. */
     public void beforeStop() {
+        stalls.finish();
         synchronized (recorder) {
             hung.stream().findFirst().ifPresent(failing ->
                     dumpAtEnd("the " + failing.f() + " requests of " + failing.node() + " failed until the end"));
@@ -244,6 +254,7 @@ public final class HangMonitor implements AutoCloseable {
     /** Waits for a dump that is under way, and records nothing afterwards. */
     @Override
     public void close() {
+        stalls.finish();
         synchronized (recorder) {
             thread.shutdownNow();
             samples.shutdown();
