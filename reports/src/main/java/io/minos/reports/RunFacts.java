@@ -63,6 +63,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
             entry("targetSha256", "SHA-256 of its program"), entry("targetFiles", "Files of its program"),
             entry("finalTarget", "Store at the end"), entry("finalTargetVersion", "Version at the end"),
             entry("finalTargetSha256", "SHA-256 of the program at the end"),
+            entry("upgradeImages", "Images of the upgrades"),
             entry("scenarioSha256", "SHA-256 of the scenario"), entry("rate", "Target rate, per second"),
             entry("rateReached", "Rate reached, per second"), entry("concurrency", "Clients"),
             entry("protocol", "Clients' protocol"), entry("tls", "TLS"), entry("driver", "Driver's JVM"));

@@ -3,6 +3,7 @@ package io.minos.scenarios.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.scenarios.process.Question;
 import java.io.IOException;
@@ -98,6 +99,30 @@ class ContainersTest {
                 """);
 
         assertThat(output).contains("The storm had 1 round").containsPattern("faults? +kill n");
+    }
+
+    /** The third image keeps its data elsewhere, and so finds none in the volume. */
+    @Test
+    void an_upgrade_creates_the_container_anew_from_the_other_image_and_keeps_its_volumes() throws IOException {
+        engine.run(0, """
+                podman create --name base python:3-slim python3
+                for version in 1:/data 2:/data 3:/tmp; do
+                  podman commit --quiet --change "ENV VERSION=${version%:*}" base "localhost/store:${version%:*}" \\
+                    --change 'CMD ["python3", "/store.py", "0.0.0.0", "7000", "'"${version#*:}"'", "rename"]'
+                done
+                podman rm base
+                """);
+        String scenario = "\"$ROOT/scenarios/src/test/testdata/memory/in-container.yaml\"";
+        String newId = engine.run(0, "podman inspect -f '{{.Id}}' localhost/store:2").strip();
+
+        assertThat(engine.run(0, "$MINOS run " + scenario + " --out upgraded")).contains("2 faults, each with evidence")
+                .contains("with the image localhost/store:2 (" + newId.substring(0, 12) + ")", "1 OOM kill");
+        JsonNode run = new ObjectMapper().readTree(directory.resolve("upgraded/result.json").toFile()).path("run");
+        assertThat(run.path("images").asText()).startsWith("localhost/store:1 ");
+        assertThat(run.at("/upgradeImages/0").asText()).isEqualTo("localhost/store:2 (sha256:" + newId + ")");
+        assertThat(run.path("finalTargetSha256").asText()).hasSize(64).isNotEqualTo(run.path("targetSha256").asText());
+
+        assertThat(engine.run(1, "$MINOS run " + scenario + " --set to=3 --out moved")).contains("lost-write");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.Waits;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.ProcFs;
+import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.container.internal.ComposeProject;
 import io.minos.scenarios.container.internal.ContainerDisks;
 import io.minos.scenarios.container.internal.HealthMonitor;
@@ -28,7 +29,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 
 /**
  * A container as a node. What runs here is the engine's {@code start --attach}, which passes the container's output
@@ -44,7 +44,8 @@ final class ContainerNode extends NodeProcess {
     /** The name of the node or backend; empty for any other service. */
     private final Optional<String> node;
     private final Host machine;
-    private final BooleanSupplier joins;
+    /** Is present for a node or a backend. */
+    private final Optional<StartLine> start;
     private final Set<String> startTimes = new HashSet<>();
     private final RestartPolicy policy;
     private volatile Optional<HealthMonitor> health = Optional.empty();
@@ -56,14 +57,14 @@ final class ContainerNode extends NodeProcess {
     private volatile CompletableFuture<?> ended = CompletableFuture.completedFuture(null);
 
     /** @param machine sees the container's processes, and may send them signals */
-    ContainerNode(ComposeProject project, String service, Optional<String> node, Host machine, BooleanSupplier joins,
-            Path log, BiConsumer<Integer, Boolean> onExit) {
+    ContainerNode(ComposeProject project, String service, Optional<String> node, Host machine,
+            Optional<StartLine> start, Path log, BiConsumer<Integer, Boolean> onExit) {
         super(service, List.of(), Set.of(), log, onExit);
         this.project = project;
         this.service = service;
         this.node = node;
         this.machine = machine;
-        this.joins = joins;
+        this.start = start;
         policy = new RestartPolicy(project.service(service));
     }
 
@@ -77,7 +78,11 @@ final class ContainerNode extends NodeProcess {
 
     @Override
     TiedProcess launch(ProcessBuilder builder, Map<String, String> variables) throws IOException {
-        container = joins.getAsBoolean() ? project.joiningContainer(service) : project.container(service);
+        if (start.isPresent()) {
+            project.useImageOf((ComposeProgram) start.get().program(), service);
+        }
+        container = start.filter(StartLine::isJoining).isPresent() ? project.joiningContainer(service)
+                : project.container(service);
         List<String> words = new ArrayList<>(Tether.words());
         words.addAll(project.engine().words("start", "--attach", container));
         Files.writeString(log(), START + service + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);

@@ -67,7 +67,7 @@ final class ContainerStart {
         var start = new ContainerStart(project, section, containers);
         for (ComposeService service : project.services()) {
             String name = service.name();
-            containers.put(name, new ContainerNode(project, name, Optional.empty(), Host.HERE, () -> false,
+            containers.put(name, new ContainerNode(project, name, Optional.empty(), Host.HERE, Optional.empty(),
                     logs.resolve(name + ".out"), (status, wanted) -> {
                         start.takesExit(name, status);
                         exits.accept(name, status);

@@ -162,7 +162,7 @@ final class InContainers implements Placement {
     public NodeProcess process(NodePlace place, StartLine line, Set<String> unset, Path log,
             BiConsumer<Integer, Boolean> onExit) {
         return containers.computeIfAbsent(services.get(place.name()), service -> new ContainerNode(project, service,
-                Optional.of(place.name()), machine(place.name()), line::isJoining, log, (status, wanted) -> {
+                Optional.of(place.name()), machine(place.name()), Optional.of(line), log, (status, wanted) -> {
                     if (!start.takesExit(service, status)) {
                         onExit.accept(status, wanted);
                     }
@@ -173,8 +173,8 @@ final class InContainers implements Placement {
     public boolean startsNodes(Consumer<String> delays) throws IOException {
         project.handOver();
         project.services().forEach(other -> containers.computeIfAbsent(other.name(), service -> new ContainerNode(
-                project, service, Optional.empty(), Host.HERE, () -> false, spec.directory().resolve(service + ".out"),
-                (status, wanted) -> {
+                project, service, Optional.empty(), Host.HERE, Optional.empty(),
+                spec.directory().resolve(service + ".out"), (status, wanted) -> {
                     if (!wanted && !start.takesExit(service, status)) {
                         start.restartUnlisted(service, status);
                     }
@@ -200,6 +200,11 @@ final class InContainers implements Placement {
     }
 
     @Override
+    public Optional<String> image(String node) {
+        return Optional.of(project.image(services.get(node)).toString());
+    }
+
+    @Override
     public int startRank(String node) {
         return start.rank(services.get(node));
     }
@@ -212,7 +217,7 @@ final class InContainers implements Placement {
                         + " have missed a crash; check the engine, and repeat the run");
             }
         }
-        Optional<IOException> failure = start.failedRestart().or(project.names()::failure);
+        Optional<IOException> failure = start.failedRestart().or(project.names()::failure).or(project::failedUpgrade);
         if (failure.isPresent()) {
             throw failure.get();
         }

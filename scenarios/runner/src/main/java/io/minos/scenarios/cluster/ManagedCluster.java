@@ -221,7 +221,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
                 .with(SystemUnderTest.class, this)
                 .with(Processes.class, processes)
                 .with(StuckMembers.class, processes.stuckMembers())
-                .with(Restarts.class, new PlannedRestarts(roster, store, processes::launch, build))
+                .with(Restarts.class, new PlannedRestarts(roster, store, placement, processes::launch, build))
                 .with(LogFiles.class, node -> Optional.of(roster.member(node).process().log()));
     }
 

@@ -55,6 +55,11 @@ interface Placement extends Closeable {
         return false;
     }
 
+    /** Returns the name and the id of the image that the node's container has now, if the node is a container. */
+    default Optional<String> image(String node) {
+        return Optional.empty();
+    }
+
     /** Returns a number by which a node sorts after the nodes that it depends on. */
     default int startRank(String node) {
         return 0;

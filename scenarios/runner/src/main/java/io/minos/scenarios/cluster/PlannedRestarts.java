@@ -2,9 +2,10 @@ package io.minos.scenarios.cluster;
 
 import io.minos.nemesis.fault.Restarts;
 import io.minos.scenarios.identity.internal.BuildObserver;
+import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.store.StoreNodes;
 import io.minos.scenarios.store.StoreProgram;
-import io.minos.scenarios.store.Stores;
+import io.minos.scenarios.store.internal.image.ImageBuild;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -23,14 +24,16 @@ final class PlannedRestarts implements Restarts {
 
     private final Roster roster;
     private final StoreNodes store;
+    private final Placement placement;
     private final Launch launch;
     private final BuildObserver build;
     /** The programs that each node ran before, the last first. */
     private final Map<String, Deque<StoreProgram>> before = new HashMap<>();
 
-    PlannedRestarts(Roster roster, StoreNodes store, Launch launch, BuildObserver build) {
+    PlannedRestarts(Roster roster, StoreNodes store, Placement placement, Launch launch, BuildObserver build) {
         this.roster = roster;
         this.store = store;
+        this.placement = placement;
         this.launch = launch;
         this.build = build;
     }
@@ -42,7 +45,12 @@ final class PlannedRestarts implements Restarts {
 
     @Override
     public String version(String node) {
-        return roster.member(node).process().isAlive() ? store.version(node) : "";
+        if (!roster.member(node).process().isAlive()) {
+            return "";
+        }
+        String said = store.version(node);
+        return placement.image(node).map(image -> (said.isEmpty() ? "" : said + " in ") + "the image " + image)
+                .orElse(said);
     }
 
     @Override
@@ -52,14 +60,18 @@ final class PlannedRestarts implements Restarts {
 
     @Override
     public Optional<String> upgrade(String node, String target) throws IOException {
-        StoreProgram next = Stores.program(target);
-        Optional<String> notYet = serves(node) ? store.takeover(node, next) : Optional.of(node + " does not serve");
+        StoreProgram next = Upgrades.next(roster.member(node).start().program(), target);
+        Optional<String> notYet = serves(node) ? takeover(node, next) : Optional.of(node + " does not serve");
         return notYet.isPresent() ? notYet : restart(node, () -> before.computeIfAbsent(node, any -> new ArrayDeque<>()).push(runs(node, next)));
     }
 
     @Override
     public void stop(String node) throws IOException {
         roster.member(node).process().stop(STOP_SECONDS);
+    }
+
+    private Optional<String> takeover(String node, StoreProgram next) throws IOException {
+        return store.takeover(node, next instanceof ImageBuild images ? images.clients() : next);
     }
 
     private StoreProgram runs(String node, StoreProgram next) {
@@ -69,7 +81,7 @@ final class PlannedRestarts implements Restarts {
     @Override
     public Optional<String> noWayBack(String node) {
         try {
-            store.takeover(node, before.get(node).element());
+            takeover(node, before.get(node).element());
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(e.getMessage());
@@ -79,7 +91,7 @@ final class PlannedRestarts implements Restarts {
     /** Also for a node that the other program does not serve as. */
     @Override
     public Optional<String> goBack(String node) throws IOException {
-        Optional<String> notYet = store.takeover(node, before.get(node).element());
+        Optional<String> notYet = takeover(node, before.get(node).element());
         return notYet.isPresent() ? notYet : restart(node, () -> runs(node, before.get(node).pop()));
     }
 

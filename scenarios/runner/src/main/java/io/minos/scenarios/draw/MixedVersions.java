@@ -24,7 +24,7 @@ record MixedVersions(List<String> targets, List<StoreProgram> programs) {
 
     /** @throws ScenarioException if a version is not here, or cannot be in a cluster with the first */
     static MixedVersions of(Subject subject, List<String> targets) {
-        List<StoreProgram> programs = targets.stream().map(Upgrades::program).toList();
+        List<StoreProgram> programs = targets.stream().map(to -> Upgrades.program(subject.scenario(), to)).toList();
         for (StoreProgram other : programs) {
             StoreProgram first = subject.program().filter(program -> program.name().equals(other.name()))
                     .orElseThrow(() -> new ScenarioException(subject.scenario().cluster().target()

@@ -1,6 +1,5 @@
 package io.minos.scenarios.plan;
 
-import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.FaultDefinition.Mechanism;
@@ -9,12 +8,14 @@ import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** What containers allow. They are a place like those of {@link Place}, which depends on the Compose file. */
 record ContainerOffer(ComposeProgram program, boolean isRoot) implements Offer {
     private static final String AS_ROOT = "needs root for nodes in containers: run Minos with sudo";
-    private static final String OTHER_VERSION = "needs another version, and each service has one image";
+    private static final Path MEMORY_CONTROLLER_V1 = Path.of("/sys/fs/cgroup/memory");
 
     /** @throws ScenarioException if the cluster differs from the one that the Compose file describes */
     static Offer of(Scenario.Cluster cluster, ComposeProgram program) {
@@ -27,13 +28,13 @@ record ContainerOffer(ComposeProgram program, boolean isRoot) implements Offer {
 
     @Override
     public Optional<Lack> lacks(FaultKind kind) {
-        if (kind.definition().has(FaultTrait.CHANGES_VERSION)) {
-            return Lack.byNature(OTHER_VERSION);
-        } else if (kind.needsDevices()) {
+        if (kind.needsDevices()) {
             return Lack.byNature("needs to unmount the disk for its repair, and the engine holds that mount");
+        } else if (kind.definition().uses(Mechanism.MEMORY_LIMIT) && !Files.isDirectory(MEMORY_CONTROLLER_V1)) {
+            return Lack.byNature("needs cgroup v1 in containers, since a node cannot leave its container's cgroup v2");
         }
-        return Offer.super.lacks(kind).or(() ->
-                !isRoot && kind.definition().uses(Mechanism.TRACER) ? Lack.withRemedy(AS_ROOT) : Optional.empty())
+        boolean needsRoot = kind.definition().uses(Mechanism.TRACER) || kind.definition().uses(Mechanism.MEMORY_LIMIT);
+        return Offer.super.lacks(kind).or(() -> needsRoot && !isRoot ? Lack.withRemedy(AS_ROOT) : Optional.empty())
                 .or(() -> kind == FaultKind.POWER_CUT || kind == FaultKind.IO_POINT
                         ? Canary.RECORDER.failure().map(Lack::of) : Optional.empty());
     }
@@ -53,7 +54,7 @@ record ContainerOffer(ComposeProgram program, boolean isRoot) implements Offer {
                     .or(() -> isRoot ? Optional.empty() : Lack.withRemedy(AS_ROOT));
             case ADDRESSES -> Lack.byNature("needs addresses that Minos assigns, and the engine assigns a container's");
             case SPARE_NODE, BACKUPS -> Lack.byNature("needs one more node, which the Compose file does not have");
-            case DOWNGRADES -> Lack.byNature(OTHER_VERSION);
+            case DOWNGRADES -> Lack.byNature("needs a store whose program Minos starts itself");
             case FAILPOINTS -> Lack.byNature("needs a failpoint port, which Minos does not open in containers");
             default -> Optional.empty();
         };

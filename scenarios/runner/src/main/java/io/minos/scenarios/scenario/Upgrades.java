@@ -7,6 +7,7 @@ import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.store.StoreKind;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
+import io.minos.scenarios.store.internal.image.ImageBuild;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ public final class Upgrades {
 
     /** Their versions, in the order of the file. */
     public static List<String> versions(Scenario scenario) {
-        return programs(scenario).map(to -> program(to).version()).toList();
+        return programs(scenario).map(to -> program(scenario, to).version()).toList();
     }
 
     /**
@@ -86,7 +87,7 @@ public final class Upgrades {
     public static void requirePrograms(Scenario scenario) {
         String from = scenario.cluster().target();
         programs(scenario).forEach(to -> {
-            program(to);
+            program(scenario, to);
             if (kind(from).isPresent() && kind(to).isPresent() && !kind(from).equals(kind(to))) {
                 throw new ScenarioException(from + " cannot be upgraded to " + to + ", which is another store;"
                         + " name another program of " + kind(from).get());
@@ -108,7 +109,53 @@ public final class Upgrades {
         try {
             return Stores.program(target);
         } catch (IOException | IllegalArgumentException e) {
-            throw new ScenarioException("nothing can be upgraded to " + target + ": " + e.getMessage());
+            throw refusal(target, e);
         }
+    }
+
+    /**
+     * Returns a version of the scenario's store, which is a target or, for a store in containers, an image.
+     *
+     * @throws ScenarioException it is not here; the message says what to do
+     */
+    public static StoreProgram program(Scenario scenario, String to) {
+        String from = scenario.cluster().target();
+        if (!isImage(to) && !from.startsWith(Programs.TARGET)) {
+            return program(to);
+        }
+        try {
+            return next(Stores.program(from), to);
+        } catch (IOException | IllegalArgumentException e) {
+            throw refusal(to, e);
+        }
+    }
+
+    /** Returns the version that follows this program. */
+    public static StoreProgram next(StoreProgram running, String to) throws IOException {
+        if (running instanceof ImageBuild images) {
+            if (!isImage(to)) {
+                throw new IOException("the nodes are containers, so name an image, as in image:NAME:TAG");
+            }
+            return images.withImage(to.substring(ImageBuild.PREFIX.length()));
+        } else if (isImage(to)) {
+            throw new IOException("only the nodes of a Compose file run images; name a program, as --target does");
+        }
+        return Stores.program(to);
+    }
+
+    public static boolean isImage(String to) {
+        return to.startsWith(ImageBuild.PREFIX);
+    }
+
+    /** Returns the name and the digest of each image that an upgrade names. */
+    public static List<String> images(Scenario scenario) {
+        return programs(scenario).filter(Upgrades::isImage).map(to -> {
+            String name = to.substring(ImageBuild.PREFIX.length());
+            return name + " (sha256:" + ((ImageBuild) program(scenario, to)).images().get(name) + ")";
+        }).toList();
+    }
+
+    private static ScenarioException refusal(String to, Exception why) {
+        return new ScenarioException("nothing can be upgraded to " + to + ": " + why.getMessage());
     }
 }

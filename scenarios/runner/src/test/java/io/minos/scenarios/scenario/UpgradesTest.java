@@ -19,6 +19,12 @@ final class UpgradesTest {
     }
 
     @Test
+    void only_the_nodes_of_a_compose_file_can_be_upgraded_to_an_image() {
+        assertThatThrownBy(() -> Upgrades.requirePrograms(Upgrades.over(kills, List.of("image:etcd:v3.6"))))
+                .hasMessageContaining("nothing can be upgraded to image:etcd:v3.6: only the nodes of a Compose file");
+    }
+
+    @Test
     void the_whole_cluster_runs_one_version_before_the_first_node_runs_the_next() {
         Scenario upgraded = Upgrades.over(kills, List.of("etcd:/a", "etcd:/b"));
         assertThat(upgraded.faults()).containsAll(kills.faults());

@@ -39,6 +39,13 @@ record ComposeModel(ComposeSection section, JsonNode root, Map<String, ComposeSe
         return new ComposeModel(section, root, services);
     }
 
+    /** Returns the model after an edit of the files that gives the nodes this image. */
+    ComposeModel withImage(String image) {
+        Map<String, ComposeService> edited = new LinkedHashMap<>(services);
+        section.nodes().forEach(node -> edited.computeIfPresent(node, (name, service) -> service.withImage(image)));
+        return new ComposeModel(section, root, edited);
+    }
+
     static String config(ContainerEngine engine, ComposeSection section, String... options) {
         List<String> words = new ArrayList<>(engine.compose());
         section.files().forEach(file -> words.add("--file=" + file));

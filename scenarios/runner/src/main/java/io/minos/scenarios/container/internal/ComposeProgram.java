@@ -48,6 +48,8 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
     private static final Pattern BASE_IMAGE = Pattern.compile("(.*/)?(python|pypy|node|ruby|perl|php|golang|rust"
             + "|openjdk|eclipse-temurin|amazoncorretto|alpine|busybox|debian|ubuntu)([:@].*)?");
 
+    /** As the Compose file has it. */
+    private final ComposeStack original;
     private final ComposeStack stack;
     private final StoreProgram described;
     private final ComposeService first;
@@ -61,20 +63,51 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
      * @param described the store that the rest of the scenario's cluster describes
      */
     public ComposeProgram(ComposeSection section, StoreProgram described) throws IOException {
+        this(ComposeStack.of(withKnownClient(section)), Optional.empty(), described);
+    }
+
+    /** @param image takes the place of the nodes' own */
+    private ComposeProgram(ComposeStack original, Optional<String> image, StoreProgram described) throws IOException {
+        this.original = original;
         this.described = described;
+        stack = image.isPresent() ? original.withImage(image.get()) : original;
+        ComposeSection section = stack.model.section();
         builtIn = Optional.ofNullable(builtIn().get(section.client()));
-        boolean isUrl = AttachableStore.of(section.client()).isPresent();
-        if (builtIn.isEmpty() && !isUrl && !section.client().matches("|[\\w$]+\\..*")) {
-            throw new IOException("cluster.compose.client cannot be " + Passwords.masked(section.client()) + "; give "
-                    + String.join(", ", builtIn().keySet()) + ", a database's URL or a store's class, or use an adapter");
-        }
-        stack = ComposeStack.of(section);
-        first = stack.model.services().get(section.nodes().get(0));
+        first = stack.firstNode();
         clients = builtIn.isPresent() ? builtIn.get().clients(imageVersion())
-                : isUrl ? attached(Map.of("n1", "127.0.0.1:1"), Map.of())
+                : AttachableStore.of(section.client()).isPresent() ? attached(Map.of("n1", "127.0.0.1:1"), Map.of())
                 : section.client().isEmpty() ? described : Stores.program(section.client());
         ports = builtIn.map(ImageClients::usualPorts).orElse(List.of());
         section.nodes().forEach(this::clientPort);
+    }
+
+    private static ComposeSection withKnownClient(ComposeSection section) throws IOException {
+        boolean isUrl = AttachableStore.of(section.client()).isPresent();
+        if (!builtIn().containsKey(section.client()) && !isUrl && !section.client().matches("|[\\w$]+\\..*")) {
+            throw new IOException("cluster.compose.client cannot be " + Passwords.masked(section.client()) + "; give "
+                    + String.join(", ", builtIn().keySet()) + ", a database's URL or a store's class, or use an adapter");
+        }
+        return section;
+    }
+
+    @Override
+    public StoreProgram withImage(String image) throws IOException {
+        return new ComposeProgram(original, Optional.of(image), described);
+    }
+
+    @Override
+    public StoreProgram clients() {
+        return clients;
+    }
+
+    /** Returns the image that this version has for the service, which an upgrade may also give to a backend. */
+    public ServiceImage imageOf(String service) {
+        ComposeService model = isUpgrade() ? first : stack.model.services().get(service);
+        return new ServiceImage(stack.imageName(model), stack.image(model));
+    }
+
+    private boolean isUpgrade() {
+        return !stack.equals(original);
     }
 
     /** Returns the built-in stores whose clients suit containers, by name. */
@@ -234,7 +267,7 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
     @Override
     public String version() {
         String stated = described.version();
-        return stated.isEmpty() ? imageVersion() : stated;
+        return stated.isEmpty() || isUpgrade() ? imageVersion() : stated;
     }
 
     private String imageVersion() {

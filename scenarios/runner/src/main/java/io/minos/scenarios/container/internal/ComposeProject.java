@@ -28,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,8 +59,13 @@ public final class ComposeProject implements Closeable {
     private final ShutdownHook atShutdown;
     private final Map<String, Sandbox> sandboxes = new ConcurrentHashMap<>();
     private final ServiceNames names;
+    /** The image of each service's present containers. */
+    private final Map<String, ServiceImage> images = new ConcurrentHashMap<>();
+    private final Map<String, List<InlineFile>> inlineFiles = new ConcurrentHashMap<>();
+    /** Without the disks, whose entrypoints depend on the images. */
     private ObjectNode model = ContainerEngine.JSON.createObjectNode();
     private Optional<ContainerDisks> disks = Optional.empty();
+    private volatile Optional<IOException> failedUpgrade = Optional.empty();
     private boolean hasTurn;
     private boolean closed;
 
@@ -121,17 +127,12 @@ public final class ComposeProject implements Closeable {
         model = writer.write();
         if (request.isPresent()) {
             disks = Optional.of(new ContainerDisks(stack, copies, request.get()));
-            disks.get().addTo(model);
         }
-        engine().apply(model, ContainerEngine.WITHIN, "create");
         for (ComposeService service : services()) {
-            for (InlineFile file : writer.inlineFiles(service)) {
-                for (String container : new TreeSet<>(
-                        List.of(container(service.name()), joiningContainer(service.name())))) {
-                    file.copyInto(engine(), container);
-                }
-            }
+            images.put(service.name(), program.imageOf(service.name()));
+            inlineFiles.put(service.name(), writer.inlineFiles(service));
         }
+        createContainers(images.keySet());
         // The engine might give a static address to a container that starts earlier.
         for (ComposeService service : services().stream()
                 .sorted(Comparator.comparing(one -> one.staticAddresses().isEmpty())).toList()) {
@@ -145,6 +146,74 @@ public final class ComposeProject implements Closeable {
                     : engine().run("exec", container(service.name() + ProjectModel.SANDBOX), "cat", "/etc/hosts");
             sandbox.host().run("printf %s \"$1\" | nft -f -", fence.rules(service, sandbox.gateway(), hostsFile));
         }
+    }
+
+    /** Creates the containers that are missing, which are those of these services. */
+    private void createContainers(Collection<String> missing) throws IOException {
+        ObjectNode whole = model.deepCopy();
+        images.forEach((service, image) -> Stream.of(service, service + ProjectModel.JOINING)
+                .filter(whole.path("services")::has).forEach(one -> whole.withObjectProperty("services")
+                        .withObjectProperty(one).put("image", "sha256:" + image.id())));
+        if (disks.isPresent()) {
+            disks.get().addTo(whole, images);
+        }
+        engine().apply(whole, ContainerEngine.WITHIN, "create", "--no-recreate");
+        for (String service : missing) {
+            for (InlineFile file : inlineFiles.get(service)) {
+                for (String container : containers(service)) {
+                    file.copyInto(engine(), container);
+                }
+            }
+        }
+    }
+
+    private Set<String> containers(String service) {
+        return new TreeSet<>(List.of(container(service), joiningContainer(service)));
+    }
+
+    /**
+     * Gives a stopped service the image of this version, unless it has it. As under {@code compose up}, its container
+     * is created anew, so that only its volumes stay.
+     */
+    public void useImageOf(ComposeProgram version, String service) throws IOException {
+        ServiceImage wanted = version.imageOf(service);
+        if (!wanted.equals(images.get(service))) {
+            recreate(service, wanted);
+        }
+    }
+
+    private synchronized void recreate(String service, ServiceImage image) throws IOException {
+        if (closed) {
+            throw new IOException("the containers have been removed");
+        }
+        ServiceImage before = images.put(service, image);
+        try {
+            for (String container : containers(service)) {
+                engine().run("rm", "--force", "--volumes", container);
+                disks.ifPresent(all -> all.forget(container));
+            }
+            createContainers(List.of(service));
+            String created = engine().inspect("container", container(service)).path("Image").asText();
+            if (!created.replace("sha256:", "").equals(image.id())) {
+                throw new IOException("the engine has taken the image " + created);
+            }
+        } catch (IOException e) {
+            images.put(service, before);
+            var failure = new IOException("the container of " + service + " cannot be created from " + image + ": "
+                    + masked(String.valueOf(e.getMessage())), e);
+            failedUpgrade = Optional.of(failure);
+            throw failure;
+        }
+    }
+
+    /** Returns why a service has lost its container, which is no fault of the store. */
+    public Optional<IOException> failedUpgrade() {
+        return failedUpgrade;
+    }
+
+    /** Returns the image from which the service's present container was created. */
+    public ServiceImage image(String service) {
+        return images.get(service);
     }
 
     /** The address of a container elsewhere may be that of a stranger here, so nothing is sent before this check. */
@@ -226,7 +295,7 @@ public final class ComposeProject implements Closeable {
 
     /** Returns a new monitor, if the file or the image gives the service a health check. */
     public Optional<HealthMonitor> healthMonitor(String service) {
-        return HealthCheck.of(service(service).definition(), stack.image(service(service))).map(HealthMonitor::new);
+        return HealthCheck.of(service(service).definition(), image(service).details()).map(HealthMonitor::new);
     }
 
     /** Probes the container in the background until this process, which is attached to it, ends. */

@@ -1,6 +1,7 @@
 package io.minos.scenarios.container.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
@@ -44,6 +45,11 @@ public record ComposeService(String name, String declared, int number, JsonNode 
 
     static Stream<JsonNode> elements(JsonNode list) {
         return StreamSupport.stream(list.spliterator(), false);
+    }
+
+    ComposeService withImage(String image) {
+        ObjectNode edited = definition.<ObjectNode>deepCopy().put("image", image).without("build");
+        return new ComposeService(name, declared, number, edited);
     }
 
     String hostname() {

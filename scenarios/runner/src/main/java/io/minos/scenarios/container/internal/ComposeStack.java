@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /**
  * A Compose file with its images, which are pulled or built once for all runs of this process. Runs name the images
@@ -25,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class ComposeStack {
     private static final Duration IMAGES_WITHIN = Duration.ofMinutes(30);
+    private static final Pattern IMAGE_NAME = Pattern.compile("\\w[\\w.:/@-]{0,511}");
     private static final Map<List<Object>, ComposeStack> PREPARED = new HashMap<>();
     private static final String MAKE_TOOLS = ShellScripts.read(ComposeStack.class, "make-tools-image.sh");
 
@@ -37,6 +39,8 @@ final class ComposeStack {
     final String tools;
     private final Map<String, JsonNode> images = new HashMap<>();
     private final Set<String> builtNames = new HashSet<>();
+    /** The stacks in which the nodes have another image, by its name. */
+    private final Map<String, ComposeStack> upgraded = new HashMap<>();
     private final Map<List<String>, String> outputs = new ConcurrentHashMap<>();
 
     static synchronized ComposeStack of(ComposeSection section) throws IOException {
@@ -68,6 +72,40 @@ final class ComposeStack {
         mounts = new IsolatedMounts(model, service -> image(service).at("/Config/Volumes").properties().stream()
                 .map(Map.Entry::getKey).toList());
         tools = Host.HERE.run(ContainerEngine.WITHIN, MAKE_TOOLS, engine.command().toArray(String[]::new));
+    }
+
+    /** An upgrade keeps the volumes, so the mounts stay those of the first image. */
+    private ComposeStack(ComposeStack first, String image) throws IOException {
+        engine = first.engine;
+        model = first.model.withImage(image);
+        isPodman = first.isPodman;
+        secrets = first.secrets;
+        mounts = first.mounts;
+        tools = first.tools;
+        images.putAll(first.images);
+        builtNames.addAll(first.builtNames);
+        if (!images.containsKey(image)) {
+            ImageSource source = ImageSource.of(engine);
+            images.put(image, source.forRunner(pulled(source.engine(), firstNode())));
+        }
+    }
+
+    /** Returns the stack in which the nodes have another image. */
+    synchronized ComposeStack withImage(String image) throws IOException {
+        if (!IMAGE_NAME.matcher(image).matches()) {
+            throw new IOException("that is not the name of an image; write it as in image:NAME:TAG");
+        } else if (!upgraded.containsKey(image)) {
+            try {
+                upgraded.put(image, new ComposeStack(this, image));
+            } catch (IOException e) {
+                throw new IOException(secrets.masked(String.valueOf(e.getMessage())), e);
+            }
+        }
+        return upgraded.get(image);
+    }
+
+    ComposeService firstNode() {
+        return model.services().get(model.section().nodes().get(0));
     }
 
     private void fetchImages() throws IOException {

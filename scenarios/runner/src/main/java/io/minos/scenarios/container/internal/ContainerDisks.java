@@ -56,7 +56,7 @@ public final class ContainerDisks implements NodePaths, AutoCloseable {
     }
 
     /** Changes the run's model. A volume that is bound to a disk still gets the image's files and their owner. */
-    void addTo(ObjectNode model) throws IOException {
+    void addTo(ObjectNode model, Map<String, ServiceImage> images) throws IOException {
         for (Map.Entry<String, String> member : services.entrySet()) {
             Path source = disks.dataDir(member.getKey());
             List<IsolatedMounts.Mount> volumes = stack.mounts.data(member.getValue());
@@ -65,8 +65,10 @@ public final class ContainerDisks implements NodePaths, AutoCloseable {
                 model.withObjectProperty("volumes").withObjectProperty(volume.source()).putObject("driver_opts")
                         .put("type", "none").put("o", "bind").put("device", device.toString().replace("$", "$$"));
             }
-            Path starter = Files.setPosixFilePermissions(Files.createFile(starter(member.getKey())),
-                    PosixFilePermissions.fromString("rw-r--r--"));
+            Path starter = starter(member.getKey());
+            if (Files.notExists(starter)) {
+                Files.setPosixFilePermissions(Files.createFile(starter), PosixFilePermissions.fromString("rw-r--r--"));
+            }
             for (String name : List.of(member.getValue(), member.getValue() + ProjectModel.JOINING)) {
                 if (model.path("services").path(name) instanceof ObjectNode container) {
                     if (volumes.isEmpty()) {
@@ -76,8 +78,7 @@ public final class ContainerDisks implements NodePaths, AutoCloseable {
                         raiseMemoryLimits(container, disks.bytesEach());
                     }
                     if (entrypoint.isPresent()) {
-                        entrypoint.get().apply(container, stack.image(stack.model.services().get(member.getValue())),
-                                starter);
+                        entrypoint.get().apply(container, images.get(member.getValue()).details(), starter);
                     }
                 }
             }
@@ -123,6 +124,11 @@ public final class ContainerDisks implements NodePaths, AutoCloseable {
             recorded.get().of(node).beforeStart(); // Podman has copied the image's files only now.
             recorded.get().of(node).started(pid);
         }
+    }
+
+    /** Call this when a container is removed, since the next of that name has another layer. */
+    void forget(String container) {
+        writable.remove(container);
     }
 
     private Map<Path, Path> findWritableMounts(String node, String container, long pid) throws IOException {

@@ -65,9 +65,9 @@ public record ContainerEngine(List<String> command, List<String> compose) {
     }
 
     /** Gives Compose a resolved model. It has secrets, so it goes through a pipe and into no file. */
-    void apply(JsonNode model, Duration within, String subcommand) throws IOException {
-        complete("compose " + subcommand, joined(compose, "--env-file", "/dev/null", "--project-name",
-                model.path("name").asText(), "--file", "-", subcommand), Map.of(), model.toString(), within);
+    void apply(JsonNode model, Duration within, String... subcommand) throws IOException {
+        complete("compose " + subcommand[0], joined(joined(compose, "--env-file", "/dev/null", "--project-name",
+                model.path("name").asText(), "--file", "-"), subcommand), Map.of(), model.toString(), within);
     }
 
     /** Runs a command that Ctrl-C does not reach and that does not outlive Minos. */

@@ -46,6 +46,7 @@ final class ProjectModel {
         this.copies = copies;
     }
 
+    /** Returns the model, in which the services still lack the ids of their images. */
     ObjectNode write() throws IOException {
         root.put("name", project);
         ObjectNode network = labelled(root.putObject("networks").putObject("default").put("name", project))
@@ -73,7 +74,6 @@ final class ProjectModel {
 
     private ObjectNode container(ComposeService service) throws IOException {
         ObjectNode container = service.definition().<ObjectNode>deepCopy().remove(DROPPED)
-                .put("image", "sha256:" + stack.imageId(service))
                 .put("network_mode", "service:" + service.name() + SANDBOX);
         if (stack.isPodman) {
             container.put("hostname", service.hostname()); // Docker takes the sandbox's, and refuses another.

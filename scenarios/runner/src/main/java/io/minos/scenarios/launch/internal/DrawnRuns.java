@@ -46,6 +46,7 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
+import io.minos.scenarios.scenario.Upgrades;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.shrink.ShrinkResult;
 import io.minos.scenarios.shrink.Shrinking;
@@ -138,8 +139,12 @@ public final class DrawnRuns implements HuntRunner {
      * @param overrides gives the hosts and the values of {@code --set}
      * @throws ScenarioException if the store cannot be started here
      */
-    public static DrawnRuns of(RunEnvironment environment, Optional<String> file, List<String> targets,
+    public static DrawnRuns of(RunEnvironment environment, Optional<String> file, List<String> versions,
             Overrides overrides, boolean avoidKnownBugs, boolean failFast) {
+        // An image is never the first version, which the Compose file names.
+        List<String> targets = versions.stream().filter(version -> !Upgrades.isImage(version)).toList();
+        List<String> others = Stream.concat(targets.stream().skip(1), versions.stream().filter(Upgrades::isImage))
+                .toList();
         Map<String, String> set = new HashMap<>(overrides.set());
         if (file.isEmpty()) {
             targets.stream().findFirst().flatMap(ConfiguredFile::ofTarget)
@@ -150,7 +155,7 @@ public final class DrawnRuns implements HuntRunner {
                 .map(source -> ScenarioFile.nodeCounts(ScenarioFile.withParameters(source, Catalogue.text(source), set),
                         subject.cluster().target()))
                 .orElse(List.of());
-        return new DrawnRuns(environment, subject, nodeCounts, targets.stream().skip(1).toList(), set, failFast);
+        return new DrawnRuns(environment, subject, nodeCounts, others, set, failFast);
     }
 
     /** A target that names a file stands for that file. */
@@ -191,8 +196,8 @@ public final class DrawnRuns implements HuntRunner {
             files.addAll(Executables.filesOf(program.command(), program.directory()));
             title = program.title();
         } else {
-            List<StoreProgram> programs = Stream.concat(Stream.of(target), otherVersions.stream())
-                    .map(environment::program).toList();
+            List<StoreProgram> programs = Stream.concat(Stream.of(environment.program(target)), otherPrograms())
+                    .toList();
             programs.forEach(program -> files.addAll(program.files()));
             title = programs.stream().map(program -> (program.name() + " " + program.version()).strip())
                     .collect(Collectors.joining(" with "));
@@ -207,7 +212,8 @@ public final class DrawnRuns implements HuntRunner {
             parts.put("the store's commands", ScenarioFile.clusterText(description.path()));
             if (target.startsWith(Programs.TARGET)) {
                 if (environment.program(target) instanceof ComposeProgram compose) {
-                    parts.put("the store's build", compose.images().toString());
+                    parts.put("the store's build", compose.images() + otherPrograms()
+                            .map(other -> Sha256.factsOfBuild(other).toString()).collect(Collectors.joining()));
                     parts.put("the Compose file", Sha256.ofFiles(compose.section().files()).orElse(""));
                 }
                 parts.put("the adapter", Sha256.ofFiles(adapterFiles(description)).orElse(""));
@@ -473,7 +479,11 @@ public final class DrawnRuns implements HuntRunner {
 
     private List<CandidateBuild> builds() {
         return Stream.concat(Stream.of(TargetBuilds.of(environment, subject.cluster())),
-                otherVersions.stream().map(environment::program).map(CandidateBuild::of)).toList();
+                otherPrograms().map(CandidateBuild::of)).toList();
+    }
+
+    private Stream<StoreProgram> otherPrograms() {
+        return otherVersions.stream().map(to -> Upgrades.program(subject, to));
     }
 
     private HuntResult perform(Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption,

@@ -23,6 +23,7 @@ import io.minos.scenarios.shape.internal.RunShapes;
 import io.minos.scenarios.store.StoreProgram;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -60,6 +61,7 @@ public final class RunEvent {
             facts.put(Compactions.COMPACTS_ITSELF, true);
         }
         Upgrades.versions(scenario).forEach(version -> facts.withArray("upgradedTo").add(version));
+        Upgrades.images(scenario).forEach(image -> facts.withArray("upgradeImages").add(image));
         if (scenario.faultKinds().contains(FaultKind.UPGRADE)) {
             recordFinalProgram(scenario, facts);
         }
@@ -74,7 +76,8 @@ public final class RunEvent {
     private static void recordParameters(Scenario scenario, ObjectNode facts) {
         String target = facts.has(Provenance.FINAL_TARGET) ? Upgrades.finalTargets(scenario).iterator().next()
                 : scenario.cluster().target();
-        Map<String, String> values = ScenarioFile.parametersOfTarget(target);
+        Map<String, String> values =
+                ScenarioFile.parametersOfTarget(Upgrades.isImage(target) ? scenario.cluster().target() : target);
         if (!values.isEmpty()) {
             values.forEach(facts.putObject(Provenance.PARAMETERS)::put);
         }
@@ -87,8 +90,11 @@ public final class RunEvent {
             facts.put(Provenance.MIXED_VERSIONS, "true");
             return;
         }
-        StoreProgram program = Upgrades.program(targets.iterator().next());
+        String last = targets.iterator().next();
+        StoreProgram program =
+                last.equals(scenario.cluster().target()) ? Upgrades.program(last) : Upgrades.program(scenario, last);
         facts.put(Provenance.FINAL_TARGET, program.name()).put(Provenance.FINAL_VERSION, program.version());
-        Sha256.ofFiles(program.files()).ifPresent(digest -> facts.put(Provenance.FINAL_SHA256, digest));
+        Optional.ofNullable(Sha256.factsOfBuild(program).get(Provenance.SHA256))
+                .ifPresent(digest -> facts.put(Provenance.FINAL_SHA256, digest));
     }
 }

@@ -316,7 +316,8 @@ public class EtcdNodes implements StoreNodes {
     @Override
     public Optional<String> takeover(String node, StoreProgram next) throws IOException {
         Member asked = runs.test(node) ? member(node) : running().findFirst().orElseThrow(() -> new IOException("no node runs"));
-        return next instanceof EtcdBinary ? new Takeover(asked.putting()).by(next.version()) : Optional.empty();
+        boolean isEtcd = next instanceof EtcdBinary || next instanceof EtcdImage;
+        return isEtcd ? new Takeover(asked.putting()).by(next.version()) : Optional.empty();
     }
 
     /** Those for which the cluster has raised NOSPACE. */

@@ -52,7 +52,7 @@ public final class HuntCommand extends StoreCommand {
 
     @Option(names = "--target", paramLabel = "TARGET", split = ",",
             description = "Store to test (default: from FILE, otherwise reference). Add other versions, separated "
-                    + "by commas, to test mixed-version clusters. " + TARGETS_HELP)
+                    + "by commas, to test mixed-version clusters; for a Compose file, image:NAME:TAG. " + TARGETS_HELP)
     private List<String> targets = List.of();
 
     @Option(names = "--time-limit", paramLabel = "TIME",
