@@ -1,4 +1,4 @@
-"""A store of one node with seven ways to keep its data. Each makes one classic mistake, and has a correct twin."""
+"""A store of one node with eight ways to keep its data. Each makes one classic mistake, and has a correct twin."""
 
 import json
 import mmap
@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 PAGE = 4096
-Table = dict[str, int | None]  # A deleted key has None.
+Table = dict[str, Any]  # A deleted key has None.
 
 
 def encode(table: Table, size: int = 0) -> bytes:
@@ -136,6 +136,36 @@ class RepairInPlace(Log):
         sync(self.path)
 
 
+class SegmentsByName(Storage):
+    """Rolls its log into numbered files, and replays them in the order of their names, in which 10 precedes 2."""
+
+    SEGMENT = 1 << 20
+
+    def load(self, content: bytes) -> Table:
+        names = [path.name for path in self.path.parent.iterdir() if path.name.isdigit()]
+        self.number = max(map(int, names), default=1) - 1
+        self.roll()
+        table: Table = {}
+        for name in sorted(names, key=int) if self.correct else sorted(names):
+            sync(self.path.with_name(name))
+            for line in self.path.with_name(name).read_bytes().split(b"\n"):
+                table |= decode(line)
+        return table
+
+    def roll(self) -> None:
+        self.number += 1
+        self.log = self.path.with_name(str(self.number))
+        self.log.touch()
+        sync(self.path.parent)
+
+    def save(self, key: str) -> None:
+        if self.log.stat().st_size > self.SEGMENT:
+            self.roll()
+        with self.log.open("ab") as file:
+            file.write(b"\n" + encode({key: self.table[key]}))  # The last line may be torn.
+        sync(self.log)
+
+
 class AtomicWrite(Storage):
     """Overwrites the table in place. The correct twin alternates between two copies."""
 
@@ -160,6 +190,7 @@ MISTAKES: dict[str, type[Storage]] = {
     "atomic-write": AtomicWrite,
     "unsynced-delete": UnsyncedDelete,
     "repair-in-place": RepairInPlace,
+    "segments-by-name": SegmentsByName,
 }
 
 

@@ -98,6 +98,8 @@ public final class F {
     public static final String FAULT_MISSED = "fault-missed";
     /** {@code {"id","node","restored","revision","count","keys":[[key,state]…]}}: some keys of a node that was backed up, or of its restored copy. */
     public static final String BACKUP_CONTENTS = "backup-contents";
+    /** The store has been shown to hold aged contents; docs/reference/history.md has the figures. */
+    public static final String AGED = "aged";
     /** The last note of a segment of a long run; docs/reference/history.md has its fields. */
     public static final String SEGMENT_END = "segment-end";
     public static final String RUN = "run";

@@ -1,6 +1,7 @@
 package io.minos.nemesis.network;
 
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.network.internal.PortLedger;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.InetSocket;
@@ -139,7 +140,8 @@ public final class Namespaces implements AutoCloseable {
 
     /** The name of the uplink claims a subnet: of two runs that try the same at once, one is refused and takes the next. */
     private static Namespaces open(int nodes, boolean ownMounts, Map<Long, String> existing) throws IOException {
-        int first = (int) (ProcessHandle.current().pid() % SUBNETS);
+        int first = PortLedger.nextWanted().filter(wanted -> wanted >= 0 && wanted < SUBNETS)
+                .orElse((int) (ProcessHandle.current().pid() % SUBNETS));
         for (int i = 0; i < SUBNETS; i++) {
             int number = (first + i) % SUBNETS;
             try {
@@ -147,6 +149,7 @@ public final class Namespaces implements AutoCloseable {
                         RELAYED + number, Integer.toString(nodes), ownMounts ? "--mount" : ""));
                 existing.forEach((pid, address) -> arguments.add(pid + "=" + address));
                 Held held = Held.on(Host.HERE, MAKE, "", arguments.toArray(String[]::new));
+                PortLedger.note(number);
                 return new Namespaces(held, number, nodes + existing.size(), ownMounts, List.copyOf(existing.values()));
             } catch (IOException e) {
                 if (!String.valueOf(e.getMessage()).contains(NAME_TAKEN)) {

@@ -54,8 +54,9 @@ public final class Ports {
         for (int attempt = 1; ; attempt++) {
             Optional<Integer> wanted = PortLedger.nextWanted().filter(one -> one >= LOWEST && one < LOWEST + COUNT);
             int port = wanted.orElseGet(() -> ORDER.get(Math.floorMod(NEXT.getAndIncrement(), ORDER.size())));
+            if (PortLedger.isHeld(port) && attempt < ATTEMPTS) continue;
             try {
-                if (wanted.isEmpty() || !isClaimedHere(port)) {
+                if (wanted.isEmpty() || !renewClaim(port)) {
                     claim(port); // first: to try a port takes it from its owner for a moment
                 }
                 probe(port);
@@ -77,8 +78,10 @@ public final class Ports {
     }
 
     /** The claim of a cluster that this process has run outlasts the cluster. */
-    private static synchronized boolean isClaimedHere(int port) {
-        return CLAIMS.stream().anyMatch(claim -> claim.getLocalPort() == port + COUNT);
+    private static synchronized boolean renewClaim(int port) {
+        Optional<Socket> own = CLAIMS.stream().filter(claim -> claim.getLocalPort() == port + COUNT).findFirst();
+        own.filter(CLAIMS::remove).ifPresent(CLAIMS::add);
+        return own.isPresent();
     }
 
     private static synchronized void claim(int port) throws IOException {

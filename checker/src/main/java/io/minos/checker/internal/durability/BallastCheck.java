@@ -4,9 +4,11 @@ import io.minos.checker.check.Check;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.Action;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.facts.AgedStore;
 import io.minos.checker.internal.facts.Changes;
 import io.minos.checker.internal.facts.FinalValues;
 import io.minos.checker.internal.facts.LossWindows;
@@ -61,6 +63,9 @@ public final class BallastCheck implements Check {
             unread += finals.isEmpty() ? 1 : 0;
         }
         if (byKey.isEmpty()) ruling.doubt("no write of the data that fills the store before the load succeeded");
+        if (AgedStore.isPlanned(history) && history.notes(F.AGED).isEmpty()) {
+            ruling.doubt("the store was to be aged, and did not serve its old keys before the load");
+        }
         if (unread > 0) ruling.doubt("no final read covers " + Quantity.of(unread, "key") + " written before the load");
         ruling.fact("keys", byKey.size());
         ruling.proved();

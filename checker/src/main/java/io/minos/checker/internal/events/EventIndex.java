@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * the verdict agree. Any thread may read an index that observes no more events.
  */
 public final class EventIndex {
+    /** The id of a kill that belongs to the ageing of a store begins with this. */
+    public static final String AGEING = "ageing-";
+
 
     private final Map<String, RecordedFault> faults = new LinkedHashMap<>();
     private final List<FaultRecord> neverInjected = new ArrayList<>();
@@ -97,16 +100,21 @@ public final class EventIndex {
         return List.copyOf(faults.values());
     }
 
+    /** Returns the faults without the kills that have aged the store, which excuse a crash and are no evidence. */
+    public List<RecordedFault> faultsAfterAgeing() {
+        return faults.values().stream().filter(fault -> !fault.id().startsWith(AGEING)).toList();
+    }
+
     /** Returns the faults as a judgement lists them. */
     public List<FaultRecord> records() {
-        return faults.values().stream().map(RecordedFault::record).toList();
+        return faultsAfterAgeing().stream().map(RecordedFault::record).toList();
     }
 
     /** Returns whether an experiment gave up its first fault, because the cluster did not reach its steady state. */
     public static boolean wasNeverSteady(History history) {
         return history.notes(F.STEADY_STATE).stream().map(Event::value)
                 .anyMatch(wait -> wait != null && !wait.path("reached").asBoolean(true))
-                && of(history).faults().stream().noneMatch(RecordedFault::wasInjected);
+                && of(history).faultsAfterAgeing().stream().noneMatch(RecordedFault::wasInjected);
     }
 
     public List<RecordedFault> faults(FaultTrait trait) {

@@ -28,8 +28,8 @@ public final class FaultsEffective implements Check {
 
     @Override
     public boolean concerns(History history) {
-        return !history.notes(F.FAULT_INJECT).isEmpty() || !history.notes(F.FAULT_MISSED).isEmpty() || isPlanned(history)
-                || !unfinishedEpisodes(history).isEmpty();
+        return !EventIndex.of(history).faultsAfterAgeing().isEmpty() || !history.notes(F.FAULT_MISSED).isEmpty()
+                || isPlanned(history) || !unfinishedEpisodes(history).isEmpty();
     }
 
     /** Returns whether the run's scenario has faults, including those that its cluster cannot have. */

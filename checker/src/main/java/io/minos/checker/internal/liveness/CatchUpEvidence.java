@@ -43,7 +43,7 @@ public final class CatchUpEvidence {
         long proofNanos = history.notes(F.PHASE).stream()
                 .filter(note -> LivenessNotes.value(note).path("name").asText().equals(LivenessNotes.MAJORITY))
                 .mapToLong(Event::timeNanos).findFirst().orElse(Long.MAX_VALUE);
-        List<RecordedFault> faults = events.faults().stream()
+        List<RecordedFault> faults = events.faultsAfterAgeing().stream()
                 .filter(fault -> fault.wasInjected() && !fault.targets().isEmpty() && fault.injectedNanos() < proofNanos)
                 .toList();
         if (faults.isEmpty() || !everyClientWasServed(history)) return List.of();

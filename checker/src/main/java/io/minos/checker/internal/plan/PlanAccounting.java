@@ -58,7 +58,7 @@ public final class PlanAccounting {
     private static Map<String, Tally> injections(History history, PlannedLoad plan) {
         List<Event> phases = history.notes(F.PHASE);
         Map<String, Long> effective = new TreeMap<>();
-        for (RecordedFault fault : EventIndex.of(history).faults()) {
+        for (RecordedFault fault : EventIndex.of(history).faultsAfterAgeing()) {
             boolean isOfMajority = phases.stream().filter(phase -> phase.timeNanos() <= fault.injectedNanos())
                     .reduce((earlier, later) -> later).filter(phase -> name(phase).equals(MAJORITY)).isPresent()
                     && fault.plannedMillis() == 0;

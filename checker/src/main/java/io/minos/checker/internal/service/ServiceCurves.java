@@ -50,7 +50,8 @@ record ServiceCurves(Curve all, List<Request> turnedAway, Periods drains, FaultT
         List<Request> turnedAway = requests.stream().filter(Request::isTurnedAway).toList();
         requests.removeIf(Request::isTurnedAway);
         var all = new Curve(requests, Periods.of(load), start, end);
-        var faults = new FaultTimes(EventIndex.of(history).faults().stream().filter(RecordedFault::wasInjected)
+        var faults = new FaultTimes(EventIndex.of(history).faultsAfterAgeing().stream()
+                .filter(RecordedFault::wasInjected)
                 .map(RecordedFault::record).toList());
         return new ServiceCurves(all, turnedAway, Periods.of(drains), faults, Interference.of(history),
                 new Leadership(history, all));

@@ -259,6 +259,16 @@ public final class RecordedDisk {
         return unseen.contains("") ? List.of() : List.copyOf(unseen);
     }
 
+    /** Forgets how the files of a node that has ended came about, so that its next start finds them durable. */
+    public synchronized void startOver() throws IOException {
+        finishRecorder();
+        synchronized (lock) {
+            cache = new PageCache();
+            failure = null;
+            journal = journal == null ? null : new DiskJournal(node);
+        }
+    }
+
     /** Keeps every event from now on. Call it before the first start. */
     public void beginJournal() {
         synchronized (lock) {

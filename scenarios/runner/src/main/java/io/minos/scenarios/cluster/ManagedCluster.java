@@ -47,6 +47,7 @@ import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
 import io.minos.scenarios.cluster.internal.CommandAccess;
 import io.minos.scenarios.cluster.internal.HeldNodes;
 import io.minos.scenarios.cluster.internal.NodeInspection;
+import io.minos.scenarios.cluster.internal.NodeStates;
 import io.minos.scenarios.cluster.internal.RunningNode;
 import io.minos.scenarios.cluster.internal.StoreLeaders;
 import io.minos.scenarios.container.internal.ComposeProgram;
@@ -82,10 +83,12 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -119,6 +122,9 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     private final NodeLifecycle processes;
     private final Capabilities capabilities;
     private final ShutdownHook atShutdown;
+    private final MovableNodes movable;
+    private final Map<Class<?>, Object> attached = new ConcurrentHashMap<>();
+    private final PortLedger ports;
     private volatile @Nullable Journal journal;
     /** It is watched only if the store announces all of its own connections, which would else count as a bypass. */
     private volatile DirectAccess directAccess = DirectAccess.UNWATCHED;
@@ -141,10 +147,12 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         Optional<Hosts> hosts = spec.cluster().hosts();
         List<NodePlace> places;
         try (var ledger = new PortLedger(List.of())) {
+            ports = ledger;
             placement = spec.program() instanceof ComposeProgram compose ? new InContainers(spec, compose)
                     : hosts.isEmpty() ? new ThisMachine(spec, this::pids)
                     : hosts.get().areNamespaces() ? new InNamespaces(spec) : new OtherHosts(spec, hosts.get());
             places = places(ledger);
+            ledger.hold();
         }
         roster = new Roster(places.stream().map(place -> member(place, withheld)).toList(),
                 spec.founders().size());
@@ -163,7 +171,8 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         });
         build = new BuildObserver(() -> source(spec.program(), roster.founders().get(0)), this::observedNodes);
         processes = new NodeLifecycle(roster, store, placement, build);
-        Capabilities all = withStore(placement.stackOn(withProcesses()));
+        movable = new MovableNodes(roster, store, placement, processes, ports.given());
+        Capabilities all = withStore(placement.stackOn(withProcesses())).with(NodeStates.class, movable);
         capabilities = spec.program() instanceof ImageBuild ? all : all.with(BuildObserver.class, build);
         atShutdown = new ShutdownHook("cluster-shutdown", this::abandon);
     }
@@ -291,7 +300,12 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
 
     @Override
     public <T> Optional<T> capability(Class<T> type) {
-        return capabilities.find(type);
+        return capabilities.find(type).or(() -> Optional.ofNullable(attached.get(type)).map(type::cast));
+    }
+
+    /** Lets {@link #capability} return what the run on this cluster is to find there. It is not API. */
+    public <T> void attach(Class<T> type, T value) {
+        attached.put(type, Objects.requireNonNull(value));
     }
 
     /** Creates the nemesis of this cluster. */
@@ -310,6 +324,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
         if (spec.program() instanceof BuildSource.Described) {
             build.prepare(); // A file that a node creates is not of the build.
         }
+        movable.launchIfResumed(recorder);
         processes.startAll(recorder);
         build.look();
         capabilities.find(RecordedDisks.class).ifPresent(disks -> disks.all().forEach(RecordedDisk::endSetUp));
@@ -603,6 +618,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
             placement.close();
             atShutdown.cancel();
         } finally {
+            ports.release();
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }

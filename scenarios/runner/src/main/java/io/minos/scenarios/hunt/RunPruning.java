@@ -8,6 +8,7 @@ import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.plot.Markup;
 import io.minos.scenarios.composer.internal.CommandLauncher;
 import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.suite.Ending;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +29,9 @@ final class RunPruning {
 
     /** @param others the hunt's other runs */
     static void prune(Path directory, HuntedRun run, List<HuntedRun> others, boolean keepHistory) throws IOException {
+        if (!run.needsConfirmation() && !(run.outcome() == Ending.INVALID && isExample(run, others))) {
+            ScenarioCopy.dropState(directory);
+        }
         if (!keepHistory && !run.needsConfirmation() && !isExample(run, others)) {
             FileTrees.delete(directory.resolve(NODES));
             FileTrees.delete(directory.resolve(TestCommandsWorkload.KIND));

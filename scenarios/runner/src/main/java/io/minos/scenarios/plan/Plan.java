@@ -1,6 +1,7 @@
 package io.minos.scenarios.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.F;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.shape.Shapes;
@@ -338,6 +339,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 || TestCommandsWorkload.in(left.definitions()).isPresent()) {
             left = left.withLeaks(false).withMajorityFirst(false);
         }
+        left = left.withAged(left.aged() && whyNotAged(left, offer).isEmpty());
         if (!left.sweep().isZero()) {
             SweepNeeds.missing(offer).ifPresent(lack -> {
                 throw new ScenarioException(asked.name() + ": a sweep " + lack);
@@ -348,6 +350,17 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 && !left.withoutLeader().equals(left);
         return new Plan(asked, retargeted ? left.withoutLeader() : left, workloads, faults,
                 SkippedParts.unfoundedChecks(left, offer), retargeted);
+    }
+
+    /** Returns why this scenario can only start from an empty store. */
+    public static Optional<String> whyNotAged(Scenario scenario, Offer offer) {
+        if (scenario.cluster().isMaelstrom() || !offer.hasRealClients() || Place.of(scenario.cluster()).isAttached()) {
+            return Optional.of("needs servers that Minos starts");
+        } else if (TestCommandsWorkload.in(scenario.definitions()).isPresent()) {
+            return Optional.of("would write keys that test commands do not expect");
+        }
+        return Stream.of(F.READ, F.WRITE, F.FINAL_READ).allMatch(offer::supports) ? Optional.empty()
+                : Optional.of("needs reads and writes of plain keys");
     }
 
     /** Returns whether the fault writes or compacts keys, which test commands that model the store cannot explain. */
@@ -408,6 +421,10 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         }
         SweepNeeds.unmetBy(scenario).filter(any -> !asked.sweep().isZero())
                 .ifPresent(reason -> sentences.add("No crash state is tried: a sweep " + reason + "."));
+        if (asked.aged() && !scenario.aged()) {
+            sentences.add("The store is not aged: that needs plain keys, servers that Minos starts, and no test"
+                    + " commands.");
+        }
         if (asked.leaks() && !scenario.leaks()) {
             sentences.add("Leaks are not checked: that needs Minos's own clients, and servers that Minos starts.");
         }
@@ -436,6 +453,12 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
     public Plan withRepeatRate(int failed, int runs) {
         return new Plan(asked, scenario, skippedWorkloads, skippedFaults, skippedChecks, retargeted, storeLimits,
                 Map.of("failed", failed, "runs", runs));
+    }
+
+    /** Returns the same without an aged store. */
+    public Plan onEmptyStore() {
+        return new Plan(asked.withAged(false), scenario.withAged(false), skippedWorkloads, skippedFaults, skippedChecks,
+                retargeted, storeLimits, repeatRate);
     }
 
     /** Returns whether a recovery sweep can continue a run with this workload. */

@@ -168,6 +168,8 @@ public final class LongRun {
     private boolean record(int number, AssertionCollector assertions) throws IOException, InterruptedException {
         Path directory = LongRunReports.segment(options.directory(), number);
         long seed = number == 1 ? options.seed() : seeds.nextInt(SEED_BOUND);
+        // The first handover removes the old keys with all others, and the files stay as old as they are.
+        Plan plan = number == 1 ? this.plan : this.plan.onEmptyStore();
         var own = new Options(plan.scenario(), seed, options.command(), directory, false, options.failFast(),
                 options.timePerCheck(), options.written());
         var loads = new GeneratedLoad.Of(plan.scenario(), cluster, number == segments);
@@ -231,8 +233,9 @@ public final class LongRun {
         }
     }
 
-    private void start(RunContext run, ObjectNode facts, TimedLoad.Source loads) throws IOException {
-        SetupPhase.perform(run, loads);
+    private void start(RunContext run, ObjectNode facts, TimedLoad.Source loads)
+            throws IOException, InterruptedException {
+        SetupPhase.perform(run, plan.scenario(), options.seed(), loads);
         judge = newJudge(facts);
         byte[] noise = new byte[RESERVE_BYTES];
         new SplittableRandom(0).nextBytes(noise); // A file system may compress zeros.

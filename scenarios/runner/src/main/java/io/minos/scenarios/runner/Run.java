@@ -15,6 +15,7 @@ import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.internal.RunEvent;
+import io.minos.scenarios.runner.internal.ageing.Ageing;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
 import io.minos.scenarios.scenario.Scenario;
 import java.io.IOException;
@@ -90,7 +91,7 @@ public final class Run {
     }
 
     private Judgement runPhases(RunContext run) throws IOException, InterruptedException {
-        SetupPhase.perform(run, loads);
+        Optional<Ageing> ageing = SetupPhase.perform(run, scenario, options.seed(), loads);
         boolean isWhole = false;
         var holding = new TeardownPhase.Holding(run, options.timePerCheck(), scenario.definitions());
         try (TimedLoad load = loads.open(run.recorder, run.ids, random.split(), progress)) {
@@ -115,8 +116,15 @@ public final class Run {
         TeardownPhase.endRequests(run);
         holding.afterRequests();
         if (isWhole && MembersPhase.perform(run, scenario.timeout(), scenario.majorityFirst())) holding.afterRequests();
+        if (isWhole && ageing.isPresent() && run.canRecover() && !progress.isTimeUp()) {
+            run.recorder.flush();
+            ageing.get().prepareEnd(() ->
+                    JudgePhase.soFar(run, run.historySoFar(), options.timePerCheck(), scenario.definitions()));
+        }
+        ageing.ifPresent(Ageing::noteStopped);
         TeardownPhase.stop(run);
         JudgePhase.Result judged = JudgePhase.perform(run, options.timePerCheck(), scenario.definitions());
+        ageing.ifPresent(aged -> aged.keepEnd(judged.judgement().verdict()));
         return ReportPhase.perform(run, judged, options.keepData());
     }
 

@@ -4,27 +4,40 @@ import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.cluster.internal.NodeInspection;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.runner.internal.ageing.Ageing;
+import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.segment.Handover;
 import java.io.IOException;
+import java.util.Optional;
 
 /** Takes a cluster to the beginning of the load. */
 final class SetupPhase {
     private SetupPhase() {}
 
     static void perform(RunContext run) throws IOException {
-        perform(run, () -> {});
+        begin(run);
+        run.cluster.start(run.recorder, run.ids);
+        beginLoad(run);
     }
 
-    static void perform(RunContext run, TimedLoad.Source loads) throws IOException {
-        perform(run, () -> loads.fill(run.recorder, run.ids, run.progress));
+    /** Returns what has aged the store, if the scenario asks for that. */
+    static Optional<Ageing> perform(RunContext run, Scenario scenario, long seed, TimedLoad.Source loads)
+            throws IOException, InterruptedException {
+        begin(run);
+        Optional<Ageing> ageing = Ageing.of(scenario, run.cluster, run.recorder, run.ids, run.progress::notice);
+        if (ageing.isPresent()) {
+            ageing.get().startCluster(seed, run.progress::because);
+        } else {
+            run.cluster.start(run.recorder, run.ids);
+        }
+        loads.fill(run.recorder, run.ids, run.progress);
+        beginLoad(run);
+        return ageing;
     }
 
-    private static void perform(RunContext run, Runnable fill) throws IOException {
+    private static void begin(RunContext run) {
         run.phases.enter(Phase.SETUP);
         run.cluster.explainSlowStart(run.progress::because);
-        run.cluster.start(run.recorder, run.ids);
-        fill.run();
-        beginLoad(run);
     }
 
     /** Continues on a cluster that an earlier segment has left running. */

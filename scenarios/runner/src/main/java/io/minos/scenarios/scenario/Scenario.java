@@ -5,6 +5,7 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.internal.durability.BallastWorkload;
 import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.etcd.api.ApiCheck;
+import io.minos.checker.internal.facts.AgedStore;
 import io.minos.checker.internal.service.AvailabilityCheck;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.verdict.Measure;
@@ -15,8 +16,8 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.RetryPolicy;
-import io.minos.scenarios.scenario.internal.StormTable;
 import io.minos.scenarios.scenario.internal.StoreAge;
+import io.minos.scenarios.scenario.internal.StormTable;
 import io.minos.scenarios.scenario.internal.SweepAim;
 import java.time.Duration;
 import java.util.Collections;
@@ -300,9 +301,10 @@ public record Scenario(
                 .map(WorkloadDefinition::prefix).toList();
     }
 
-    /** Returns the prefixes by which its ballast is read; they are not among the {@link #writtenPrefixes}. */
+    /** Returns the prefixes by which its ballast and old keys are read; they are not among {@link #writtenPrefixes}. */
     public List<String> ballastPrefixes() {
-        return definitions(BallastWorkload.class).flatMap(ballast -> ballast.ranges().stream()).toList();
+        return Stream.concat(definitions(BallastWorkload.class).flatMap(ballast -> ballast.ranges().stream()),
+                aged() ? AgedStore.RANGES.stream() : Stream.empty()).toList();
     }
 
     /** Returns whether it has a workload that needs authentication to be on. */
@@ -434,6 +436,9 @@ public record Scenario(
     /** Puts into the run event what promises are judged by, beside the answers. */
     public void tellJudge(ObjectNode run) {
         definitions().forEach(workload -> PlannedWorkloads.write(workload, run));
+        if (aged()) {
+            PlannedWorkloads.write(new BallastWorkload(), run.put(AgedStore.FIELD, true));
+        }
         Map.of("max-txn-ops", ApiCheck.TXN_OPERATIONS_MAX, "max-request-bytes", ApiCheck.REQUEST_BYTES_MAX).entrySet().stream()
                 .sorted(Map.Entry.comparingByKey()).filter(limit -> cluster.flags().containsKey(limit.getKey()))
                 .forEach(limit -> run.put(limit.getValue(), cluster.flags().get(limit.getKey())));

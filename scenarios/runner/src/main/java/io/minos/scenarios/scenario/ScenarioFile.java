@@ -252,7 +252,7 @@ public final class ScenarioFile {
                 isOpenLoop(top),
                 top.has(RetryPolicy.FIELD) ? top.mapping(RetryPolicy.FIELD, OF_RETRY).made(ScenarioFile::retry)
                         : RetryPolicy.NONE,
-                top.optional(StoreAge.FIELD, "true, false or the directory of a kept state",
+                top.optional(StoreAge.FIELD, "true, false or the file of a kept state",
                         text -> StoreAge.parse(text, Path.of(top.file()))).orElse(StoreAge.EMPTY)));
     }
 

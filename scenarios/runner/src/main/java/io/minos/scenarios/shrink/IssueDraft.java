@@ -391,8 +391,11 @@ final class IssueDraft {
                 .orElse("");
         add("## How to reproduce", "Save this as `scenario.yaml`"
                 + (run.scenario().cluster().target().contains(":") ? ", and adjust the path in `target`:" : ":"),
-                DraftText.block("yaml", ScenarioCopy.text(run.scenario())), run.scenario().episodes().isEmpty() ? ""
+                DraftText.block("yaml", ScenarioCopy.text(ScenarioCopy.besideState(run.scenario()))),
+                run.scenario().episodes().isEmpty() ? ""
                         : "The load runs throughout the episodes, and then for `duration`. One repetition may be enough.");
+        run.scenario().age().state().ifPresent(state -> add("The nodes start on the files in `" + ScenarioCopy.STATE
+                + "`, which lies beside this draft. Attach it, and save it beside the scenario."));
         description().ifPresent(text -> add("`target` names this file, whose `cluster` says how the nodes are started."
                         + " It is shown as it was during shrinking, and any workloads and faults in it are not used:",
                 DraftText.block("yaml", text)));

@@ -7,6 +7,7 @@ import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
+import io.minos.scenarios.scenario.internal.StoreAge;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,7 +103,8 @@ public final class ScenarioReductions {
         Optional<Hosts> hosts = scenario.cluster().hosts()
                 .map(all -> all.areNamespaces() ? all : new Hosts(all.places().subList(0, nodes)));
         return copy(scenario.cluster(), Map.of("nodes", nodes, "hosts", hosts))
-                .flatMap(cluster -> copy(scenario, Map.of("cluster", cluster, "faults", faults)));
+                .flatMap(cluster -> copy(scenario, Map.of("cluster", cluster, "faults", faults,
+                        "age", scenario.aged() ? StoreAge.AGED_IN_RUN : StoreAge.EMPTY)));
     }
 
     private static Stream<Integer> namedNodes(FaultSpec fault) {

@@ -62,6 +62,7 @@ public record ScenarioSize(long faults, long loadMillis, int nodes, int workload
                 + cluster.flags().size() + 0.15 * scenario.concurrency() + scenario.limits().size()
                 + 2 * Math.sqrt(scenario.shapes().map(List::size).orElse(ALL_SHAPES)) + (scenario.hasStorm() ? 40 : 0)
                 + (scenario.sweep().isZero() ? 0 : scenario.sweepAt().isPresent() ? 6 : 30);
+        weight += (scenario.aged() ? 12 : 0) + (scenario.age().state().isPresent() ? 8 : 0);
         for (FaultSpec fault : scenario.faults()) {
             boolean drawn = fault.target() instanceof Target.Any || fault.target() instanceof Target.OneOf
                     || (fault.target().group().isPresent() && !fault.target().needsLeader())

@@ -10,6 +10,7 @@ import io.minos.scenarios.scenario.ScenarioValidator;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
+import io.minos.scenarios.scenario.internal.StoreAge;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
 final class ShrinkCandidates {
     /** A lower rate than the default would only make a race rarer. */
     static final double USUAL_RATE = 200;
+
+    static final String EMPTY_STORE = "an empty store";
 
     private static final Duration LOAD_MIN = Duration.ofSeconds(3);
     private static final Duration FAULT_MIN = Duration.ofMillis(500);
@@ -45,12 +48,19 @@ final class ShrinkCandidates {
      */
     static List<Variant> of(Scenario scenario, Observation observed, List<Set<String>> optionalFlags) {
         var all = new ShrinkCandidates(scenario, observed);
+        all.addYoungerStore();
         all.addFromEvidence();
         all.addAllAtOnce(optionalFlags);
         all.addFewerEpisodes();
         all.addFewerShapes();
         all.addBlind(optionalFlags);
         return List.copyOf(all.candidates.values());
+    }
+
+    /** A scenario that ages its own store needs no file beside it, and no files that other settings have made. */
+    private void addYoungerStore() {
+        add(EMPTY_STORE, 0.6, List.of(scenario.withAged(false)));
+        if (scenario.aged()) add("a store aged within the run", 0.7, List.of(scenario.withAge(StoreAge.AGED_IN_RUN)));
     }
 
     private void addFromEvidence() {

@@ -180,8 +180,10 @@ final class ShrinkDirectory implements AutoCloseable {
         boolean interrupted = Thread.interrupted();
         try {
             Files.createDirectories(directory);
+            String small = ScenarioCopy.text(ScenarioCopy.carriedTo(directory, state.scenario()));
+            if (state.scenario().age().state().isEmpty()) Files.deleteIfExists(directory.resolve(ScenarioCopy.STATE));
             Reports.replace(result.scenario(), "# Violates " + result.fingerprint().toString().replaceAll("\\R", " ")
-                    + "\n" + ScenarioCopy.text(state.scenario()) + (state.rate().runs() == 0 ? "" : ScenarioFile.REPEAT_RATE
+                    + "\n" + small + (state.rate().runs() == 0 ? "" : ScenarioFile.REPEAT_RATE
                             + ": {failed: " + state.rate().failed() + ", runs: " + state.rate().runs() + "}\n"));
             for (String page : List.of(Reports.HTML, Reports.TIMELINE)) {
                 copy(state.failure().directory().resolve(page), directory.resolve(page));
@@ -220,6 +222,9 @@ final class ShrinkDirectory implements AutoCloseable {
         Scenario small = state.scenario();
         List<String> sentences = new ArrayList<>(state.faults().stream().map(fault -> fault.sentence(small)).toList());
         if (FaultSelection.kinds(small).isEmpty() && !small.majorityFirst()) sentences.add("It needs no fault.");
+        if (original.scenario().aged()) {
+            sentences.add(small.aged() ? "The store is still aged." : "It needs no aged store.");
+        }
         small.shapes().filter(shapes -> !shapes.isEmpty() && shapes.size() < original.observation().shapes().size())
                 .ifPresent(shapes -> sentences.add("Of the unusual keys and values, only these are left: "
                         + String.join(", ", shapes) + "."));

@@ -124,6 +124,10 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         Duration seen = observed.seen().orElse(scenario.expectedLoadTime());
         boolean precedesFaults = observed.crash().isEmpty()
                 && observed.injections().stream().allMatch(fault -> fault.at().compareTo(seen) > 0);
+        if (scenario.aged()) {
+            opening.add(trial(new Variant(ShrinkCandidates.EMPTY_STORE, scenario.withAged(false), 0.6, Kinship.CUT),
+                    root));
+        }
         Trial<R> plain = trial(new Variant("no faults", Variants.withoutFaults(scenario, precedesFaults
                 ? Collections.min(List.of(seen.multipliedBy(2), scenario.expectedLoadTime())) : Duration.ZERO), precedesFaults ? 0.95 : 0.2, Kinship.NEW), root);
         // With little time, the first run must repeat the violation.

@@ -85,6 +85,13 @@ final class SimpleNodes<C> implements StoreNodes, RunKeys.Clients {
     }
 
     @Override
+    public synchronized void resume(List<Action> earlier, Optional<RunKeys> keys) {
+        runKeys = keys;
+        isSetUp = true;
+        earlier.stream().filter(Action.Write.class::isInstance).map(Action::firstKey).forEach(written::add);
+    }
+
+    @Override
     public boolean answers(Operation operation) {
         return store.overrides("perform") || !(operation.asked() instanceof Action.Cas cas && cas.expect() == null);
     }

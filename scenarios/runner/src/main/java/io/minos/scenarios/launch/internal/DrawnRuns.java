@@ -37,6 +37,7 @@ import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
 import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.runner.internal.RunActivity;
+import io.minos.scenarios.runner.internal.ageing.StateCollection;
 import io.minos.scenarios.runner.internal.hold.HoldOption;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Overrides;
@@ -116,6 +117,7 @@ public final class DrawnRuns implements HuntRunner {
     private @Nullable Boolean sharesMachine;
     private Optional<Path> previous = Optional.empty();
     private String command = "";
+    private volatile Optional<StateCollection> states = Optional.empty();
     private OptionalInt jobs = OptionalInt.empty();
     private BooleanSupplier isTimeUp = () -> false;
     private Predicate<String> isKnown = id -> false;
@@ -250,6 +252,7 @@ public final class DrawnRuns implements HuntRunner {
     private void prepare(Hunt hunt, HuntSubject store, HuntLimits limits, Path directory, PrintWriter terminal)
             throws IOException {
         if (subject.cluster().isMaelstrom()) return;
+        states = Optional.of(new StateCollection(directory));
         Path file = directory.resolve(IoPointLearning.FILE);
         // Without the files of a build, a changed store could not be told from the one that was traced.
         Optional<IoPointCache> cache = environment.program(subject.cluster().target()).files().isEmpty()
@@ -361,7 +364,7 @@ public final class DrawnRuns implements HuntRunner {
         try (var transcript = PlainText.on(Console.on(Files.newOutputStream(directory.resolve(TRANSCRIPT)), UTF_8))) {
             Consumer<Optional<ClusterFootprint>> play = footprint -> run.perform(directory, transcript,
                     new RunControl(stopped, () -> isTimeUp.getAsBoolean() || hasHeld(), true, isKnown, footprint,
-                            Optional.empty(), activity));
+                            Optional.empty(), activity, states));
             FirstRun due = first;
             if (due != null && seed == Hunt.PREPARATION_SEED) {
                 due.perform(directory, activity, isTimeUp, play);

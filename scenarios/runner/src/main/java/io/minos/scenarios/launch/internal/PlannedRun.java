@@ -3,7 +3,6 @@ package io.minos.scenarios.launch.internal;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
-import io.minos.scenarios.cluster.BypassRestart;
 import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.console.internal.Interruption;
@@ -16,6 +15,7 @@ import io.minos.scenarios.runner.LongRun;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
+import io.minos.scenarios.runner.internal.ageing.AgedStart;
 import io.minos.scenarios.runner.internal.hold.Hold;
 import io.minos.scenarios.runner.internal.hold.HoldOption;
 import io.minos.scenarios.scenario.Hosts;
@@ -79,9 +79,12 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
                             .orElse(null)) {
                 var spec = new ClusterSpec(program, plan.scenario(), recording(directory).resolve("nodes"), toxiproxy,
                         new SplittableRandom(seed).split());
-                judgement = placeCluster(RootlessRun.inherited(spec), directory, terminal, control.holdingBy(hold));
+                var start = new AgedStart(plan.scenario(), directory, control.states(), terminal::println);
+                judgement = placeCluster(RootlessRun.inherited(spec), start, directory, terminal,
+                        control.holdingBy(hold));
                 if (hold != null) hold.explain(judgement);
-                saveScenario(directory, judgement, out); // not before: a second JVM needs an empty directory
+                // Not before: a second JVM needs an empty directory.
+                saveScenario(start.played(), directory, judgement, out);
             }
             return narration.end(judgement);
         } catch (Exception | Error e) {
@@ -90,8 +93,8 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
     }
 
     /** Runs in this JVM, or in a second one if namespaces need that. A bypass of the proxies leads here again. */
-    private Judgement placeCluster(ClusterSpec spec, Path directory, PrintWriter terminal, RunControl control)
-            throws Exception {
+    private Judgement placeCluster(ClusterSpec spec, AgedStart start, Path directory, PrintWriter terminal,
+            RunControl control) throws Exception {
         boolean sweeps = !plan.scenario().sweep().isZero();
         boolean isRootless = RootlessRun.isNeededFor(spec.cluster());
         if (sweeps || isRootless) control.activity().enter(Phase.LOAD.text()); // They do not report their phases.
@@ -103,11 +106,10 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
         if (sweeps && segments > 1) {
             throw new ScenarioException("a long run cannot be swept; remove sweep, or shorten the run");
         }
-        return BypassRestart.perform(sweeps || control.footprint().isPresent() ? spec.withPowerCuts() : spec,
-                terminal::println,
+        return start.perform(sweeps || control.footprint().isPresent() ? spec.withPowerCuts() : spec,
                 cluster -> supervise(control, () -> sweeps ? sweep(cluster, directory, terminal, control)
                         : run(cluster, options(directory), terminal, control), cluster),
-                inNamespaces -> placeCluster(inNamespaces, directory, terminal, control));
+                inNamespaces -> placeCluster(inNamespaces, start, directory, terminal, control));
     }
 
     /** Commands and faults on other hosts may outlast the nodes, so they are healed in order. */
@@ -163,9 +165,10 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
     }
 
     /** A full disk must not turn a violation into a failure of Minos. */
-    private void saveScenario(Path directory, Judgement judgement, PrintWriter terminal) throws IOException {
+    private void saveScenario(Scenario played, Path directory, Judgement judgement, PrintWriter terminal)
+            throws IOException {
         try {
-            ScenarioCopy.write(directory, plan.scenario(), seed);
+            ScenarioCopy.write(directory, played, seed);
         } catch (IOException e) {
             if (judgement.verdict() != Verdict.INVALID) {
                 throw e;

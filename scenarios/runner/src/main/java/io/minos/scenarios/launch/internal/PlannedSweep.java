@@ -13,6 +13,7 @@ import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
+import io.minos.scenarios.runner.internal.ageing.AgedStart;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
@@ -46,7 +47,7 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
         Duration election = ProgramProfile.of(program.profile()).electionTimeout(configured.cluster().flags())
                 .orElse(Duration.ofMillis(500));
         return new PlannedSweep(environment,
-                Plan.of(ScenarioDraw.forSweep(configured, offer, election), program, false),
+                Plan.of(ScenarioDraw.forSweep(configured, offer, election).withAge(subject.age()), program, false),
                 program);
     }
 
@@ -94,7 +95,8 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
             ClusterSpec own = spec(recording, seed);
             BypassRestart.perform(spec.bypass().map(own::afterBypass).orElse(own), notice -> { }, job);
         });
-        return BypassRestart.perform(spec, terminal::println, cluster -> {
+        var start = new AgedStart(plan.scenario(), options.directory(), Optional.empty(), terminal::println);
+        return start.perform(spec, cluster -> {
             int exitCode = sweep.perform(cluster).exitCode();
             sweep.conclude();
             return exitCode;

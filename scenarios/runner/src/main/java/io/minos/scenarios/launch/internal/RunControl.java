@@ -2,6 +2,7 @@ package io.minos.scenarios.launch.internal;
 
 import io.minos.scenarios.cluster.internal.ClusterFootprint;
 import io.minos.scenarios.runner.internal.RunActivity;
+import io.minos.scenarios.runner.internal.ageing.StateCollection;
 import io.minos.scenarios.runner.internal.hold.Hold;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -18,20 +19,22 @@ import org.jspecify.annotations.Nullable;
  * @param footprint is to observe the cluster
  * @param hold is present if the run is to hold its cluster at the first violation
  * @param activity is told whether the run is under load
+ * @param states from which an aged run may start, and to which it may add
  */
 public record RunControl(Runnable nodesStopped, BooleanSupplier isTimeUp, boolean mayAbandon, Predicate<String> isKnown,
-        Optional<ClusterFootprint> footprint, Optional<Hold> hold, RunActivity activity) {
+        Optional<ClusterFootprint> footprint, Optional<Hold> hold, RunActivity activity,
+        Optional<StateCollection> states) {
     static final RunControl NONE = new RunControl(() -> { }, () -> false, false, id -> false, Optional.empty());
 
     public RunControl(Runnable nodesStopped, BooleanSupplier isTimeUp, boolean mayAbandon, Predicate<String> isKnown,
             Optional<ClusterFootprint> footprint) {
         this(nodesStopped, isTimeUp, mayAbandon, isKnown, footprint, Optional.empty(),
-                new RunActivity(System::nanoTime));
+                new RunActivity(System::nanoTime), Optional.empty());
     }
 
     RunControl holdingBy(@Nullable Hold atViolation) {
         return new RunControl(nodesStopped, isTimeUp, mayAbandon, isKnown, footprint, Optional.ofNullable(atViolation),
-                activity);
+                activity, states);
     }
 
     static RunControl abandonable(Optional<ClusterFootprint> footprint) {

@@ -6,10 +6,10 @@ import java.util.Optional;
 /**
  * What the store holds when a run's load begins.
  *
- * @param state the directory of the kept state from which the nodes start; without one, an aged run ages its store
+ * @param state the file of the kept state from which the nodes start; without one, an aged run ages its store
  */
 public record StoreAge(boolean aged, Optional<Path> state) {
-    /** The key of scenario files, whose value is true, false or the directory of a kept state. */
+    /** The key of scenario files, whose value is true, false or the file of a kept state. */
     public static final String FIELD = "aged";
     public static final StoreAge EMPTY = new StoreAge(false, Optional.empty());
     public static final StoreAge AGED_IN_RUN = new StoreAge(true, Optional.empty());
@@ -18,12 +18,12 @@ public record StoreAge(boolean aged, Optional<Path> state) {
         if (state.isPresent() && !aged) throw new IllegalArgumentException("a kept state is aged");
     }
 
-    /** Returns the age of a run that starts from the kept state in this directory. */
+    /** Returns the age of a run that starts from the kept state in this file. */
     public static StoreAge from(Path state) {
         return new StoreAge(true, Optional.of(state));
     }
 
-    /** Reads the key's value. A directory is relative to that of the scenario's file. */
+    /** Reads the key's value. A path is relative to the directory of the scenario's file. */
     public static StoreAge parse(String text, Path file) {
         if (text.equalsIgnoreCase("true")) return AGED_IN_RUN;
         if (text.equalsIgnoreCase("false")) return EMPTY;

@@ -13,11 +13,13 @@ import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
+import io.minos.scenarios.scenario.internal.StoreAge;
 import io.minos.scenarios.shrink.RepeatRate;
 import io.minos.scenarios.shrink.ShrinkResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,17 +102,31 @@ public final class RegressionFile {
         head.mapping(ScenarioFile.REPEAT_RATE, new TreeMap<>(Map.of("failed", rate.failed(), "runs", rate.runs())));
         Path file = directory.resolve(name + ".yaml");
         String body = portableText(directory.toAbsolutePath().normalize(), choices.target());
+        String named = StoreAge.FIELD + ": " + YamlText.quoted(ScenarioCopy.STATE);
+        boolean hasState = body.contains(named);
+        body = body.replace(named, StoreAge.FIELD + ": " + name + ".zip");
         Scenario scenario = ScenarioFile.parse(file.toString(), head + body);
         create(file, head + body);
         List<String> lines = new ArrayList<>(List.of("Wrote " + file + ": " + Quantity.of(repeat, "run") + " on "
                 + scenario.cluster().target() + "."));
         lines.addAll(odds);
+        if (hasState) lines.add(copyState(directory.resolve(name + ".zip")));
         ConfiguredFile.ofTarget(scenario.cluster().target()).filter(target -> !target.values().isEmpty())
                 .ifPresent(target -> lines.add("It keeps the parameters of the failing run. If your fix is one of "
                         + "them, change it in the file's target."));
         ABSOLUTE_PATH.matcher(body).results().map(path -> path.group().replace("%2F", "/")).distinct()
                 .forEach(path -> lines.add("It names " + path + ", which another machine may not have."));
         return lines;
+    }
+
+    private String copyState(Path to) {
+        try {
+            Files.copy(shrunk.resolve(ScenarioCopy.STATE), to, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            throw new ScenarioException("the kept state cannot be copied: "
+                    + FileProblem.in(e).orElse(shrunk.resolve(ScenarioCopy.STATE).toString()));
+        }
+        return "Its nodes start on the files in " + to + ", which belongs into the repository too.";
     }
 
     private static String nameOf(String finding) {

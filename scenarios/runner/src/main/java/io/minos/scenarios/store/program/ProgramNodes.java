@@ -150,6 +150,20 @@ final class ProgramNodes implements StoreNodes, RunKeys.Clients, AdapterStarts, 
     }
 
     @Override
+    public void resume(List<Action> earlier, Optional<RunKeys> keys) {
+        runKeys = keys;
+        commands.omitSetup();
+        String speech = programs.speaks().contains(Programs.LIN_KV) ? Programs.LIN_KV : Programs.TXN_RW_REGISTER;
+        for (Action request : earlier) {
+            if (request instanceof Action.Write write) {
+                written.by(speech, write.key());
+                written.sent(write.key(), write.value());
+            }
+        }
+        tried.set(2L * earlier.size()); // A trial has taken at most two values for each request.
+    }
+
+    @Override
     public Optional<String> tearDown(String node) {
         NodePlace place = place(node);
         return runKeys.flatMap(keys -> keys.remove(prefix -> commands

@@ -17,11 +17,13 @@ import io.minos.nemesis.internal.Deadline;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -53,14 +55,42 @@ public final class RunKeys {
     public interface Clients {
         /** Makes all requests go through these keys, and omits the store's setup. It is called before any request. */
         void confineTo(RunKeys keys);
+
+        /**
+         * Omits the store's setup, since the nodes start on the files of an earlier cluster. It is called before any
+         * request.
+         *
+         * @param earlier the requests to that cluster whose keys will be read
+         * @param keys through which all requests go, if that cluster has left keys that a run would meet
+         */
+        default void resume(List<Action> earlier, Optional<RunKeys> keys) {
+            keys.ifPresent(this::confineTo);
+        }
     }
 
-    private final String prefix = "minos/run-" + Long.toHexString(new SecureRandom().nextLong()) + "/";
+    private final String prefix;
+    private final Predicate<String> keepsName;
     private final AtomicInteger pending = new AtomicInteger();
     /** The keys that were written last, oldest first. */
     private final Set<String> samples = new LinkedHashSet<>();
     private volatile boolean used;
     private volatile boolean closed;
+
+    /** Creates keys below a prefix that no other run has. */
+    public RunKeys() {
+        this("minos/run-" + Long.toHexString(new SecureRandom().nextLong()) + "/", key -> false);
+    }
+
+    /** @param keepsName says of a key or a prefix whether the store gets it as it is */
+    public RunKeys(String prefix, Predicate<String> keepsName) {
+        this.prefix = prefix;
+        this.keepsName = keepsName;
+    }
+
+    /** Returns whether this operation reaches nothing but its keys. */
+    public static boolean isConfinable(String f) {
+        return CONFINABLE.contains(f);
+    }
 
     /** Returns whether a run may send this operation to an existing cluster of the store. */
     public static boolean allow(Confinable store, String f) {
@@ -160,7 +190,8 @@ public final class RunKeys {
     private record ConfinedClient(Store store, RunKeys keys) implements ForwardingStore {
         @Override
         public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
-            return keys.send(store, operation);
+            return keys.keepsName.test(operation.asked().firstKey()) ? store.perform(operation)
+                    : keys.send(store, operation);
         }
     }
 }
