@@ -9,6 +9,7 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
+import io.minos.scenarios.scenario.internal.StoreAge;
 import io.minos.scenarios.shrink.Observation.Injection;
 import io.minos.scenarios.shrink.ShrinkSearch.Attempt;
 import io.minos.scenarios.shrink.ShrinkSearch.Job;
@@ -16,6 +17,7 @@ import io.minos.scenarios.shrink.ShrinkSearch.Outcome;
 import io.minos.scenarios.shrink.ShrinkSearch.State;
 import io.minos.scenarios.shrink.ShrinkSearch.Stint;
 import io.minos.scenarios.shrink.internal.episode.FaultTimeline;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -174,6 +176,14 @@ class ShrinkSearchTest {
                     .matches(episode -> Math.pow(0.75, episode.repeat()) < 0.2 && episode.faults().count() <= 2);
             assertThat(result.rate().runs()).as("seed %d", seed).isGreaterThanOrEqualTo(4);
         }
+    }
+
+    @Test
+    void an_aged_store_is_first_replaced_by_an_empty_one() {
+        Scenario aged = STORM.withAge(StoreAge.from(Path.of("start.zip")));
+
+        assertThat(new ShrinkSearch<>(aged, new FakeFailure(aged), THREE_MINUTES).next(THREE_MINUTES, 0)).get()
+                .extracting(Job::scenario).isEqualTo(STORM);
     }
 
     @Test
