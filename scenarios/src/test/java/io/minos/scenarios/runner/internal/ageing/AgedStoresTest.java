@@ -147,7 +147,7 @@ class AgedStoresTest {
 
         assertThat(run("run", "aged: true\n").verdict()).as(printed).isEqualTo(Verdict.VALID);
 
-        assertThat(printed).contains("A node exited on a value of 16,000 bytes");
+        assertThat(printed).contains("A node exited on a value of 16000 bytes");
     }
 
     @Test

@@ -118,8 +118,8 @@ final class OldKeyWriter {
         long bytes = scenario.cluster().diskBytes() / DISK_PER_WRITTEN_BYTE / ROUNDS;
         long writes = Math.min(isLargest(valueBytes) ? WRITES_A_ROUND_MAX : SMALL_WRITES_A_ROUND,
                 bytes / Math.max(1, valueBytes)) / AgedStore.RANGES.size();
-        long large = Math.min(LIVE_BYTES_MAX, scenario.cluster().diskBytes() / DISK_PER_LIVE_BYTE)
-                / Math.max(1, valueBytes) / AgedStore.RANGES.size() / ROUNDS;
+        long live = Math.min(LIVE_BYTES_MAX, scenario.cluster().diskBytes() / DISK_PER_LIVE_BYTE);
+        long large = Math.min(KEYS_A_ROUND - 3, live / Math.max(1, valueBytes) / AgedStore.RANGES.size() / ROUNDS);
         long deadline = System.nanoTime() + ROUND_WITHIN.toNanos();
         int first = round * KEYS_A_ROUND;
         inEachRange(writer -> {
