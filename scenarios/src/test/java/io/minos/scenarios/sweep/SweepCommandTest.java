@@ -127,6 +127,30 @@ class SweepCommandTest {
                 .contains("exited whenever it was started", "that seemed stuck like one of these");
     }
 
+    @Test
+    @Tag("programs")
+    void a_hang_that_does_not_recur_stays_undecided() throws IOException {
+        assumeRecorder();
+        Files.writeString(directory.resolve("start.sh"), """
+                ln -s x first 2>/dev/null || ! ln -s x second 2>/dev/null || exec sleep 600
+                exec python3 "$@" direct-without-sync true
+                """);
+        Path file = Files.writeString(directory.resolve("hang.yaml"), """
+                name: hang
+                cluster:
+                  nodes: 1
+                  start: sh start.sh '%1$s/store.py' {host} {port} {data}
+                  adapter: python3 '%1$s/adapter.py' {host} {port}
+                workloads: [{kind: register}]
+                concurrency: 2
+                timeout: 1s
+                duration: 1s
+                sweep: 100ms
+                """.formatted(STORE.toAbsolutePath().getParent()));
+        assertThat(minos("run", file, "--out", directory.resolve("run"))).as(printed).isEqualTo(2);
+        assertThat(printed).containsSubsequence("stuck?", "1  VALID", "2  UNKNOWN");
+    }
+
     private int sweepInRun(String mistake, boolean correct, String fields, String out) throws IOException {
         Path file = Files.writeString(directory.resolve(out + ".yaml"),
                 "name: swept\nconcurrency: 3\nduration: 1s\n" + fields + "\n");

@@ -117,18 +117,14 @@ final class SweepJob {
                 ledger.add(first, trial);
                 continue;
             }
-            Optional<Duration> patience = stuck.patience();
             Tried again = start(first.turn(), Optional.empty());
             conclude(again);
-            if (isDown(again.judgement())) {
-                if (isSuspect(again.judgement())) stuck.prove(next.get().symptom());
-            } else if (!first.outcome().exits().isEmpty() || patience.filter(time ->
-                    again.outcome().took().multipliedBy(2).compareTo(time) < 0).isPresent()) {
+            boolean isDown = isDown(again.judgement());
+            if (isDown && isSuspect(again.judgement())) stuck.prove(next.get().symptom());
+            // The first attempt was then not merely slow, and might never have recovered.
+            boolean differs = !isDown && again.outcome().took().multipliedBy(2).compareTo(first.outcome().took()) < 0;
+            if (differs || (isSuspect(first.judgement()) && !isSuspect(again.judgement()))) {
                 stuck.stopSettingAside();
-                ledger.update(result -> result.note("A state seemed stuck, and recovered when it was started again: "
-                        + first.turn().crash().firstFault() + " " + first.turn().crash().moments() + "."));
-            }
-            if (isSuspect(first.judgement()) && !isSuspect(again.judgement())) {
                 ledger.add(first, trial);
             } else {
                 obsolete.add(first.files());

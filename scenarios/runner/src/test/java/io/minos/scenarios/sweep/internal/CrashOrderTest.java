@@ -17,7 +17,6 @@ class CrashOrderTest {
     private static final String REPAIR = "remove db; fsync .; write log; fsync log";
 
     /** The order looks only at the window of a recording. */
-    @SuppressWarnings("NullAway")
     private static Recording recording(String script, Optional<ClusterCrash> first) {
         return new Recording(null, 0, new CrashWindow(List.of(ScriptedJournal.of("n1", SET_UP + script)), 3, 100,
                 new Acknowledgements(List.of()), first));
