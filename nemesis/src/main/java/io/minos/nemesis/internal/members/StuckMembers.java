@@ -3,8 +3,11 @@ package io.minos.nemesis.internal.members;
 import io.minos.nemesis.internal.Attempts;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Remembers the members that ran for long and never caught up. Heals leave such a member alone, since replacing it
@@ -18,6 +21,8 @@ public final class StuckMembers {
     }
 
     private final Set<String> stuck = ConcurrentHashMap.newKeySet();
+    /** When each of the open waits began. */
+    private final Queue<Long> waitsNanos = new ConcurrentLinkedQueue<>();
     private volatile Diagnosis diagnosis = (node, waited) -> false;
 
     public void diagnoseBy(Diagnosis other) {
@@ -28,6 +33,7 @@ public final class StuckMembers {
     public void await(String node, Attempts.Step step) throws IOException {
         requireNotStuck(node);
         long startNanos = System.nanoTime();
+        waitsNanos.add(startNanos);
         try {
             step.run();
         } catch (IOException e) {
@@ -35,7 +41,14 @@ public final class StuckMembers {
                 stuck.add(node);
             }
             throw e;
+        } finally {
+            waitsNanos.remove(startNanos);
         }
+    }
+
+    /** Returns when the oldest of the open waits began, by {@link System#nanoTime}. */
+    public OptionalLong awaitedSinceNanos() {
+        return waitsNanos.stream().mapToLong(Long::longValue).findFirst();
     }
 
     public boolean isEmpty() {

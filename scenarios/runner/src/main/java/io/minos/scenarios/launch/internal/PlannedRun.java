@@ -3,6 +3,7 @@ package io.minos.scenarios.launch.internal;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.members.StuckMembers;
 import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.console.internal.Interruption;
@@ -126,6 +127,7 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
         progress.whenNodesStop(control.nodesStopped());
         progress.endLoadWhen(control.isTimeUp());
         progress.reportTo(control.activity());
+        control.activity().followMembers(cluster.capabilities().get(StuckMembers.class)::awaitedSinceNanos);
         control.hold().ifPresent(progress::holdBy);
         control.footprint().ifPresent(footprint -> footprint.observe(cluster.capabilities()));
         try (var printer = ProgressLine.of(progress, terminal)) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +15,8 @@ import java.util.stream.Stream;
 public final class RunActivity {
     /** An outage that is shorter than this belongs to the faults. */
     private static final Duration OUTAGE_MAX = Duration.ofSeconds(3);
+    /** A member has mostly started or caught up by then. */
+    private static final Duration MEMBER_MAX = Duration.ofSeconds(5);
     private static final Set<String> LOAD_PHASES =
             Set.of(Phase.LOAD.text(), Phase.OVERTIME.text(), Phase.RESUMED.text(), Phase.HELD_BACK.text());
 
@@ -21,6 +24,7 @@ public final class RunActivity {
     private volatile boolean hasBegunLoad;
     private volatile OptionalLong loadEndedNanos = OptionalLong.empty();
     private volatile OptionalLong easedNanos = OptionalLong.empty();
+    private volatile Supplier<OptionalLong> memberAwaitedNanos = OptionalLong::empty;
     private volatile long successNanos;
     private volatile boolean isFailing;
     private volatile boolean measures;
@@ -53,16 +57,22 @@ public final class RunActivity {
         }
     }
 
+    /** Sets what tells since when a fault has waited for a member. The other members may serve the load meanwhile. */
+    public void followMembers(Supplier<OptionalLong> awaitedSinceNanos) {
+        memberAwaitedNanos = awaitedSinceNanos;
+    }
+
     public boolean isUnderLoad() {
         return hasBegunLoad && waitingTime().isZero();
     }
 
-    /** Returns for how long the load has been over, eased or without success. The setup is no wait. */
+    /** Returns for how long the load has been over, eased or without success, or a member has been overdue. */
     public Duration waitingTime() {
         long now = nanos.getAsLong();
         OptionalLong outage = isFailing ? OptionalLong.of(successNanos + OUTAGE_MAX.toNanos()) : OptionalLong.empty();
-        return Duration.ofNanos(Stream.of(loadEndedNanos, easedNanos, outage).flatMapToLong(OptionalLong::stream)
-                .map(since -> now - since).reduce(0, Math::max));
+        OptionalLong overdue = memberAwaitedNanos.get().stream().map(since -> since + MEMBER_MAX.toNanos()).findFirst();
+        return Duration.ofNanos(Stream.of(loadEndedNanos, easedNanos, outage, overdue)
+                .flatMapToLong(OptionalLong::stream).map(since -> now - since).reduce(0, Math::max));
     }
 
     /** Says that the run's episodes measure the store, so that no violation ends them early. */

@@ -2,7 +2,10 @@ package io.minos.scenarios.runner.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.nemesis.internal.members.StuckMembers;
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class RunActivityTest {
@@ -43,6 +46,22 @@ class RunActivityTest {
 
         run.completed(true);
         assertThat(run.isUnderLoad()).isTrue();
+    }
+
+    @Test
+    void a_run_waits_while_a_member_is_overdue_although_the_others_serve() throws IOException {
+        var members = new StuckMembers();
+        var late = new AtomicLong();
+        var real = new RunActivity(() -> System.nanoTime() + late.get());
+        real.followMembers(members::awaitedSinceNanos);
+        real.enter("load");
+
+        members.await("n1", () -> {
+            late.set(TimeUnit.SECONDS.toNanos(20));
+            assertThat(real.waitingTime().toSeconds()).isGreaterThanOrEqualTo(15);
+        });
+
+        assertThat(real.isUnderLoad()).isTrue();
     }
 
     @Test
