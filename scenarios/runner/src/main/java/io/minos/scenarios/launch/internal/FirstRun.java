@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FirstRun {
     static final String FILE = "first-run.json";
-    /** No step of the measurement waits for so long, so the cluster is stuck, and the hunt goes on without figures. */
-    private static final Duration STUCK_AFTER = Duration.ofSeconds(8);
+    /** No pause of the measurement leads to a longer wait. After that, the hunt goes on until the figures come. */
+    private static final Duration STUCK_AFTER = Duration.ofSeconds(5);
     private static final String UNOBSERVED = "Minos could not record which files the store writes";
 
     /** @param whyAlone why two clusters of the store might disturb each other; empty if they cannot */
