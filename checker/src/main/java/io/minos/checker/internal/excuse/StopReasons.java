@@ -39,8 +39,12 @@ final class StopReasons {
             "\\b(Attribute|Index|Key|Name|NoMethod|Reference|Type|UnboundLocal)Error\\b"
             + "|(ClassCast|IndexOutOfBounds|NullPointer|NullReference)Exception\\b"
             + "|panic: (runtime error|interface conversion):|entered unreachable code");
-    /** The names of a thread and of a source file say where an error happened, and not why. */
-    private static final Pattern PLACE = Pattern.compile("thread (\"[^\"]*\"|'[^']*')|(?<!\\S)\\S+\\.(go|rb|rs):\\d+");
+    /**
+     * The names of a thread and of a source file say where an error happened, and not why. In JSON, no space parts a
+     * file's name from the fields before it.
+     */
+    private static final Pattern PLACE = Pattern.compile("thread (\"[^\"]*\"|'[^']*')"
+            + "|(?<![^\\s\"])[^\\s\"]+\\.(go|rb|rs):\\d+");
 
     /** Linux has no error for damaged data or for a removal, so those rows have the usual phrases of storage code. */
     private static final List<Reason> OF_SYSTEM = List.of(

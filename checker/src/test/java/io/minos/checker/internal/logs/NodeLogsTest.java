@@ -31,6 +31,7 @@ class NodeLogsTest {
     @CsvSource(delimiter = ';', textBlock = """
             disk-full;      wal: write data: no space left on device
             disk-error;     wal: write data: input/output error
+            disk-error;     "error":"input/output error","stacktrace":"etcdserver.(*raftNode).start\\n\\t/etcdserver/raft.go:257"
             read-only-disk; wal: write data: read-only file system
             failpoint;      failpoint panic: raftBeforeSave
             wipe;           etcdmain: member 1a65ce8bd0607f0 has already been bootstrapped
