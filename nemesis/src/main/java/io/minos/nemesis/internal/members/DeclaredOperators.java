@@ -8,6 +8,7 @@ import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.fault.OperatorActions;
 import io.minos.nemesis.fault.OperatorActions.Request;
 import io.minos.nemesis.fault.Operators;
+import io.minos.nemesis.fault.Restarts;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.trigger.MomentSources;
 import java.io.IOException;
@@ -151,6 +152,7 @@ public final class DeclaredOperators implements Operators, Membership {
     public void add(String node, boolean learner) throws IOException {
         Optional<OperatorAction> action = Optional.of(learner ? OperatorAction.ADD_LEARNER : OperatorAction.ADD_MEMBER)
                 .filter(store.declared()::contains);
+        if (removals.containsKey(node)) awaitForgotten(node);
         if (action.isEmpty() || store.actions().startsBeforeAdding()) {
             cluster.processes().join(node);
         }
@@ -160,6 +162,31 @@ public final class DeclaredOperators implements Operators, Membership {
     @Override
     public void promote(String node) throws IOException {
         reach(Optional.of(OperatorAction.PROMOTE), node, members -> members.getOrDefault(node, false));
+    }
+
+    /**
+     * A new member has the name of the one that it replaces, and an empty log. A node that has missed the removal would
+     * take its vote for that of the old member, and could be elected without the acknowledged writes.
+     */
+    private void awaitForgotten(String node) throws IOException {
+        if (cluster.pid(node).isPresent()) return; // An earlier try has started the new member.
+        Set<String> unaware = new TreeSet<>(reach(Optional.empty(), node, members -> true).keySet());
+        if (unaware.contains(node)) return; // An earlier try has added it.
+        long endNanos = System.nanoTime() + CHANGE_WITHIN.toNanos();
+        do {
+            unaware.removeIf(other -> hasForgotten(other, node));
+        } while (!unaware.isEmpty() && System.nanoTime() - endNanos < 0 && Deadline.pause(POLL_MILLIS));
+        if (!unaware.isEmpty()) {
+            throw new IOException(String.join(", ", unaware) + " did not learn that " + node + " was removed");
+        }
+    }
+
+    private boolean hasForgotten(String other, String node) {
+        try {
+            return cluster.pid(other).isPresent() && !store.actions().members(other).containsKey(node);
+        } catch (IOException notListed) { // Some stores list their members only at the leader.
+            return cluster.find(Restarts.class).map(restarts -> restarts.serves(other)).orElse(true);
+        }
     }
 
     /** Repeats the action until it succeeds, and returns the members once another node lists them as wanted. */

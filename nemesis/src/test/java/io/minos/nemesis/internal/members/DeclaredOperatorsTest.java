@@ -28,6 +28,7 @@ final class DeclaredOperatorsTest implements OperatorActions, DataFiles {
     private boolean startsFirst;
     private String refusing = "";
     private int snapshots;
+    private int staleLists;
     private final DeclaredOperators operators =
             new DeclaredOperators.Declaration(EnumSet.allOf(OperatorAction.class), this, Duration.ZERO)
                     .stackOn(nodes.capabilities().with(DataFiles.class, this)).get(DeclaredOperators.class);
@@ -50,6 +51,11 @@ final class DeclaredOperatorsTest implements OperatorActions, DataFiles {
 
     @Override
     public Map<String, Boolean> members(String node) {
+        if (node.equals("n2") && staleLists > 0) {
+            staleLists--;
+            requests.add("n2 lists n3");
+            return Map.of("n1", true, "n2", true, "n3", true);
+        }
         return Map.copyOf(members);
     }
 
@@ -82,6 +88,18 @@ final class DeclaredOperatorsTest implements OperatorActions, DataFiles {
 
         operators.add("n3", true);
         assertThat(operators.list()).containsExactly("n1", "n2", "n3#2 (learner)");
+    }
+
+    @Test
+    void a_name_is_used_again_only_when_every_member_knows_of_its_removal() throws IOException {
+        operators.remove("n3");
+        nodes.running.remove("n3");
+        staleLists = 2;
+
+        operators.add("n3", false);
+
+        assertThat(requests).containsExactly("remove-member via n1", "n2 lists n3", "n2 lists n3",
+                "add-member via n1 before the start");
     }
 
     @Test
