@@ -25,7 +25,9 @@ public record DrawRule(Role role, double weight, List<Aim> aims, Function<Choice
         CONDITION,
         /** An operator asks for it, and it is over when the store has answered. */
         OPERATION,
-        /** It changes the members or needs all other nodes, so nothing overlaps with it. */
+        /** It takes several steps that need a serving cluster. Only a storm, whose faults are brief, overlaps with it. */
+        PROCEDURE,
+        /** The store survives it only while all other nodes are well, so nothing overlaps with it. */
         EXCLUSIVE;
 
         /** Returns the rule for a fault of this role that keeps the defaults of its parameters. */

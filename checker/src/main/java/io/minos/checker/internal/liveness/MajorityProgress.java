@@ -10,6 +10,7 @@ import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.AnomalyKind;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -25,13 +26,13 @@ final class MajorityProgress {
 
     /** Returns what the reason of a VALID adds about these periods. */
     static String check(History history, Ruling ruling) {
-        String outcome = "";
+        Set<String> outcomes = new LinkedHashSet<>();
         for (Event note : history.notes(LivenessNotes.MAJORITY)) {
             JsonNode value = LivenessNotes.value(note);
-            outcome += value.has("skipped") ? "; no bare majority was tried, since " + value.path("skipped").asText()
-                    : judge(history, note, LivenessNotes.texts(value.path("nodes")), ruling);
+            outcomes.add(value.has("skipped") ? "; no bare majority was tried, since " + value.path("skipped").asText()
+                    : judge(history, note, LivenessNotes.texts(value.path("nodes")), ruling));
         }
-        return outcome;
+        return String.join("", outcomes);
     }
 
     /** Returns whether a bare majority with this node in it has acknowledged a write since that time. */
@@ -48,8 +49,11 @@ final class MajorityProgress {
         return false;
     }
 
+    /** The load's overtime may begin at any moment of a storm's calm, and changes nothing for the nodes. */
     private static long endIndex(History history, Event note) {
         return history.notes().stream().filter(later -> later.index() > note.index() && ENDS.contains(later.f()))
+                .filter(later -> !(later.f().equals(F.PHASE)
+                        && LivenessNotes.value(later).path("name").asText().equals("overtime")))
                 .mapToLong(Event::index).findFirst().orElse(Long.MAX_VALUE);
     }
 

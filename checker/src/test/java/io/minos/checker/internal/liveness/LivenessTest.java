@@ -75,6 +75,20 @@ class LivenessTest {
         assertThat(judge(new RecoveryCheck(), words, LivenessNotes.MAJORITY, List.of(note))).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"overtime, VALID", "heal, UNKNOWN"})
+    void a_majority_in_a_calm_may_serve_after_the_overtime_has_begun(String phase, String expected) {
+        ObjectNode majority = object();
+        majority.putArray("nodes").add("n1").add("n2");
+        History history = History.of(Notation.events("facts target=a nodes=n1,n2,n3" + SERVED + " | fault f1 pause n3"
+                + " | phase note | 4:n2! w x 2 | phase " + phase + " | 2:n2 w x 1 | healed f1 true" + SERVED).stream()
+                .map(event -> !String.valueOf(event.value()).contains("note") ? event : new Event(event.index(),
+                        event.timeNanos(), Event.RUNNER, null, Event.Type.INFO, LivenessNotes.MAJORITY, majority, null, null))
+                .toList());
+
+        assertThat(new RecoveryCheck().check(history, Budget.unlimited()).verdict().name()).isEqualTo(expected);
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', textBlock = """
             keep-alives;      stuck-session; 5; 4 alive 7 0 | (4 alive 8 2 | 1 w x 1 | +500 | 4! | 4 alive 8 2

@@ -46,7 +46,7 @@ public final class DiskFull implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.DISK, DiskFull::fault, LEAVE, Parameters.QUOTA)
             .needs(Capability.DISKS)
             .traits(FaultTrait.FILLS_DISK).by(Mechanism.SMALL_DISKS)
-            .drawn(Role.EXCLUSIVE.of(2.5, LEADER, FOLLOWER).with("quota", "true", "true", "false").withoutLargeValues())
+            .drawn(Role.PROCEDURE.of(2.5, LEADER, FOLLOWER).with("quota", "true", "true", "false").withoutLargeValues())
             .says("The targets' file systems or the store's quota are full, which Minos probes by writing 16 KiB.");
 
     public static final String PROBE_KEY = "minos/disk-full/probe";

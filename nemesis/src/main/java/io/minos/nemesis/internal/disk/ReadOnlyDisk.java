@@ -38,7 +38,7 @@ public final class ReadOnlyDisk implements Fault {
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.DISK, ReadOnlyDisk::new)
             .needs(Capability.DISKS)
             .traits(FaultTrait.WRITE_PROTECTS_DISK).by(Mechanism.DEVICES)
-            .drawn(Role.EXCLUSIVE.of(0.5, LEADER, FOLLOWER))
+            .drawn(Role.PROCEDURE.of(0.5, LEADER, FOLLOWER))
             .says("The targets' file systems turn read-only and lose what was not synced, until a repair and a restart.");
 
     /** Some kernels, such as Linux 6.12, shut such a file system down, and its writes then fail with EIO. */

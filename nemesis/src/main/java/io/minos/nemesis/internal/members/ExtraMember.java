@@ -27,7 +27,7 @@ public final class ExtraMember implements Fault {
             .forOneNode()
             .needs(Capability.MEMBERS, Capability.SPARE_NODE).performs(OperatorAction.ADD_LEARNER)
             .traits(FaultTrait.CHANGES_MEMBERS, FaultTrait.ADDS_NODE)
-            .drawn(Role.EXCLUSIVE.of(1.5, RANDOM).with("promote", "true", "false"))
+            .drawn(Role.PROCEDURE.of(1.5, RANDOM).with("promote", "true", "false"))
             .says("An operator adds a learner, which may become a voter, and removes it again.");
 
     private final Capabilities cluster;

@@ -30,12 +30,12 @@ public final class MemberChange implements Fault {
     public static final FaultDefinition REPLACE = FaultDefinition.breaking(Part.PROCESS, it -> new MemberChange(it, true, LEARNER.in(it.parameters())), LEARNER)
             .needs(Capability.FILES, Capability.MEMBERS).performs(OperatorAction.REMOVE_MEMBER)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
-            .drawn(Role.EXCLUSIVE.of(3, LEADER, FOLLOWER).with("learner", "true", "false").ifNodeCanBeLost())
+            .drawn(Role.PROCEDURE.of(3, LEADER, FOLLOWER).with("learner", "true", "false").ifNodeCanBeLost())
             .says("An operator removes the targets and adds new members in their place.");
     public static final FaultDefinition REMOVE = FaultDefinition.breaking(Part.PROCESS, it -> new MemberChange(it, false, false))
             .needs(Capability.FILES, Capability.MEMBERS).performs(OperatorAction.REMOVE_MEMBER)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)
-            .drawn(Role.EXCLUSIVE.of(1.5, LEADER, FOLLOWER).ifNodeCanBeLost())
+            .drawn(Role.PROCEDURE.of(1.5, LEADER, FOLLOWER).ifNodeCanBeLost())
             .says("An operator removes the targets, and later adds new members.");
 
     private final Capabilities cluster;

@@ -36,7 +36,7 @@ public final class RollingRestart implements Fault {
                             : new RollingRestart(it.cluster(), it.targets()), Parameters.WAITS)
             .needs(Capability.RESTARTS)
             .traits(FaultTrait.ENDS_PROCESS)
-            .drawn(Role.EXCLUSIVE.of(1.5, ALL, LEADER))
+            .drawn(Role.PROCEDURE.of(1.5, ALL, LEADER))
             .says("Each target in turn is stopped gracefully, started again, and serves before the next.");
 
     /** All others served when the node was restarted, so that it is seldom in vain to wait for it. */

@@ -99,7 +99,8 @@ record FaultRecipe(FaultKind kind, Role role, double weight, List<Aim> aims, Par
         return own.isPresent();
     }
 
+    /** Returns whether it has an episode to itself. An episode's other faults could last until its steps time out. */
     boolean isExclusive() {
-        return role == Role.EXCLUSIVE;
+        return role == Role.EXCLUSIVE || role == Role.PROCEDURE;
     }
 }

@@ -6,10 +6,12 @@ import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.liveness.internal.LeakRounds;
+import io.minos.scenarios.liveness.internal.MajorityHeal;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.plan.Place;
 import io.minos.scenarios.runner.internal.episode.EpisodeClients;
 import io.minos.scenarios.runner.internal.episode.EpisodeStage;
+import io.minos.scenarios.runner.internal.round.MajorityCalm;
 import io.minos.scenarios.runner.internal.round.RoundSeries;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.runner.internal.schedule.PlannedInjections;
@@ -89,6 +91,10 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
             var rounds = new RoundSeries(new EpisodeStage(run.cluster, state, scheduler,
                     new StateSensors(run.cluster, state, scheduler),
                     load.steering().orElseGet(() -> countingResponses(run)), run.recorder::timeNanos), run.recorder, dice);
+            if (scenario.majorityFirst() && run.phases.hangs().isPresent() && load.liveness().isPresent()) {
+                rounds.healFirst(new MajorityCalm(inject ->
+                        new MajorityHeal(run.phases.hangs().get(), scenario.promises(), load.liveness().get(), inject)));
+            }
             var brake = new Brake(scenario.experiment().abort(), run, scheduler);
             var stopped = new AtomicBoolean();
             BooleanSupplier isViolated = failFast == null ? () -> false : watch(run, failFast, scheduler, rounds);

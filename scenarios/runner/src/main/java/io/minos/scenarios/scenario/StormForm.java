@@ -3,6 +3,7 @@ package io.minos.scenarios.scenario;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.scenario.internal.StormTable;
 import java.time.Duration;
@@ -82,7 +83,7 @@ final class StormForm {
     private static Map<String, Object> written(FaultSpec entry) {
         Map<String, Object> fields = ScenarioText.fault(entry);
         fields.keySet().retainAll(OF_KIND);
-        fields.remove("target", "random");
+        if (entry.kind().usualTarget() instanceof Target.Any) fields.remove("target", "random");
         Duration shortest = Collections.min(List.of(StormTable.trigger(entry).shortest(), entry.duration()));
         fields.computeIfPresent("for", (field, longest) -> YamlText.duration(shortest) + ".." + longest);
         fields.put("weight", StormTable.trigger(entry).weight());

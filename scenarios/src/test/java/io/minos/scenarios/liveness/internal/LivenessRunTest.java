@@ -31,6 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Heals a majority of a user's store, and finds its leaks. */
 class LivenessRunTest {
 
+    private static final String IN_STORM = "-in-storm";
+
     private static MajorityHeal.OpenFault open(FaultKind kind, String... targets) {
         return new MajorityHeal.OpenFault(FaultSpec.of(kind, new Target.Any()), List.of(targets), () -> {});
     }
@@ -53,7 +55,7 @@ class LivenessRunTest {
         }
     }
 
-    /** Restarts n3 once, and returns the check of the recovery. */
+    /** Restarts n3 once or, if the bug's name says so, plays a storm. Returns the check of the recovery. */
     private static CheckResult recovery(String bug, Path directory) throws IOException, InterruptedException {
         copyStoreTo(directory);
         Files.writeString(directory.resolve("majority.yaml"), "guarantees: {availableWith: majority}");
@@ -66,9 +68,11 @@ class LivenessRunTest {
                 workloads: [{kind: register}, {kind: set}]
                 concurrency: 3
                 duration: 1500ms
-                faults: [{kind: kill, target: n3, at: 500ms, for: 200ms}]
                 %s
-                """.formatted(bug, bug.equals("majority") ? "store-profile.yaml" : "majority.yaml",
+                %s
+                """.formatted(bug.replace(IN_STORM, ""), bug.equals("majority") ? "store-profile.yaml" : "majority.yaml",
+                        bug.endsWith(IN_STORM) ? "storm: {kinds: [pause], for: 50ms, round: 1s}\nheal: majority-first"
+                                : "faults: [{kind: kill, target: n3, at: 500ms, for: 200ms}]",
                         bug.equals("bounded") ? "blastRadius: {nodes: 1}" : ""));
         return ScenarioRun.of(file.toString()).seed(1).run(directory.resolve("run")).checks().stream()
                 .filter(check -> check.check().equals("recovery")).findFirst().orElseThrow();
@@ -88,7 +92,8 @@ class LivenessRunTest {
     @Tag("programs")
     void each_member_must_show_that_it_has_recovered(@TempDir Path directory) throws Exception {
         assumeTrue(Question.ask(List.of("python3", "--version"), 60).succeeded(), "there is no python3 here");
-        List<String> bugs = List.of("none", "majority", "follower", "unreadable");
+        List<String> bugs = List.of("none", "majority", "follower", "unreadable", "none" + IN_STORM,
+                "majority" + IN_STORM);
         Map<String, String> results = new ConcurrentHashMap<>();
 
         Concurrently.run("runs", bugs.size(), number -> {
@@ -103,6 +108,10 @@ class LivenessRunTest {
 
         assertThat(results.get("none")).startsWith("VALID").endsWith("part of a bare majority that committed a write");
         assertThat(results.get("majority")).startsWith("VALID").contains("not shown that n1, n2, n3 caught up");
+        assertThat(results.get("none" + IN_STORM)).startsWith("VALID").contains("served without the others");
+        assertThat(results.get("majority" + IN_STORM)).startsWith("INVALID").contains("were healed and are a majority");
+        assertThat(directory.resolve("majority" + IN_STORM + "/run/history.jsonl")).content()
+                .containsSubsequence("\"f\":\"majority\"", "\"f\":\"round\"");
         assertThat(results.get("follower")).startsWith("INVALID").contains("n3 has not recovered");
         assertThat(results.get("unreadable")).startsWith("INVALID").contains("n3 served other requests",
                 "but refused to read the keys", "the table is damaged");

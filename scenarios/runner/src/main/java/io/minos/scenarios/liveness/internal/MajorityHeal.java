@@ -36,7 +36,7 @@ public final class MajorityHeal {
     public record OpenFault(FaultSpec spec, List<String> targets, Runnable heal) {
 
         /** A node that is only partly cut off may disturb the others, and few stores guarantee progress then. */
-        boolean isolates() {
+        public static boolean isolates(FaultSpec spec) {
             return spec.facts().has(FaultTrait.CRASHES) || spec.kind() == FaultKind.PAUSE
                     || (spec.kind() == FaultKind.PARTITION && !spec.namesItsNodes());
         }
@@ -47,6 +47,7 @@ public final class MajorityHeal {
     private final Guarantees guarantees;
     private final LivenessClients clients;
     private final Predicate<FaultSpec> inject;
+    private boolean hasStalled;
 
     /** @param inject injects a fault that lasts until the full heal, and returns false if it has no target */
     public MajorityHeal(HangMonitor monitor, Guarantees guarantees, LivenessClients clients, Predicate<FaultSpec> inject) {
@@ -59,8 +60,12 @@ public final class MajorityHeal {
 
     /** Performs both steps, and returns whether a bare majority serves now. The caller heals the rest. */
     public boolean perform(List<OpenFault> open) throws InterruptedException {
+        return perform(open, mostStale(monitor.faults()));
+    }
+
+    /** Does the same with this node in the majority; with any node if it is empty. */
+    public boolean perform(List<OpenFault> open, String stale) throws InterruptedException {
         List<String> nodes = cluster.names();
-        String stale = mostStale(monitor.faults());
         List<OpenFault> kept = missedMemberChange() ? List.of() : kept(open, stale, (nodes.size() - 1) / 2);
         // A node that is started waits for the others, so their links and processes are healed first.
         open.stream().filter(fault -> !kept.contains(fault))
@@ -77,6 +82,11 @@ public final class MajorityHeal {
             return reduceToBareMajority(healed, stale);
         }
         return false;
+    }
+
+    /** Returns whether a majority was tried, and did not serve. */
+    public boolean hasStalled() {
+        return hasStalled;
     }
 
     /** Returns the node that has been under a fault for longest, or else the one that was healed last, if any. */
@@ -97,7 +107,7 @@ public final class MajorityHeal {
             OpenFault fault = open.get(i);
             long away = Stream.concat(kept.stream(), Stream.of(fault)).flatMap(one -> one.targets().stream())
                     .distinct().count();
-            if (fault.isolates() && !fault.targets().isEmpty() && !fault.targets().contains(stale)
+            if (OpenFault.isolates(fault.spec()) && !fault.targets().isEmpty() && !fault.targets().contains(stale)
                     && away <= minority) {
                 kept.add(fault);
             }
@@ -169,6 +179,7 @@ public final class MajorityHeal {
         nodes.forEach(note.putArray("nodes")::add);
         monitor.record(LivenessNotes.MAJORITY, note);
         boolean served = clients.awaitService(nodes, RecoveryCheck.BOUND);
+        hasStalled |= !served;
         if (!served && nodes.stream().noneMatch(this::isDead)) {
             monitor.dump(nodes::contains, "the majority " + String.join(", ", nodes) + " did not serve", true);
             startDead(nodes);

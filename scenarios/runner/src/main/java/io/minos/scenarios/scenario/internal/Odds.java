@@ -6,6 +6,7 @@ import java.util.random.RandomGenerator;
 public enum Odds {
     /** Held-back requests make a run several seconds longer, and are there to show a bug that is already known. */
     RUN_KEEPS_HELD_BACK(0.375),
+    RUN_ON_AGED_STORE(0.5),
     RUN_WITHOUT_SHAPES(0.2),
     RUN_UP_TO_LIMITS(0.5),
     /** Some requests are not sent beside a watch. */
@@ -31,6 +32,16 @@ public enum Odds {
     STORM_WITH_FREQUENT_SNAPSHOTS(0.85),
     /** Jitter lets the messages of different connections overtake each other. */
     STORM_WITH_JITTER(0.6),
+    /** A storm has a further fault of a family. Each family has dice of its own. */
+    STORM_WITH_FAMILY(0.35),
+    /** A single node has few families to choose from. */
+    UNREPLICATED_STORM_WITH_FAMILY(0.6),
+    /** An error or a crash comes at one system call, and not by the fault of its own kind. */
+    FAMILY_AT_IO_POINT(0.5),
+    STORM_WITH_LARGE_VALUES(0.35),
+    STORM_WITH_CONTENTION(0.25),
+    STORM_WITH_BARE_MAJORITY(0.4),
+
     FAULT_AT_LEADER(0.7),
     FAULT_AT_SEVERAL(0.08),
     /** The other nodes make up for what a single one has not synced. */
@@ -45,6 +56,10 @@ public enum Odds {
     BURST_ENDS_WITH_LEADER(0.5),
     PARTITION_SHAPED(0.25),
     CRASH_WAITS_FOR_STATE(0.3),
+    /** Another fault hits the node of an operator's action. */
+    ACTION_WITH_SEQUEL(0.6),
+    /** The sequel is drawn without the weights, so that rare faults meet each other too. */
+    SEQUEL_OF_ANY_KIND(0.4),
 
     /** An outage begins a series that hits each new leader. */
     SERIES_OF_LEADERS(0.08),

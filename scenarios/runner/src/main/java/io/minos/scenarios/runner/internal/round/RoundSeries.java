@@ -17,6 +17,7 @@ import io.minos.scenarios.scenario.internal.StormTable;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -44,6 +45,7 @@ public final class RoundSeries {
     private final RandomGenerator random;
     private final boolean canProbe;
     private volatile Runnable afterRound = () -> { };
+    private volatile Optional<MajorityCalm> majority = Optional.empty();
     private volatile boolean healthy = true;
     private volatile boolean nodesDiffer;
 
@@ -58,6 +60,11 @@ public final class RoundSeries {
     /** Sets a step that follows each round, on its lane. */
     public void afterEachRound(Runnable step) {
         afterRound = step;
+    }
+
+    /** Lets every other calm of a storm begin with a bare majority. */
+    public void healFirst(MajorityCalm calm) {
+        majority = Optional.of(calm);
     }
 
     /** Returns whether the nodes have recovered and agreed after every round so far. */
@@ -120,8 +127,11 @@ public final class RoundSeries {
             if (isLate && number > 1) return;
             long began = history.timeNanos();
             scheduler.show("storm " + number);
-            storm.perform(isLate ? settings.round() : Collections.min(List.of(settings.round(), left)));
+            Duration length = isLate ? settings.round() : Collections.min(List.of(settings.round(), left));
+            boolean isBare = majority.isPresent() && mayLoseMajority && number % 2 == 1;
+            StormPlay.Ending ending = storm.perform(length, isBare);
             scheduler.show("calm " + number);
+            boolean served = !isBare || servesWithMajority(ending);
             boolean isLong = number % ROUNDS_PER_LONG_CALM == 0 && scheduler.nanos() + 2 * LEAD.toNanos() - endNanos < 0;
             Duration calm = isLong ? settings.calm() : SHORT_CALM;
             endRound(settings.rate(), began, () -> {
@@ -129,7 +139,15 @@ public final class RoundSeries {
                 scheduler.rest(calm);
                 scheduler.until(SUSPICIOUS_CALM.minus(calm), PROBE_MILLIS, () -> !requests.any(history.timeNanos()));
             });
+            if (!served) healthy = false;
         }
+    }
+
+    private boolean servesWithMajority(StormPlay.Ending ending) {
+        stage.clients().pace(OptionalDouble.of(EASED_RATE));
+        boolean served = majority.orElseThrow().perform(stage, ending);
+        stage.clients().pace(OptionalDouble.empty());
+        return served;
     }
 
     /** Waits for the recovery, lets the calm pass, and compares the nodes. Returns whether every node served. */

@@ -3,16 +3,16 @@ package io.minos.scenarios.runner.internal.round;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.internal.DrawRule;
+import io.minos.scenarios.liveness.internal.MajorityHeal;
 import io.minos.scenarios.runner.internal.episode.EpisodeStage;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.runner.internal.schedule.ScheduledFault;
-import io.minos.scenarios.runner.internal.schedule.Sensor;
 import io.minos.scenarios.scenario.internal.Odds;
 import io.minos.scenarios.scenario.internal.StormTable;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -37,9 +37,14 @@ final class StormPlay {
     private static final int WRITES_PER_FAULT = 2;
     /** So many faults may follow each other without a write in between. */
     private static final int IN_A_ROW = 3;
-    private static final Duration STATE_WITHIN = Duration.ofSeconds(2);
 
-    private record WaitingCrash(FaultSpec fault, Sensor state, long endNanos, RandomGenerator dice) {}
+    /**
+     * How a round has ended.
+     *
+     * @param kept the outage that stays in force until the caller releases it, if there is one
+     * @param stale the node that the outage before it has hit; empty if there is none
+     */
+    record Ending(List<ScheduledFault> kept, String stale) {}
 
     private final StormTable table;
     private final StormTable outages;
@@ -49,7 +54,7 @@ final class StormPlay {
     private final StormTargets targets;
     private final RandomGenerator random;
     private final Set<FaultKind> begun = EnumSet.noneOf(FaultKind.class);
-    private Optional<WaitingCrash> waiting = Optional.empty();
+    private final WaitingFaults waiting;
     private long stalledNanos;
     private long drawn;
     private long drawnWithoutRestarts;
@@ -65,34 +70,73 @@ final class StormPlay {
         this.scheduler = stage.scheduler();
         this.random = random;
         targets = new StormTargets(stage, mayLoseMajority);
+        waiting = new WaitingFaults(stage, targets);
         withoutRestarts = new StormTable(
                 table.entries().stream().filter(fault -> !fault.facts().has(FaultTrait.ENDS_PROCESS)).toList());
         outages = new StormTable(table.entries().stream().filter(fault -> mayLoseMajority && followsSigns(fault)).toList());
     }
 
     private static boolean followsSigns(FaultSpec fault) {
-        return StormTargets.isOpen(fault) && StormTargets.role(fault.kind()) == DrawRule.Role.OUTAGE;
+        return StormTargets.isOpen(fault) && StormTargets.role(fault) == DrawRule.Role.OUTAGE && !takesTime(fault);
+    }
+
+    /** Returns whether its injection waits for the store, so that it can neither follow a sign nor hold up the storm. */
+    private static boolean takesTime(FaultSpec fault) {
+        return fault.stopsAtOnce() || StormTargets.needsRunningNode(fault)
+                || StormTargets.role(fault) == DrawRule.Role.OPERATION;
     }
 
     /** Injects faults for this long, and returns when they are healed. */
     void perform(Duration length) {
+        perform(length, false);
+    }
+
+    /** @param keepsOutage whether the round ends by taking the leader away, which stays away after the other heals */
+    Ending perform(Duration length, boolean keepsOutage) {
         dueNanos = scheduler.nanos() + owedNanos;
         long endNanos = scheduler.nanos() + length.toNanos();
-        targets.forgetLeaders();
+        targets.beginRound();
         writesSpent = Long.MIN_VALUE;
         while (awaitTurn(endNanos)) {
             var dice = new SplittableRandom(random.nextLong());
             dueNanos = scheduler.nanos() + table.gap(dice).toNanos();
             FaultSpec fault = nextTable().draw(drawn, dice);
             boolean mayReact = drawn >= table.entries().size() && !outages.entries().isEmpty() && followsSigns(fault);
-            if (!(mayReact && (waitsForState(fault, dice) || hitsLeaders(dice, endNanos)))) begin(fault, dice, endNanos);
+            if (takesTime(fault) && StormTargets.isOpen(fault) && !outages.entries().isEmpty()) {
+                waiting.awaitAnyCondition(fault, dice);
+                drawn++;
+            } else if (!(mayReact && (waitsForState(fault, dice) || hitsLeaders(dice, endNanos)))) {
+                begin(fault, dice, endNanos);
+            }
         }
         endBurst();
         owedNanos = Math.max(0, dueNanos - scheduler.nanos());
-        waiting = Optional.empty();
-        targets.faults().stream().filter(fault -> StormTargets.role(fault.kind()) == DrawRule.Role.CONDITION)
+        waiting.clear();
+        List<String> lastHit = targets.lastHit();
+        List<ScheduledFault> kept = keepsOutage ? lastingOutage() : List.of();
+        targets.faults().stream().filter(fault -> StormTargets.role(fault.spec()) == DrawRule.Role.CONDITION)
                 .forEach(ScheduledFault::release);
-        scheduler.awaitHeals(targets.faults());
+        scheduler.awaitHeals(targets.faults().stream().filter(fault -> !kept.contains(fault)).toList());
+        return new Ending(kept, lastHit.stream()
+                .filter(node -> kept.stream().noneMatch(fault -> fault.targets().contains(node))).findFirst().orElse(""));
+    }
+
+    /** A procedure may need every node to end, so no node stays away while one is under way. */
+    private List<ScheduledFault> lastingOutage() {
+        List<FaultSpec> isolating = outages.entries().stream().filter(MajorityHeal.OpenFault::isolates).toList();
+        if (isolating.isEmpty() || targets.nodes().size() < 3 || scheduler.isStopped()
+                || targets.faults().stream().anyMatch(fault -> takesTime(fault.spec()) && !fault.isHealed())) {
+            return List.of();
+        }
+        var dice = new SplittableRandom(random.nextLong());
+        FaultSpec fault = new StormTable(isolating).pick(dice).lasting(Duration.ZERO);
+        List<ScheduledFault> outage = new ArrayList<>();
+        // Another fault may be in the way for a moment.
+        await(scheduler.nanos() + ALONE_AT_MOST.toNanos(), () -> outage.addAll(targets.leaders().stream().limit(1)
+                .flatMap(leader -> targets.beginAimed(fault.withTarget(new Target.Named(List.of(leader)))).stream())
+                .toList()));
+        outage.forEach(begun -> scheduler.until(STALL_MAX, POLL_MILLIS, begun::isInjected));
+        return outage;
     }
 
     /** A store that starts slowly would spend its storm in starting, so each second of that earns another fault. */
@@ -130,12 +174,12 @@ final class StormPlay {
             if (burst.get().hitsLeader()) dueNanos += table.gap(dice).toNanos();
         } else if (isAlone && !faults.isEmpty()) {
             ScheduledFault first = faults.get(faults.size() - 1);
-            if (StormTargets.role(fault.kind()) == DrawRule.Role.OUTAGE) {
+            if (StormTargets.role(fault) == DrawRule.Role.OUTAGE) {
                 awaitEvidence(first, fault.duration());
             } else {
                 await(endNanos, first::isInjected);
             }
-        } else if (StormTargets.role(fault.kind()) == DrawRule.Role.OPERATION && !faults.isEmpty()) {
+        } else if (StormTargets.role(fault) == DrawRule.Role.OPERATION && !faults.isEmpty()) {
             await(scheduler.nanos() + fault.duration().toNanos(), faults.get(faults.size() - 1)::isInjected);
         }
     }
@@ -159,20 +203,18 @@ final class StormPlay {
     }
 
     private boolean waitsForState(FaultSpec fault, RandomGenerator dice) {
-        List<String> states = stage.sensors().loggedInStorms();
-        if (waiting.isPresent() || states.isEmpty() || !fault.facts().has(FaultTrait.CRASHES)
-                || !Odds.CRASH_WAITS_FOR_STATE.draw(dice)) {
-            return false;
-        }
-        waiting = stage.sensors().declared(states.get(dice.nextInt(states.size())), targets.nodes())
-                .map(state -> new WaitingCrash(fault, state, scheduler.nanos() + STATE_WITHIN.toNanos(), dice));
-        return waiting.isPresent();
+        return fault.facts().has(FaultTrait.CRASHES) && Odds.CRASH_WAITS_FOR_STATE.draw(dice)
+                && waiting.awaitState(fault, dice);
     }
 
-    private boolean stillWaits(WaitingCrash crash) {
-        return crash.state().look().flatMap(Moment.Seen::node)
-                .flatMap(node -> targets.hit(crash.fault(), node, crash.dice())).isEmpty()
-                && scheduler.nanos() - crash.endNanos() < 0;
+    /** An operator's action is over within milliseconds, so chance alone would seldom let another fault meet it. */
+    private void drawSequel(ScheduledFault action) {
+        var dice = new SplittableRandom(random.nextLong());
+        if (StormTargets.role(action.spec()) != DrawRule.Role.OPERATION || !Odds.ACTION_WITH_SEQUEL.draw(dice)) return;
+        FaultSpec sequel = table.draw(Odds.SEQUEL_OF_ANY_KIND.draw(dice) ? dice.nextInt(table.entries().size())
+                : Long.MAX_VALUE, dice);
+        boolean isProbed = !sequel.kind().isBetweenNodes() || begun.contains(sequel.kind());
+        if (StormTargets.isOpen(sequel) && isProbed) waiting.follow(action, sequel, dice);
     }
 
     private boolean hitsLeaders(RandomGenerator dice, long endNanos) {
@@ -198,14 +240,14 @@ final class StormPlay {
     }
 
     private boolean await(long endNanos, BooleanSupplier sign) {
-        boolean reacts = waiting.isPresent() || burst.filter(Burst::hitsLeader).isPresent();
+        boolean reacts = !waiting.isEmpty() || burst.filter(Burst::hitsLeader).isPresent();
         return await(endNanos, reacts ? SIGN_POLL_MILLIS : POLL_MILLIS, sign);
     }
 
     private boolean await(long endNanos, long pollMillis, BooleanSupplier sign) {
         return scheduler.until(Duration.ofNanos(endNanos - scheduler.nanos()), pollMillis, () -> {
-            waiting = waiting.filter(this::stillWaits);
             targets.refresh();
+            waiting.advance().forEach(this::drawSequel);
             burst = burst.filter(Burst::advance);
             return sign.getAsBoolean();
         });

@@ -7,28 +7,39 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.internal.DrawRule;
+import io.minos.nemesis.internal.FaultDefinition;
 import io.minos.scenarios.runner.internal.episode.EpisodeStage;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.runner.internal.schedule.ScheduledFault;
 import io.minos.scenarios.runner.internal.schedule.Sensor;
 import io.minos.scenarios.scenario.internal.Odds;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /** Knows a storm's leaders and its faults in force, and aims each further fault. For one lane. */
 final class StormTargets {
+    private static final Duration JUST_RETURNED = Duration.ofMillis(50);
+
     private final EpisodeStage stage;
     private final FaultScheduler scheduler;
     private final boolean mayLoseMajority;
     private final List<String> nodes;
     private final Optional<Sensor> elections;
     private final List<ScheduledFault> faults = new ArrayList<>();
+    private final Map<String, Long> returnedNanos = new HashMap<>();
+    /** A procedure takes seconds, so a round has each kind only once. */
+    private final Set<FaultKind> procedures = EnumSet.noneOf(FaultKind.class);
     private List<String> leaders = List.of();
     private List<String> lastHit = List.of();
     private long restartSeconds;
@@ -54,6 +65,7 @@ final class StormTargets {
         for (ScheduledFault healed : faults.stream().filter(ScheduledFault::isHealed).toList()) {
             restartSeconds += healed.restart().toSeconds();
             faults.remove(healed);
+            healed.targets().stream().filter(healed::isOutageOf).forEach(node -> returnedNanos.put(node, scheduler.nanos()));
         }
         elections.flatMap(Sensor::look).flatMap(Moment.Seen::node).ifPresent(node -> elected(List.of(node)));
     }
@@ -78,27 +90,69 @@ final class StormTargets {
         return leaders;
     }
 
-    void forgetLeaders() {
+    void beginRound() {
         refresh();
+        procedures.clear();
         leaders = List.of();
     }
 
     /** Begins the fault on this node whatever other faults are in force, if the node can have it. */
     Optional<ScheduledFault> hit(FaultSpec fault, String node, RandomGenerator dice) {
-        return isReady(node, true) ? begin(fault, List.of(node), dice) : Optional.empty();
+        return isReady(fault, node, true) ? begin(fault, List.of(node), dice) : Optional.empty();
+    }
+
+    /** Does the same on one of these nodes. A fault that is no plain outage leaves a majority. */
+    Optional<ScheduledFault> hitAny(FaultSpec fault, List<String> candidates, RandomGenerator dice) {
+        if (candidates.isEmpty() || isUnderWay(fault)) return Optional.empty();
+        boolean isCareful = role(fault) == DrawRule.Role.PROCEDURE;
+        return shuffled(candidates, Odds.FAULT_AT_LEADER.draw(dice) ? leaders : List.of(), dice).stream()
+                .filter(node -> (!isCareful || leavesMajority(node)) && isReady(fault, node, true)
+                        && scheduler.hasTarget(fault.withTarget(new Target.Named(List.of(node)))))
+                .findFirst().flatMap(node -> begin(fault, List.of(node), dice));
+    }
+
+    /** Returns the nodes that are cut off, paused or down. */
+    List<String> away() {
+        return faults.stream().filter(fault -> fault.isInjected() && isOutage(fault.spec()))
+                .flatMap(fault -> fault.targets().stream()).distinct().toList();
+    }
+
+    List<String> justReturned() {
+        return nodes.stream().filter(node -> returnedNanos.containsKey(node)
+                && scheduler.nanos() - returnedNanos.get(node) < JUST_RETURNED.toNanos()).toList();
+    }
+
+    /** An operator sends no request while the last of its kind is unanswered, and changes one member at a time. */
+    private boolean isUnderWay(FaultSpec fault) {
+        if (usesQueues(fault)) return faults.stream().anyMatch(other -> usesQueues(other.spec()));
+        return switch (role(fault)) {
+            case OPERATION -> faults.stream().anyMatch(other -> other.kind() == fault.kind() && !other.isInjected());
+            case PROCEDURE -> procedures.contains(fault.kind()) || (changesMembers(fault)
+                    && faults.stream().anyMatch(other -> changesMembers(other.spec())));
+            default -> false;
+        };
+    }
+
+    /** A network device has room for the queue of only one fault. */
+    private static boolean usesQueues(FaultSpec fault) {
+        return fault.kind().definition().uses(FaultDefinition.Mechanism.TRAFFIC_CONTROL);
+    }
+
+    private static boolean changesMembers(FaultSpec fault) {
+        return fault.facts().has(FaultTrait.CHANGES_MEMBERS);
     }
 
     /** Begins the fault if its targets can have it now. A brief fault need not leave a majority. */
     Optional<ScheduledFault> begin(FaultSpec fault, boolean isBrief, RandomGenerator dice) {
+        boolean mayBeReckless = mayLoseMajority && role(fault) != DrawRule.Role.PROCEDURE;
         boolean several = (fault.facts().has(FaultTrait.LOSES_UNSYNCED_DATA) ? Odds.POWER_CUT_AT_SEVERAL
-                : Odds.FAULT_AT_SEVERAL).draw(dice) && mayLoseMajority;
-        boolean reckless = several || ((Odds.FAULT_RECKLESS.draw(dice) || isBrief) && mayLoseMajority);
-        boolean isOutage = isOutage(fault.kind());
-        // An operator's request that a fault has swallowed holds its lane until it times out.
-        if (role(fault.kind()) == DrawRule.Role.OPERATION && hasOutage()) return Optional.empty();
+                : Odds.FAULT_AT_SEVERAL).draw(dice) && mayBeReckless;
+        boolean reckless = several || ((Odds.FAULT_RECKLESS.draw(dice) || isBrief) && mayBeReckless);
+        boolean isOutage = isOutage(fault);
+        if (isUnderWay(fault)) return Optional.empty();
         boolean stacks = Odds.FAULT_STACKED.draw(dice);
         List<String> free = nodes.stream().filter(node -> (reckless || !isOutage || leavesMajority(node))
-                && isReady(node, stacks) && scheduler.hasTarget(fault.withTarget(new Target.Named(List.of(node))))).toList();
+                && isReady(fault, node, stacks) && scheduler.hasTarget(fault.withTarget(new Target.Named(List.of(node))))).toList();
         List<String> hit = free.isEmpty() ? free : targets(fault, free, several, dice);
         return hit.isEmpty() || !free.containsAll(hit) ? Optional.empty() : begin(fault, hit, dice);
     }
@@ -116,9 +170,10 @@ final class StormTargets {
     /** Begins a fault with named targets, unless another fault is in its way. */
     Optional<ScheduledFault> beginAimed(FaultSpec aimed) {
         if (!scheduler.hasTarget(aimed)) return Optional.empty();
-        List<String> away = role(aimed.kind()) == DrawRule.Role.OUTAGE ? aimed.target().named().toList() : List.of();
+        List<String> away = role(aimed) == DrawRule.Role.OUTAGE ? aimed.target().named().toList() : List.of();
         ScheduledFault begun = stage.begin(aimed);
         faults.add(begun);
+        if (role(aimed) == DrawRule.Role.PROCEDURE) procedures.add(aimed.kind());
         if (!away.isEmpty()) lastHit = away;
         return Optional.of(begun);
     }
@@ -134,12 +189,34 @@ final class StormTargets {
     }
 
     private boolean hasOutage() {
-        return faults.stream().anyMatch(fault -> isOutage(fault.kind()));
+        return faults.stream().anyMatch(fault -> isOutage(fault.spec()));
     }
 
-    private boolean isReady(String node, boolean stacks) {
-        return faults.stream().filter(other -> other.targets().contains(node))
-                .allMatch(other -> other.isInjected() && (stacks || !isOutage(other.kind())));
+    private boolean isReady(FaultSpec fault, String node, boolean stacks) {
+        return faults.stream().filter(other -> other.targets().contains(node)).allMatch(other ->
+                (mayLoseMajority && role(other.spec()) == DrawRule.Role.OPERATION) || (other.isInjected()
+                        && (stacks || !isOutage(other.spec())) && mayShareNode(other.spec(), fault)));
+    }
+
+    /** A store need not start on a broken disk, and a fault that works on a process needs one that stays. */
+    private static boolean mayShareNode(FaultSpec inForce, FaultSpec next) {
+        boolean breaksNode = role(inForce) == DrawRule.Role.PROCEDURE
+                || inForce.facts().traits().contains(FaultTrait.FAILS_DISK)
+                || inForce.facts().traits().contains(FaultTrait.FILLS_DISK);
+        if (role(next) == DrawRule.Role.OPERATION && !next.kind().definition().needsPeers()) {
+            return !inForce.facts().has(FaultTrait.ENDS_PROCESS); // Such a request would reach nobody.
+        }
+        boolean isOnProcess = inForce.kind().definition().part() == FaultDefinition.Part.PROCESS;
+        return !(breaksNode && (next.facts().has(FaultTrait.ENDS_PROCESS) || needsRunningNode(next)))
+                && !(isOnProcess && needsRunningNode(next));
+    }
+
+    /** Returns whether the fault attaches to a process, waits for the node to notice it, or is a procedure. */
+    static boolean needsRunningNode(FaultSpec fault) {
+        FaultDefinition definition = fault.kind().definition();
+        return role(fault) == DrawRule.Role.PROCEDURE || definition.uses(FaultDefinition.Mechanism.TRACER)
+                || definition.uses(FaultDefinition.Mechanism.MEMORY_LIMIT)
+                || definition.uses(FaultDefinition.Mechanism.CPU_LIMIT) || definition.has(FaultTrait.SKEWS_CLOCK);
     }
 
     private List<String> targets(FaultSpec fault, List<String> free, boolean several, RandomGenerator dice) {
@@ -174,19 +251,21 @@ final class StormTargets {
     }
 
     /** Resets and delays may take a node away too, which must not cost an existing cluster its majority. */
-    private boolean isOutage(FaultKind kind) {
-        return !mayLoseMajority || role(kind) == DrawRule.Role.OUTAGE;
+    private boolean isOutage(FaultSpec fault) {
+        return !mayLoseMajority || role(fault) == DrawRule.Role.OUTAGE
+                || (role(fault) == DrawRule.Role.PROCEDURE && !fault.facts().has(FaultTrait.ADDS_NODE));
     }
 
-    static DrawRule.Role role(FaultKind kind) {
-        return kind.definition().drawRule().map(DrawRule::role).orElse(DrawRule.Role.OUTAGE);
+    static DrawRule.Role role(FaultSpec fault) {
+        return fault.kind().definition().drawRule().filter(rule -> !fault.stopsAtOnce()).map(DrawRule::role)
+                .orElse(DrawRule.Role.OUTAGE);
     }
 
     /** In a cluster of one or two, any one node may be away. */
     boolean leavesMajority(String node) {
         List<String> tier = stage.tierOf(node);
         return tier.stream().filter(one -> one.equals(node) || faults.stream()
-                .anyMatch(fault -> isOutage(fault.kind()) && fault.targets().contains(one)))
+                .anyMatch(fault -> isOutage(fault.spec()) && fault.targets().contains(one)))
                 .count() <= Math.max(1, (tier.size() - 1) / 2);
     }
 }

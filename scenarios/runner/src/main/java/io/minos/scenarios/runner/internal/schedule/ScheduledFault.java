@@ -60,6 +60,10 @@ public final class ScheduledFault {
         return restart;
     }
 
+    public FaultSpec spec() {
+        return spec;
+    }
+
     public FaultKind kind() {
         return spec.kind();
     }

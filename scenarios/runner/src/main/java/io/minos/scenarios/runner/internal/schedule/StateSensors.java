@@ -40,7 +40,8 @@ public final class StateSensors {
     private static final long LEADER_MILLIS = 25;
     private static final long METRICS_MILLIS = 50;
     private static final Duration LEASE_LEFT = Duration.ofMillis(500);
-    private static final Set<Approach> OF_STORMS =
+    /** The approaches that a storm takes by itself. */
+    public static final Set<Approach> OF_STORMS =
             Set.of(Approach.LOAD, Approach.LAG, Approach.LAG_AND_RESTART, Approach.ISOLATION);
 
     /**

@@ -18,6 +18,7 @@ import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.internal.episode.EpisodeClients;
 import io.minos.scenarios.runner.internal.episode.EpisodeStage;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
+import io.minos.scenarios.runner.internal.schedule.ScheduledFault;
 import io.minos.scenarios.runner.internal.schedule.StateSensors;
 import io.minos.scenarios.runner.internal.schedule.VirtualClock;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -36,6 +37,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +53,9 @@ class StormPlayTest implements Faults, EpisodeClients {
     private final VirtualClock clock = new VirtualClock();
     private final List<FaultSpec> injected = new CopyOnWriteArrayList<>();
     private final List<FaultSpec> inForce = new CopyOnWriteArrayList<>();
+    /** The kind of a fault in force and that of the next one, and those of the pairs that had a node in common. */
+    private final List<String> together = new CopyOnWriteArrayList<>();
+    private final List<String> sharedNodes = new CopyOnWriteArrayList<>();
     private final AtomicLong writes = new AtomicLong();
     private boolean serves = true;
     private long mostAway;
@@ -137,6 +142,44 @@ class StormPlayTest implements Faults, EpisodeClients {
         }
 
         assertThat(injected).hasSizeGreaterThan(50);
+    }
+
+    @Test
+    void an_action_is_aimed_at_a_node_that_is_cut_off_and_a_crash_at_the_node_of_an_action() throws InterruptedException {
+        play("{rate: 10, for: 100ms..300ms, kinds: [partition, kill, {kind: defragment, for: 1ms}]}", true);
+
+        long actions = injected.stream().filter(fault -> fault.kind() == FaultKind.DEFRAGMENT).count();
+        assertThat(sharedNodes).filteredOn("partition defragment"::equals).hasSizeGreaterThan((int) actions / 10);
+        assertThat(sharedNodes).doesNotContain("kill defragment");
+        assertThat(IntStream.range(1, injected.size()).filter(next -> injected.get(next).kind() == FaultKind.KILL
+                && injected.get(next - 1).kind() == FaultKind.DEFRAGMENT
+                && injected.get(next - 1).target().equals(injected.get(next).target()))).hasSizeGreaterThan((int) actions / 10);
+    }
+
+    @Test
+    void a_round_has_each_procedure_once_and_no_node_is_killed_on_a_full_disk() throws InterruptedException {
+        rounds = 6;
+        play("{rate: 20, for: 200ms..900ms, kinds: [kill, partition, disk-full, member-remove, member-replace]}", true);
+
+        assertThat(injected).filteredOn(fault -> fault.kind() == FaultKind.DISK_FULL).hasSizeBetween(3, rounds);
+        assertThat(together).contains("disk-full kill", "member-remove partition")
+                .doesNotContain("member-remove member-replace", "member-replace member-remove");
+        assertThat(sharedNodes).doesNotContain("disk-full kill", "kill disk-full", "member-remove kill");
+    }
+
+    @Test
+    void a_round_may_end_with_only_its_leader_away() throws InterruptedException {
+        List<Target> away = new ArrayList<>();
+        play("{rate: 2, for: 10ms, kinds: [pause]}", (table, stage) -> {
+            StormPlay.Ending ending = new StormPlay(table, stage, new SplittableRandom(1), true)
+                    .perform(Duration.ofSeconds(5), true);
+            stage.scheduler().rest(Duration.ofSeconds(5));
+            inForce.forEach(fault -> away.add(fault.target()));
+            ending.kept().forEach(ScheduledFault::release);
+            stage.scheduler().awaitHeals(ending.kept());
+        });
+
+        assertThat(away).containsExactly(Target.parse(leader));
     }
 
     @Test
@@ -270,6 +313,11 @@ class StormPlayTest implements Faults, EpisodeClients {
 
     @Override
     public Injected inject(FaultSpec spec) {
+        for (FaultSpec earlier : inForce) {
+            String kinds = earlier.kind().text() + " " + spec.kind().text();
+            together.add(kinds);
+            if (earlier.target().named().anyMatch(spec.target().named().toList()::contains)) sharedNodes.add(kinds);
+        }
         injected.add(spec);
         inForce.add(spec);
         return new Injected() {
