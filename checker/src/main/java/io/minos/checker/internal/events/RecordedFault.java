@@ -190,6 +190,11 @@ public final class RecordedFault {
         return healBeganNanos - (has(FaultTrait.CRASHES) ? record.effectNanos() : inForceNanos());
     }
 
+    /** Returns when its first heal began, or {@link #healedNanos} if the history does not say. */
+    public long heldUntilNanos() {
+        return healBeganNanos == null ? healedNanos() : healBeganNanos;
+    }
+
     /** Returns its own kind and those that it amounts to. Guarantees cover it only if they cover them all. */
     public List<String> kinds() {
         return Stream.concat(Stream.of(injection.kind()), facts.amountsTo().stream()).toList();

@@ -1,9 +1,5 @@
 package io.minos.scenarios.draw;
 
-import static io.minos.nemesis.fault.FaultKind.KILL;
-import static io.minos.nemesis.fault.FaultKind.PARTITION;
-import static io.minos.nemesis.fault.FaultKind.PAUSE;
-
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -54,9 +50,9 @@ record FaultDraw(List<Episode> episodes, List<FaultSpec> faults, Duration load, 
      * @param run counts the earlier runs of the theme
      * @param threats the kinds that the run's workloads are to meet
      */
-    static FaultDraw of(RunProfile profile, long run, Setup setup, List<FaultKind> threats) {
+    static FaultDraw of(RunProfile profile, long run, Setup setup, List<FaultKind> threats, Dimensions dimensions) {
         if (profile == RunProfile.STORM) {
-            return StormDraw.of(Dice.of(run, "storm"), setup, threats);
+            return StormDraw.of(run, setup, threats, dimensions.bareMajority());
         } else if (profile == RunProfile.CONTENTION) {
             return new FaultDraw(List.of(new Episode(profile.text(), new Target.Any(), List.of(CONTENTION), true)),
                     List.of(), Duration.ofMillis(LAST_MILLIS), false);
@@ -85,8 +81,7 @@ record FaultDraw(List<Episode> episodes, List<FaultSpec> faults, Duration load, 
         }
         Dice dice = Dice.of(run, profile.text() + " ending");
         boolean rests = dice.chance(Odds.RUN_RESTS_BEFORE_END) && profile != RunProfile.TOUR;
-        boolean majority = dice.chance(Odds.RUN_ENDS_WITH_MAJORITY) && !damages && setup.nodes() >= 3 && !setup.subject().hasBackends()
-                && setup.has(PARTITION, PAUSE, KILL) && setup.subject().isAvailableWithMajority();
+        boolean majority = dice.chance(Odds.RUN_ENDS_WITH_MAJORITY) && !damages && setup.servesWithMajority();
         timetables.add(Script.draw(majority ? TimedFaults::majorityHeals : TimedFaults::finalRestart,
                 dice.random().nextLong(), "ending", setup));
         boolean exclusive = timetables.stream().flatMap(one -> one.entries().stream())

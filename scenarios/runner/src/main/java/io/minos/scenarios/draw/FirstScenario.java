@@ -46,7 +46,7 @@ final class FirstScenario {
         // Without replicas, what a store can lose is mostly on its disk.
         Setup stormy = setup.isReplicated() ? setup.withoutRecordedDisks() : setup;
         List<FaultSpec> storm = !(storms && isLean && StormDraw.applies(setup)) ? List.of()
-                : StormDraw.of(Dice.of(0, "first storm"), stormy, List.of()).faults();
+                : StormDraw.outages(Dice.of(0, "first storm"), stormy, StormDraw.RATE);
         Scenario base = subject.scenario();
         return new Scenario(ScenarioDraw.NAME, "the first run of a hunt", base.cluster(),
                 isLean ? load : base.workloads(), storm, storm.isEmpty() ? Duration.ofMillis(200) : STORM, RATE,

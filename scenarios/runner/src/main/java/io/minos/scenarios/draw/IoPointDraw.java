@@ -83,10 +83,15 @@ final class IoPointDraw {
 
     /** Returns a fault at one of the next calls on any file, also on one that the learning run did not have. */
     Optional<FaultRecipe> nextCalls(Dice dice, Setup setup) {
+        return nextCalls(dice, setup, action -> true);
+    }
+
+    Optional<FaultRecipe> nextCalls(Dice dice, Setup setup, Predicate<IoAction> wanted) {
         return oneOf(dice, Stream.of(ANY_CALL, ANY_CALL, "rename,ftruncate,unlink").filter(any -> hasPoints())
                 .map(calls -> new Point(IoActivity.LOAD, calls, "*",
                         (calls.equals(ANY_CALL) ? 8 : 1) * LEARNED_LOAD_PER_WAIT)).toList(),
-                action -> setup.has(FaultKind.POWER_CUT, FaultKind.DISK_ERROR) || !(action.cutsPower() || action.failsCall()));
+                wanted.and(action -> setup.has(FaultKind.POWER_CUT, FaultKind.DISK_ERROR)
+                        || !(action.cutsPower() || action.failsCall())));
     }
 
     private List<Point> during(IoActivity activity) {

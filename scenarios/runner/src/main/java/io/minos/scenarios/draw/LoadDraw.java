@@ -24,7 +24,7 @@ record LoadDraw(double rate, int clients, Duration timeout, Duration compactEver
     private static final long REQUEST_WITH_TLS_MILLIS = 2_000;
 
     /** @param slowdown how many times slower the machine is than an idle one with two processors */
-    static LoadDraw of(Dice dice, Setup setup, boolean tls, double slowdown, boolean storm) {
+    static LoadDraw of(Dice dice, Setup setup, boolean tls, double slowdown, boolean storm, Dimensions dimensions) {
         Scenario given = setup.subject().scenario();
         if (given.cluster().isMaelstrom()) {
             return new LoadDraw(given.rate(), given.concurrency(), given.timeout(), Duration.ZERO);
@@ -33,7 +33,8 @@ record LoadDraw(double rate, int clients, Duration timeout, Duration compactEver
         double cost = slowdown * (1 + setup.subject().startMillis() / 1_000.0);
         StorePace pace = setup.subject().pace();
         double drawn = setup.light() ? dice.scaled(15, 45)
-                : storm ? Math.max(STORM_RATE_MIN, Math.round(dice.scaled(55, 110) / cost))
+                : storm && setup.isReplicated()
+                        ? Math.max(STORM_RATE_MIN, Math.round(dimensions.rateFactor() * dice.scaled(55, 110) / cost))
                 : Math.max(RATE_MIN, Math.round(dice.scaled(80, setup.hasLargeValues() ? 200 : 300) / cost));
         double rate = pace.throughput() == 0 ? drawn : Math.min(drawn, Math.max(RATE_OF_SLOW_STORE, pace.throughput() / 2));
         long affordable = Math.max(2L * setup.nodes(), CONNECTING_MILLIS / Math.max(1, pace.connectMillis()));

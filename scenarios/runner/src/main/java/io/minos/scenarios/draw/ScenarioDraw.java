@@ -8,6 +8,7 @@ import io.minos.checker.internal.shape.Shapes;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;
+import io.minos.scenarios.draw.internal.Condition;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Connections;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -60,6 +62,7 @@ public final class ScenarioDraw {
     private final Map<RunProfile, List<Integer>> sizes = new TreeMap<>();
     private final Deck<RunProfile> profiles;
     private final WorkloadDeal deal;
+    private final AtomicReference<List<Condition>> conditions = new AtomicReference<>(List.of());
     /** The drawn flags decide what the store guarantees, and so which actions a point allows. */
     private final Map<Guarantees, IoPointDraw> ioPointsByPromises = new ConcurrentHashMap<>();
     private final Map<Map.Entry<Guarantees, Integer>, List<FaultRecipe>> recipesByPromisesAndNodes =
@@ -170,6 +173,7 @@ public final class ScenarioDraw {
         int nodes = nodes(card);
         Map<String, String> flags = flags(profile, dice.apply("settings"), hasBallast(seed), slowdown);
         Subject configured = subject.with(flags);
+        Dimensions dimensions = Dimensions.of(dice, profile, subject);
         List<Workload> dealt = deal.at(seed - 1).stream().filter(judged(configured.promises())::contains).toList();
         boolean dropsWatch = dice.apply("watch").chance(Odds.RUN_DROPS_WATCH) && !profile.workloads.contains("watch")
                 && subject.program().filter(store -> RunShapes.acceptedBy(store).has(Shape.REPEATED_KEYS)).isPresent();
@@ -180,18 +184,19 @@ public final class ScenarioDraw {
         List<Workload> load = load(dice.apply("workloads"), judged, dealt, light, profile).stream()
                 .filter(workload -> hasBallast(seed) || !StormDraw.slowsRestarts(workload)
                         || subject.ownWorkloads().contains(workload))
-                .map(workload -> ((storm || profile == RunProfile.TOUR) && !subject.ownWorkloads().contains(workload))
+                .map(workload -> (((storm && isReplicated()) || profile == RunProfile.TOUR)
+                        && !subject.ownWorkloads().contains(workload))
                         || profile == RunProfile.CONTENTION ? StormDraw.lean(workload) : workload)
                 // Large values rule out a full disk, which is drawn in this theme.
                 .map(workload -> profile == RunProfile.OPERATIONS ? WorkloadDraw.withSmallRegisters(workload) : workload)
-                .map(workload -> WorkloadDraw.slowed(workload, slowdown)).toList();
+                .map(dimensions::applyTo).map(workload -> WorkloadDraw.slowed(workload, slowdown)).toList();
         List<FaultKind> threats = dealt.stream().flatMap(one -> WorkloadDeal.threats(one).stream()).distinct().toList();
         Setup full = setup(configured, nodes, load, light);
         boolean recorded = !full.isReplicated() || !full.has(FaultKind.KILL)
                 || (dice.apply("recorded").chance(profile.recordedShare())
                         && (!storm || nodes <= Collections.min(sizes.get(profile)) + 1));
         Setup setup = recorded ? full : full.withoutRecordedDisks();
-        FaultDraw drawn = FaultDraw.of(profile, card.visit(), setup, threats);
+        FaultDraw drawn = FaultDraw.of(profile, card.visit(), setup, threats, dimensions);
         boolean leaks = profile == RunProfile.LEAKS;
         // A member that joins would run the first version, which an upgraded cluster may refuse.
         List<FaultSpec> faults = drawn.allFaults();
@@ -201,9 +206,10 @@ public final class ScenarioDraw {
         episodes.addAll(drawn.episodes());
         Scenario base = subject.scenario();
         var cluster = new Scenario.Cluster(base.cluster().target(), nodes, settings.fitted(flags, faults),
-                diskBytes(faults, load), base.cluster().hosts(),
+                storm ? base.cluster().diskBytes() : diskBytes(faults, load), base.cluster().hosts(),
                 storm ? base.cluster().connections() : connections(dice.apply("connections"), setup));
-        LoadDraw pace = LoadDraw.of(dice.apply("load"), setup, cluster.connections().tls(), slowdown, storm);
+        LoadDraw pace = LoadDraw.of(dice.apply("load"), setup, cluster.connections().tls(), slowdown, storm,
+                dimensions);
         String description = "profile " + profile.text() + ", drawn from seed " + seed
                 + (slowdown > 1 ? " for a slowdown of " + slowdown : "");
         Scenario whole = new Scenario(NAME, description, cluster, setup.workloads(), drawn.faults(),
@@ -212,10 +218,13 @@ public final class ScenarioDraw {
                 List.of(), storm || faults.isEmpty() ? Map.of() : base.limits(),
                 OptionalLong.of(seed), Experiment.NONE,
                 subject.with(cluster.flags()).promises(nodes), base.avoidKnownBugs())
-                .withLeaks(leaks).withMajorityFirst(drawn.majorityFirst()).withEpisodes(episodes);
+                .withLeaks(leaks).withMajorityFirst(drawn.majorityFirst()).withEpisodes(episodes)
+                // An aged store would not fit into a quota that was made small for filling.
+                .withAged(dimensions.aged() && cluster.diskBytes() == base.cluster().diskBytes());
         whole = whole.withShapes(shapes(dice.apply("shapes"), whole));
         Scenario scenario = profile == RunProfile.SWEEP && profile.applies.test(setup)
                 ? SweepScenario.of(whole, setup.offer(), Duration.ofMillis(setup.electionMillis())).withSweep(SWEEP)
+                        .withAged(whole.aged())
                 : dice.apply("held-back").chance(Odds.RUN_KEEPS_HELD_BACK) ? whole
                 : knownBugs.isPresent() ? knownBugs.get().withoutCorruption(whole) : whole;
         return new DrawnScenario(ScenarioText.of(scenario).toString(), scenario, Optional.of(profile.text()));
@@ -237,7 +246,8 @@ public final class ScenarioDraw {
         Shapes accepted = subject.program().map(RunShapes::acceptedBy).orElse(Shapes.NONE);
         if (subject.scenario().shapes().isPresent() || accepted.equals(Shapes.NONE)) return subject.scenario().shapes();
         if (dice.chance(Odds.RUN_WITHOUT_SHAPES)) return Optional.of(List.of());
-        boolean toLimits = dice.chance(Odds.RUN_UP_TO_LIMITS) && !drawn.hasStorm() && !drawn.allFaults().isEmpty()
+        boolean toLimits = dice.chance(Odds.RUN_UP_TO_LIMITS) && !drawn.allFaults().isEmpty()
+                && (!drawn.hasStorm() || !isReplicated())
                 && RunShapes.hasRoomForLargeValues(drawn);
         return Optional.of((toLimits ? accepted : RunShapes.of(drawn, accepted)).words());
     }
@@ -330,6 +340,12 @@ public final class ScenarioDraw {
         }
         features.removeAll(impossible().keySet());
         return features;
+    }
+
+    /** Returns the conditions that some seed brings about, in order. */
+    public List<Condition> conditions() {
+        return conditions.updateAndGet(known ->
+                known.isEmpty() ? StormDraw.conditions(widest(Collections.max(subject.sizes()))) : known);
     }
 
     /** Returns the workloads and faults that no seed draws for this store here, each with the reason. */

@@ -80,6 +80,12 @@ record Setup(Subject subject, int nodes, List<Workload> workloads, boolean light
                 .filter(recipe -> recipe.kind() != POWER_CUT && recipe.kind() != FaultKind.DISK_ERROR).toList(), points);
     }
 
+    /** Returns whether a minority of the nodes can be taken away, and the store claims to serve without them. */
+    boolean servesWithMajority() {
+        return nodes >= 3 && !subject.hasBackends() && has(PARTITION, FaultKind.PAUSE, KILL)
+                && subject.isAvailableWithMajority();
+    }
+
     boolean canCrash() {
         return has(KILL, POWER_CUT);
     }

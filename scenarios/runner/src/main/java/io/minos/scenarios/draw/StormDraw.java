@@ -1,12 +1,19 @@
 package io.minos.scenarios.draw;
 
 import io.minos.checker.internal.durability.BallastWorkload;
+import io.minos.checker.internal.state.GeneralState;
 import io.minos.checker.internal.workload.register.RegisterWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
+import io.minos.nemesis.fault.IoAction;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.nemesis.internal.DrawRule.Role;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
+import io.minos.scenarios.draw.internal.Condition;
+import io.minos.scenarios.draw.internal.FaultFamily;
+import io.minos.scenarios.runner.internal.schedule.StateSensors;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Odds;
 import io.minos.scenarios.scenario.internal.StormTable;
@@ -14,18 +21,32 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/** Draws the storm of a run. Each run leaves some kinds out, so that those which hide a bug do not always come. */
+/**
+ * Draws the storm of a run: the usual outages, and a further fault of some families. Each family has dice of its own,
+ * so every two of them meet in some runs, and a fault that hides a bug does not always come.
+ */
 final class StormDraw {
     /** Five rounds fit, and so one long calm. */
     private static final int SECONDS = 72;
     private static final double USUAL_NODES = 3;
     private static final Duration ROUND = Duration.ofSeconds(12);
     private static final int KEYS_MAX = 3;
-    private static final double RATE = 20;
-    /** The weight of a kind that only a workload asks for. */
-    private static final int GUEST_WEIGHT = 1;
+    /** Faults a second. */
+    static final double RATE = 20;
+    /** The weights of the kinds that {@link #TABLE} does not have. */
+    private static final int FAULT_WEIGHT = 3;
+    private static final int ACTION_WEIGHT = 4;
+    /** A node without peers has all the time for its own work. */
+    private static final int UNREPLICATED_WEIGHT_FACTOR = 2;
+    /** Enough for a node to notice a fault of its disk, its clock or its clients. */
+    private static final long NOTICED_MILLIS = 1_500;
+    private static final long UNREPLICATED_OUTAGE_MILLIS = 200;
 
     /**
      * @param chance that a run has the kind
@@ -49,10 +70,14 @@ final class StormDraw {
             new Row(FaultKind.CLOG, 0.6, 3, "in"),
             new Row(FaultKind.CLOG, 0.6, 3, "out"),
             new Row(FaultKind.LATENCY, 0.7, 5),
-            new Row(FaultKind.RESET, 0.4, 2),
-            new Row(FaultKind.CLIENT_RESET, 0.2, 1),
-            new Row(FaultKind.COMPACT, 0.2, 1),
-            new Row(FaultKind.DEFRAGMENT, 0.2, 1));
+            new Row(FaultKind.RESET, 0.4, 2));
+
+    /** A fault at one system call is brief, and runs the code that handles the call's error. */
+    private static final Map<FaultFamily, Set<IoAction>> AT_IO_POINTS = Map.of(
+            FaultFamily.KILL, Set.of(IoAction.KILL),
+            FaultFamily.POWER_CUT, Set.of(IoAction.POWER_CUT, IoAction.TORN_WRITE),
+            FaultFamily.DISK_ERROR, Set.of(IoAction.EIO),
+            FaultFamily.FULL_DISK, Set.of(IoAction.ENOSPC));
 
     private StormDraw() {}
 
@@ -82,32 +107,90 @@ final class StormDraw {
         return WorkloadDraw.slowed(workload, 3);
     }
 
-    /** @param threats the kinds that the run's workloads are to meet */
-    static FaultDraw of(Dice dice, Setup setup, List<FaultKind> threats) {
-        List<Row> possible = TABLE.stream().filter(row -> setup.has(row.kind())).toList();
-        List<Row> rows = new ArrayList<>(possible);
-        // A failing sync takes a second, which only a storm without elections can spare.
-        if (!setup.isReplicated()) rows.add(new Row(FaultKind.DISK_ERROR, 1, 4));
-        rows.removeIf(row -> !dice.chance(row.chance()) && !row.equals(possible.get(0)));
-        for (FaultKind kind : threats) {
-            if (StormTable.allows(kind) && rows.stream().noneMatch(row -> row.kind() == kind)) {
-                rows.add(new Row(kind, 1, GUEST_WEIGHT));
-            }
+    /** Returns the conditions that this setup can bring about, in order. */
+    static List<Condition> conditions(Setup setup) {
+        if (!setup.subject().generatesLoad()) return List.of();
+        Set<Condition> all = new TreeSet<>();
+        setup.recipes(recipe -> !recipe.isOwn())
+                .forEach(recipe -> FaultFamily.of(recipe.kind()).map(FaultFamily::condition).ifPresent(all::add));
+        all.add(Condition.AGED);
+        if (setup.workloads().stream().anyMatch(one -> one.definition() instanceof RegisterWorkload)) {
+            all.addAll(List.of(Condition.LARGE_VALUES, Condition.CONTENTION));
         }
-        List<FaultSpec> entries = rows.stream().flatMap(row -> setup.recipesOf(row.kind()).stream()
-                .map(recipe -> entry(row, recipe, dice, setup))).toList();
+        if (setup.canCrash()) all.add(Condition.STARTING);
+        if (setup.isReplicated()) all.add(Condition.CATCHING_UP);
+        if (setup.canDepose()) all.add(Condition.JUST_ELECTED);
+        if (setup.servesWithMajority()) all.add(Condition.BARE_MAJORITY);
+        DrawnState.of(setup).stream().filter(state -> GeneralState.named(state.name()).isEmpty() && state.bytes() == 0
+                && StateSensors.OF_STORMS.contains(state.by())).forEach(state -> all.add(Condition.situation(state.name())));
+        return List.copyOf(all);
+    }
+
+    /**
+     * @param run counts the earlier storms
+     * @param threats the kinds that the run's workloads are to meet
+     */
+    static FaultDraw of(long run, Setup setup, List<FaultKind> threats, boolean bareMajority) {
+        Dice dice = Dice.of(run, "storm");
+        // A node that crashes all the time never writes enough to flush or compact, unless its peers write for it.
+        double rate = setup.isReplicated() ? RATE : Dice.of(run, "storm rate").scaled(1, (long) RATE);
+        List<FaultSpec> entries = new ArrayList<>(outages(dice, setup, rate));
+        List<FaultRecipe> further = new ArrayList<>();
+        Stream.of(FaultFamily.values()).forEach(family -> further.addAll(further(family, run, setup)));
+        // No peer makes up for what a single node loses by ignoring a failed sync.
+        Stream<FaultKind> wanted = Stream.concat(threats.stream(),
+                Stream.of(FaultKind.DISK_ERROR).filter(any -> !setup.isReplicated()));
+        setup.recipesOf(wanted.distinct().toArray(FaultKind[]::new)).stream().filter(recipe -> !recipe.isExclusive()
+                && entries.stream().noneMatch(entry -> entry.kind() == recipe.kind())
+                && further.stream().noneMatch(other -> other.kind() == recipe.kind())).forEach(further::add);
+        for (FaultRecipe recipe : further) {
+            int weight = (recipe.role() == Role.OPERATION ? ACTION_WEIGHT : FAULT_WEIGHT)
+                    * (setup.isReplicated() ? 1 : UNREPLICATED_WEIGHT_FACTOR);
+            entries.add(entry(new Row(recipe.kind(), 1, weight), recipe, dice, setup, rate));
+        }
         // A fault costs more in a larger cluster, whose links grow with the square of its nodes, and on recorded disks.
         double share = !setup.isReplicated() ? 0
                 : Math.min(setup.has(FaultKind.POWER_CUT) ? 0.5 : 1, Math.pow(USUAL_NODES / setup.nodes(), 2));
-        long seconds = Math.max(ROUND.toSeconds(), Math.round(SECONDS * share));
-        return new FaultDraw(List.of(), entries, Duration.ofSeconds(seconds), false);
+        long seconds = Math.max(2 * ROUND.toSeconds(), Math.round(SECONDS * share));
+        return new FaultDraw(List.of(), entries, Duration.ofSeconds(seconds), bareMajority && setup.servesWithMajority());
+    }
+
+    /** Returns the entries of the usual kinds. */
+    static List<FaultSpec> outages(Dice dice, Setup setup, double rate) {
+        List<Row> possible = TABLE.stream().filter(row -> setup.has(row.kind())).toList();
+        List<FaultSpec> entries = new ArrayList<>();
+        for (Row row : possible) {
+            if (!dice.chance(row.chance()) && !row.equals(possible.get(0))) continue;
+            entries.add(entry(row, setup.recipesOf(row.kind()).get(0), dice, setup, rate));
+        }
+        return entries;
+    }
+
+    /** Returns one fault of the family, or none. An operator's requests are cheap, so they all come. */
+    private static List<FaultRecipe> further(FaultFamily family, long run, Setup setup) {
+        Dice dice = Dice.of(run, "storm " + family.condition().name());
+        if (!dice.chance(setup.isReplicated() ? Odds.STORM_WITH_FAMILY : Odds.UNREPLICATED_STORM_WITH_FAMILY)) {
+            return List.of();
+        } else if (family == FaultFamily.GRACEFUL_STOP) {
+            return setup.stops();
+        }
+        List<FaultRecipe> kinds = setup.recipes(recipe -> !recipe.isOwn() && StormTable.allows(recipe.kind())
+                        && FaultFamily.of(recipe.kind()).equals(Optional.of(family))
+                        && TABLE.stream().noneMatch(row -> row.kind() == recipe.kind())).stream()
+                // A full quota refuses the writes of all nodes, and with them the storm's further faults.
+                .map(recipe -> recipe.kind() == FaultKind.DISK_FULL ? recipe.with("quota", "false") : recipe).toList();
+        Optional<FaultRecipe> atCall = setup.has(FaultKind.IO_POINT)
+                ? setup.points().nextCalls(dice, setup, AT_IO_POINTS.getOrDefault(family, Set.of())::contains)
+                : Optional.empty();
+        if (atCall.isPresent() && (kinds.isEmpty() || dice.chance(Odds.FAMILY_AT_IO_POINT))) return List.of(atCall.get());
+        return family == FaultFamily.MAINTENANCE ? kinds : FaultRecipes.some(dice, 1, kinds);
     }
 
     /**
      * On loopback, a round of messages is over before a fault can react, so latency holds for all nodes and for long.
      * A node that has crashed stays away for its start too.
      */
-    private static FaultSpec entry(Row row, FaultRecipe recipe, Dice dice, Setup setup) {
+    private static FaultSpec entry(Row row, FaultRecipe recipe, Dice dice, Setup setup, double rate) {
         Trigger.Storm usual = StormTable.DEFAULTS;
         boolean slows = row.kind() == FaultKind.LATENCY;
         Map<String, String> parameters = new TreeMap<>(
@@ -115,8 +198,17 @@ final class StormDraw {
         if (slows && dice.chance(Odds.STORM_WITH_JITTER)) parameters.put("jitter", parameters.get("latency"));
         return new FaultSpec(row.kind(), slows ? new Target.All() : new Target.Any(),
                 parameters,
-                new Trigger.Storm(row.weight(), usual.shortest(), RATE, ROUND, usual.calm()),
-                slows ? ROUND : Duration.ofMillis(
-                        setup.electionMillis() * (recipe.restarts() ? 1 : StormTable.ELECTIONS_MAX)), true);
+                new Trigger.Storm(row.weight(), usual.shortest(), rate, ROUND, usual.calm()),
+                slows ? ROUND : Duration.ofMillis(longestMillis(recipe, setup)), true);
+    }
+
+    private static long longestMillis(FaultRecipe recipe, Setup setup) {
+        long outage = setup.electionMillis() * (recipe.restarts() ? 1 : StormTable.ELECTIONS_MAX);
+        if (recipe.role() == Role.OPERATION) return StormTable.DEFAULTS.shortest().toMillis();
+        // A node without peers serves nobody while it is away, and has no election to outlast.
+        if (!setup.isReplicated() && recipe.role() == Role.OUTAGE) return Math.min(outage, UNREPLICATED_OUTAGE_MILLIS);
+        return TABLE.stream().anyMatch(row -> row.kind() == recipe.kind())
+                || (recipe.role() == Role.OUTAGE && !recipe.kind().definition().uses(Mechanism.MEMORY_LIMIT)) ? outage
+                : Math.max(outage, NOTICED_MILLIS);
     }
 }

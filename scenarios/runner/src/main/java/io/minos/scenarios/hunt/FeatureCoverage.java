@@ -87,9 +87,4 @@ final class FeatureCoverage {
     int pairsPossible() {
         return possible(Feature.FAULT).size() * possible(Feature.WORKLOAD).size();
     }
-
-    long pairsReached() {
-        return possible(Feature.FAULT).stream().mapToLong(fault -> possible(Feature.WORKLOAD).stream()
-                .filter(workload -> runsThatMet(fault, workload) > 0).count()).sum();
-    }
 }

@@ -199,8 +199,10 @@ final class HuntDirectory implements AutoCloseable {
     /** @param scenario empty if none could be drawn */
     HuntedRun end(long seed, Optional<DrawnScenario> scenario, Duration took, boolean keepHistory) throws IOException {
         String name = CampaignRun.drawnName(seed);
+        Optional<Judgement> judged = scenario.flatMap(any -> judgement(seed));
         HuntJson.write(place(seed).resolve(RunFeatures.FILE), scenario
-                .map(drawn -> RunFeatures.of(took.toMillis(), drawn, judgement(seed), subject.machineLacks()))
+                .map(drawn -> RunFeatures.of(took.toMillis(), drawn, judged, subject.machineLacks(),
+                        RunPairs.of(place(seed), drawn.scenario(), judged, subject.conditions())))
                 .orElse(new RunFeatures(took.toMillis(), List.of(), List.of(), subject.machineLacks())));
         SweptPoints swept = SweptPoints.in(place(seed));
         if (!swept.ids().isEmpty()) {

@@ -84,6 +84,7 @@ final class HuntJson {
         hunt.toConfirm().forEach(run -> toConfirm.putPOJO(CampaignDirectory.RUNS + "/" + run.name(), run.toConfirm()));
         json.putPOJO("excused", paths(hunt.excused()));
         coverage(json, hunt.coverage());
+        pairs(json.putObject("pairs"), hunt.pairs());
         return json.putPOJO("subject", hunt.subject());
     }
 
@@ -111,6 +112,13 @@ final class HuntJson {
             coverage.possible(Feature.WORKLOAD)
                     .forEach(workload -> row.put(workload, coverage.runsThatMet(fault, workload)));
         }
+    }
+
+    private static void pairs(ObjectNode json, PairCoverage coverage) {
+        json.put("possible", coverage.possible().size()).put("met", coverage.reached());
+        ObjectNode unmet = json.putObject("runsInVain");
+        coverage.possible().stream().filter(pair -> coverage.runsThatMet(pair) == 0)
+                .forEach(pair -> unmet.put(pair, coverage.runsInVain(pair)));
     }
 
     private static List<String> paths(List<HuntedRun> runs) {

@@ -47,6 +47,7 @@ final class HuntPage {
         page.open("main");
         tiles();
         findings();
+        new PairSection(page, hunt.pairs()).write();
         new FeatureSections(page, hunt.subject(), coverage).write();
         unjudged();
         if (!hunt.apiCoverage().isEmpty()) {
@@ -108,8 +109,9 @@ final class HuntPage {
                 + (hunt.shrunk().isEmpty() ? "" : "; " + HuntText.time(hunt.spentShrinking()) + " shrinking"));
         tile("Features reached", coverage.reached().size() + " of " + coverage.possible().size(),
                 "in runs with a verdict");
-        if (coverage.pairsPossible() > 0) {
-            tile("Fault × workload", coverage.pairsReached() + " of " + coverage.pairsPossible(), "pairs reached");
+        PairCoverage pairs = hunt.pairs();
+        if (!pairs.possible().isEmpty()) {
+            tile("Pairs of conditions", pairs.reached() + " of " + pairs.possible().size(), "met at the same time");
         }
         page.close();
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 
 /** What a {@link Hunt} has done for it. Each call has a thread of its own, which is interrupted to end it. */
 public interface HuntRunner {
@@ -22,6 +23,11 @@ public interface HuntRunner {
     /** Returns the theme of a seed without drawing its scenario. By default there is none, and seeds run in order. */
     default String theme(long seed) {
         return "";
+    }
+
+    /** Returns the pairs of conditions that a seed's scenario plans. By default there are none. */
+    default Set<String> plannedPairs(long seed) {
+        return Set.of();
     }
 
     /**

@@ -115,6 +115,10 @@ record HuntState(HuntSubject subject, long firstSeed, CampaignState campaign, Li
         return new FeatureCoverage(subject, runs);
     }
 
+    PairCoverage pairs() {
+        return new PairCoverage(subject, runs);
+    }
+
     private static <K> Map<K, List<HuntedRun>> grouped(List<HuntedRun> runs, Function<HuntedRun, List<K>> keys) {
         Map<K, List<HuntedRun>> groups = new LinkedHashMap<>();
         runs.forEach(run -> keys.apply(run)

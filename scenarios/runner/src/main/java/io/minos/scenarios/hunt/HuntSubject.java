@@ -1,6 +1,7 @@
 package io.minos.scenarios.hunt;
 
 import io.minos.scenarios.draw.Feature;
+import io.minos.scenarios.draw.internal.Condition;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,15 +17,24 @@ import java.util.TreeMap;
  * @param impossible those that this store or machine does not support
  * @param set the values of {@code --set}, for people
  * @param machineLacks by fault, the programs or privileges without which it is not drawn here
+ * @param conditions those whose pairs the hunt tries; none in a hunt that an older version wrote
  */
 public record HuntSubject(String title, String target, String sha256, Map<String, String> digests, List<Feature> possible,
-        List<UnsupportedFeature> impossible, String set, Map<String, String> machineLacks) {
+        List<UnsupportedFeature> impossible, String set, Map<String, String> machineLacks,
+        List<Condition> conditions) {
     public HuntSubject {
         digests = digests == null ? Map.of() : new TreeMap<>(digests);
         possible = List.copyOf(possible);
         impossible = List.copyOf(impossible);
         set = set == null ? "" : set;
         machineLacks = machineLacks == null ? Map.of() : new TreeMap<>(machineLacks);
+        conditions = conditions == null ? List.of() : List.copyOf(conditions);
+    }
+
+    /** Creates a subject without conditions, whose seeds run in the order of their themes. */
+    public HuntSubject(String title, String target, String sha256, Map<String, String> digests, List<Feature> possible,
+            List<UnsupportedFeature> impossible, String set, Map<String, String> machineLacks) {
+        this(title, target, sha256, digests, possible, impossible, set, machineLacks, List.of());
     }
 
     /** Creates a subject on a machine that lacks nothing. */

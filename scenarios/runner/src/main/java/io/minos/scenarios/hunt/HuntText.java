@@ -143,6 +143,7 @@ final class HuntText {
         lines.addAll(hunt.triage().notes());
         hunt.unknownByCause().forEach((cause, runs) -> lines.add(undecided(cause, runs) + "."));
         lines.add(notShown(hunt.coverage()));
+        hunt.pairs().inWords().ifPresent(lines::add);
         hunt.coverage().statesInWords().ifPresent(lines::add);
         lines.addAll(hunt.untested().sentences());
         if (!hunt.coverage().assertions().isEmpty()) {

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param machineLacks see {@link HuntSubject}; the campaign's directory reads it too
  */
 record RunFeatures(long millis, List<Feature> drawn, List<Feature> met, Map<String, String> machineLacks,
-        Map<String, StateReach> states) {
+        Map<String, StateReach> states, RunPairs pairs) {
     static final String FILE = CampaignDirectory.HUNT_RUN;
     /** The dimension of the assertions that some run should meet. They are known from the runs, and not drawn. */
     static final String ASSERTION = "assertion";
@@ -38,14 +38,15 @@ record RunFeatures(long millis, List<Feature> drawn, List<Feature> met, Map<Stri
         met = List.copyOf(met);
         machineLacks = machineLacks == null ? Map.of() : machineLacks;
         states = states == null ? Map.of() : states;
+        pairs = pairs == null ? RunPairs.NONE : pairs;
     }
 
     RunFeatures(long millis, List<Feature> drawn, List<Feature> met, Map<String, String> machineLacks) {
-        this(millis, drawn, met, machineLacks, Map.of());
+        this(millis, drawn, met, machineLacks, Map.of(), RunPairs.NONE);
     }
 
     static RunFeatures of(long millis, DrawnScenario run, Optional<Judgement> judgement,
-            Map<String, String> machineLacks) {
+            Map<String, String> machineLacks, RunPairs pairs) {
         Scenario scenario = run.scenario();
         List<Feature> drawn = features(run, scenario.allFaults());
         Map<String, StateReach> states = judgement.filter(judged -> judged.verdict() != Verdict.UNKNOWN)
@@ -56,7 +57,7 @@ record RunFeatures(long millis, List<Feature> drawn, List<Feature> met, Map<Stri
                 .filter(feature -> !isIdleSetting(feature, states.values())).toList();
         AssertionCoverage assertions = AssertionCoverage.of(judgement.stream().toList());
         return new RunFeatures(millis, withAssertions(drawn, assertions.runs().keySet()),
-                met.isEmpty() ? met : withAssertions(met, assertions.met()), machineLacks, states);
+                met.isEmpty() ? met : withAssertions(met, assertions.met()), machineLacks, states, pairs);
     }
 
     static boolean isIdleSetting(Feature feature, Collection<StateReach> states) {

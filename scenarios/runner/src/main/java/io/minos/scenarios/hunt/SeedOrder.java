@@ -2,19 +2,23 @@ package io.minos.scenarios.hunt;
 
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.draw.Feature;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
  * Divides a hunt's time among its themes. Their runs take from seconds to minutes, depending on the store, so the time
- * that they have really taken decides which seed comes next. For one thread.
+ * that they have really taken decides which theme comes next. Among that theme's next seeds, the pairs of conditions
+ * that have not met yet decide. For one thread.
  */
 final class SeedOrder {
     /** Storms find most of their bugs early, so this much of their time counts only in part. */
@@ -27,14 +31,16 @@ final class SeedOrder {
     private static final double SHARE_IF_FOUND = 0.25;
     /** Any so many seeds in a row have every theme. */
     private static final int LOOK_AHEAD = 140;
+    /** So many unused seeds of a theme are compared. */
+    private static final int CANDIDATES = 16;
 
     /**
      * The percentages of the time, for a replicated store and for any other, and the seconds of all runs after which
      * the theme is first due.
      */
     private enum Share {
-        STORM(46, 8, 0), SWEEP(18, 34, 0), CONTENTION(2, 4, 60), TOUR(4, 2, 100), IO_POINTS(5, 12, 400), FILE(4, 8, 450),
-        OPERATIONS(5, 6, 500), RECOVERY(7, 13, 600), SWARM(4, 7, 700), LATE(4, 5, 800), LEAKS(1, 1, 1_000);
+        STORM(46, 22, 0), SWEEP(18, 34, 0), CONTENTION(2, 4, 60), TOUR(4, 2, 100), IO_POINTS(5, 12, 400), FILE(4, 5, 450),
+        OPERATIONS(5, 4, 500), RECOVERY(7, 9, 600), SWARM(4, 4, 700), LATE(4, 3, 800), LEAKS(1, 1, 1_000);
 
         private final int replicated;
         private final int otherwise;
@@ -58,6 +64,7 @@ final class SeedOrder {
     private final Map<Long, Share> shares = new HashMap<>();
     private final Map<Share, Double> spentSeconds = new EnumMap<>(Share.class);
     private final Map<Long, Long> startNanos = new HashMap<>();
+    private final Map<Long, Set<String>> plans = new HashMap<>();
 
     SeedOrder(HuntState resumed, HuntRunner runner, LongSupplier nanos) {
         this.runner = runner;
@@ -68,16 +75,30 @@ final class SeedOrder {
                 run.features().millis() / 1e3, Double::sum));
     }
 
-    /** Returns the lowest unused seed of the theme that is furthest behind. */
+    /** Returns the most promising unused seed of the theme that is furthest behind. */
     long next(HuntState hunt, Set<Long> used) {
         long last = Math.max(hunt.firstSeed(), used.stream().mapToLong(Long::longValue).max().orElse(0))
                 + (long) LOOK_AHEAD * hunt.campaign().shard().count();
-        Map<Share, Long> lowest = new EnumMap<>(Share.class);
+        Map<Share, List<Long>> unused = new EnumMap<>(Share.class);
         Hunt.seeds(hunt.firstSeed(), hunt.campaign().shard()).takeWhile(seed -> seed <= last)
-                .filter(seed -> !used.contains(seed)).forEach(seed -> lowest.putIfAbsent(share(seed), seed));
+                .filter(seed -> !used.contains(seed))
+                .forEach(seed -> unused.computeIfAbsent(share(seed), none -> new ArrayList<>()).add(seed));
         long first = Hunt.seeds(hunt.firstSeed(), hunt.campaign().shard()).findFirst().orElseThrow();
-        return !used.contains(first) ? first
-                : Collections.min(lowest.entrySet(), Comparator.comparingDouble(one -> due(one.getKey()))).getValue();
+        if (!used.contains(first)) return first;
+        return best(Collections.min(unused.entrySet(), Comparator.comparingDouble(one -> due(one.getKey()))).getValue(),
+                hunt.pairs());
+    }
+
+    /** Returns the seed that promises the most new pairs, and the lowest seed if none promises a whole pair more. */
+    private long best(List<Long> seeds, PairCoverage pairs) {
+        List<Set<String>> open = startNanos.keySet().stream().map(this::plan).toList();
+        Map<Long, Long> promises = new TreeMap<>();
+        seeds.stream().limit(CANDIDATES).forEach(seed -> promises.put(seed, (long) pairs.promise(plan(seed), open)));
+        return Collections.max(promises.entrySet(), Map.Entry.comparingByValue()).getKey();
+    }
+
+    private Set<String> plan(long seed) {
+        return plans.computeIfAbsent(seed, runner::plannedPairs);
     }
 
     void began(long seed) {
@@ -87,6 +108,7 @@ final class SeedOrder {
     /** A run with a new finding costs its theme little, because that finding may have hidden the next one. */
     void ended(long seed, boolean foundNew) {
         double seconds = since(Objects.requireNonNull(startNanos.remove(seed)));
+        plans.remove(seed);
         spentSeconds.merge(share(seed), foundNew ? seconds * SHARE_IF_FOUND : seconds, Double::sum);
     }
 

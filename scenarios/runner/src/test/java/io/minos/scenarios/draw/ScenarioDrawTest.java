@@ -13,6 +13,9 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.IoPoints;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.catalogue.Catalogue;
+import io.minos.scenarios.draw.internal.Condition;
+import io.minos.scenarios.draw.internal.FaultFamily;
+import io.minos.scenarios.draw.internal.PlannedPairs;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.KnownBugTriggers;
@@ -97,6 +100,32 @@ class ScenarioDrawTest {
                 assertThat(plan.skippedWorkloads()).as(drawn.text()).isEmpty();
             }
         }
+    }
+
+    @Test
+    void the_seeds_plan_every_pair_of_conditions_that_the_guarantees_cover() {
+        ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of());
+        List<Condition> conditions = draw.conditions();
+        Set<String> planned = new TreeSet<>();
+        LongStream.rangeClosed(1, 450).forEach(seed -> planned.addAll(PlannedPairs.of(draw.draw(seed).scenario(), conditions)));
+
+        assertThat(conditions).map(Condition::name).contains("full-disk", "member-change", "saving-snapshot",
+                "aged-store", "large-values", "contention", "bare-majority");
+        Condition damage = FaultFamily.DAMAGED_FILES.condition();
+        assertThat(conditions).filteredOn(one -> !one.equals(damage)).allSatisfy(one -> assertThat(conditions)
+                .filteredOn(other -> !other.equals(one) && !other.equals(damage)).map(one::with).isSubsetOf(planned));
+        assertThat(damage.whyNeverWith(FaultFamily.PARTITION.condition(), true)).isPresent();
+        assertThat(planned).doesNotContain("damaged-files + partition").contains("aged-store + damaged-files");
+    }
+
+    @Test
+    void about_half_of_the_storms_and_sweeps_are_aged() {
+        ScenarioDraw draw = ScenarioDraw.of(subject("cluster: {target: etcd}"), List.of());
+        List<Scenario> sweeps = drawn("cluster: {target: etcd}").stream().filter(run -> !run.sweep().isZero()).toList();
+
+        assertThat(LongStream.rangeClosed(100, 159).mapToObj(seed -> draw.draw(seed).scenario()))
+                .filteredOn(Scenario::hasStorm).filteredOn(Scenario::aged).hasSizeBetween(15, 25);
+        assertThat(sweeps).filteredOn(Scenario::aged).hasSizeBetween(sweeps.size() * 2 / 5, sweeps.size() * 3 / 5);
     }
 
     @Test

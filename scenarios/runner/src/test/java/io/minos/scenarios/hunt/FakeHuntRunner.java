@@ -10,6 +10,8 @@ import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.draw.DrawnScenario;
+import io.minos.scenarios.draw.internal.Condition;
+import io.minos.scenarios.draw.internal.PlannedPairs;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.shrink.Symptom;
 import java.io.IOException;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -64,8 +67,11 @@ final class FakeHuntRunner implements HuntRunner {
     boolean shrinkingFails;
     boolean sweeps;
     LongFunction<String> themes = seed -> "";
+    /** By seed, the scenario in place of {@link #DRAWN}. */
+    final Map<Long, DrawnScenario> scenarios = new HashMap<>();
+    List<Condition> conditions = List.of();
 
-    private static DrawnScenario drawn(String text) {
+    static DrawnScenario drawn(String text) {
         return new DrawnScenario(text, ScenarioFile.parse("hunt.yaml", text), Optional.of("swarm"));
     }
 
@@ -116,7 +122,13 @@ final class FakeHuntRunner implements HuntRunner {
     }
 
     @Override
+    public Set<String> plannedPairs(long seed) {
+        return PlannedPairs.of(draw(seed).scenario(), conditions);
+    }
+
+    @Override
     public DrawnScenario draw(long seed) {
+        if (scenarios.containsKey(seed)) return scenarios.get(seed);
         if (!theme(seed).isEmpty()) return new DrawnScenario(DRAWN.text(), DRAWN.scenario(), Optional.of(theme(seed)));
         return sweeps ? drawn(DRAWN.text() + "sweep: 40s\n") : DRAWN;
     }

@@ -62,7 +62,7 @@ abstract class HuntFixture {
     HuntSubject subject() {
         return new HuntSubject("etcd", "etcd", build, Map.of("the store's build", build), POSSIBLE,
                 List.of(new UnsupportedFeature(new Feature("fault", "clock"), "libfaketime is not installed")), "",
-                machineLacks);
+                machineLacks, runner.conditions);
     }
 
     Hunt open(HuntLimits limits) throws IOException {

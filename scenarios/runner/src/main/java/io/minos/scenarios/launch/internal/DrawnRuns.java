@@ -23,6 +23,7 @@ import io.minos.scenarios.container.internal.ComposeProgram;
 import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.draw.Feature;
 import io.minos.scenarios.draw.ScenarioDraw;
+import io.minos.scenarios.draw.internal.PlannedPairs;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.hunt.Hunt;
 import io.minos.scenarios.hunt.HuntLimits;
@@ -73,6 +74,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -232,7 +234,7 @@ public final class DrawnRuns implements HuntRunner {
         return new HuntSubject(title, target, identity, parts, List.copyOf(draw.possible()),
                 draw.impossible().entrySet().stream()
                         .map(each -> new UnsupportedFeature(each.getKey(), each.getValue())).toList(), set,
-                draw.machineLacks());
+                draw.machineLacks(), draw.conditions());
     }
 
     /** Returns a sentence for each thing that this machine lacks for some fault. */
@@ -319,6 +321,11 @@ public final class DrawnRuns implements HuntRunner {
     @Override
     public String theme(long seed) {
         return draw.theme(seed);
+    }
+
+    @Override
+    public Set<String> plannedPairs(long seed) {
+        return PlannedPairs.of(draw.draw(seed).scenario(), draw.conditions());
     }
 
     @Override
