@@ -8,6 +8,7 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Notation;
+import io.minos.checker.internal.facts.AgedStore;
 import io.minos.checker.internal.workload.PlannedWorkloads;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckRegistry;
@@ -73,6 +74,15 @@ class BallastCheckTest {
 
         assertThat(result.anomalies().isEmpty() ? result.verdict().name() : result.anomalies().get(0).kind())
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void a_store_that_was_to_be_aged_does_not_pass_without_the_evidence_of_its_age() {
+        List<Event> events = Notation.events("nodes n1 | 0 w ballast/0/0 1 | 9 final ballast/0/ ballast/0/0=1");
+        PlannedWorkloads.write(new BallastWorkload(), ((ObjectNode) events.get(0).value()).put(AgedStore.FIELD, true));
+
+        assertThat(new BallastCheck().check(History.of(events), Budget.unlimited()).reason())
+                .contains("the store was to be aged");
     }
 
     @ParameterizedTest

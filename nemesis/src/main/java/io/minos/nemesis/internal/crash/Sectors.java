@@ -50,11 +50,21 @@ final class Sectors {
         resized.resize(size);
         try (var out = new RandomAccessFile(file.toFile(), "rw")) {
             out.setLength(size);
+            // Adjacent sectors are written together, since an aged store has hundreds of thousands.
+            ByteBuffer run = ByteBuffer.allocate(EMPTY_CHUNK.length);
+            long start = 0;
             for (Map.Entry<Long, byte[]> sector : differenceFrom(resized).entrySet()) {
                 long offset = sector.getKey() * BYTES;
-                out.seek(offset);
-                out.write(sector.getValue(), 0, (int) Math.min(BYTES, size - offset));
+                if (offset != start + run.position() || run.remaining() < BYTES) {
+                    out.seek(start);
+                    out.write(run.array(), 0, run.position());
+                    run.clear();
+                    start = offset;
+                }
+                run.put(sector.getValue(), 0, (int) Math.min(BYTES, size - offset));
             }
+            out.seek(start);
+            out.write(run.array(), 0, run.position());
         }
     }
 

@@ -110,7 +110,7 @@ public final class Ageing {
             isShown = age();
         }
         // Megabytes of live data slow every snapshot and restart, of which storms and sweeps need many.
-        int keptOfFour = scenario.hasStorm() || !scenario.sweep().isZero() ? 1 : 3;
+        int keptOfFour = scenario.hasStorm() || !scenario.sweep().isZero() ? 1 : 2;
         if (isShown && new SplittableRandom(seed).nextInt(4) >= keptOfFour) writer(history).dropLargeValues();
         observes = false;
         if (isShown) recordAge(state.isPresent());

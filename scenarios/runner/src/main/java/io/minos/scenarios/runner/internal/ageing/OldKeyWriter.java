@@ -110,7 +110,7 @@ final class OldKeyWriter {
         return written.success().isPresent() && until(scenario.promises().waitBeforeFinalReads(), () ->
                 ask(node(0), Operation.request(new Action.Read(OldKeys.probeKey()))).success()
                         .filter(answer -> answer.told() instanceof Action.Read read && read.seen() != null
-                                && !read.seen().missing() && value.equals(read.seen().kv().value())).isPresent());
+                                && value.equals(read.seen().value())).isPresent());
     }
 
     /** Overwrites the keys that have not retired yet, and gives those of this round their last state. */

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.runner.internal.ScenarioCopy;
+import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.internal.StoreAge;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -114,6 +117,19 @@ class StateCollectionTest {
         states = new StateCollection(directory);
         assertThat(take(otherEngine)).isEmpty();
         assertThat(take(Map.of("engine", "a", "batch", "2"))).isPresent();
+    }
+
+    @Test
+    void a_run_whose_state_is_deleted_ages_its_own_store() throws IOException {
+        Path file = Files.writeString(directory.resolve(ScenarioCopy.FILE),
+                "name: a\naged: true\nworkloads: [{kind: register}]\n");
+
+        ScenarioCopy.startFrom(directory, write("a").file());
+        assertThat(ScenarioFile.read(file).age().state()).get().matches(Files::exists);
+        ScenarioCopy.dropState(directory);
+
+        assertThat(ScenarioFile.read(file).age()).isEqualTo(StoreAge.AGED_IN_RUN);
+        assertThat(directory.resolve(ScenarioCopy.STATE)).doesNotExist();
     }
 
     @Test
