@@ -14,4 +14,4 @@ episodes:
       - {writes: 10}
       - {kind: memory-limit, for: 1s, parameters: {leave: 2MiB}}
       - {writes: 10}
-      - {kind: upgrade, for: 100ms, parameters: {to: "image:localhost/store:{to}", back: false}}
+      - {kind: upgrade, target: all, for: 100ms, parameters: {to: "image:localhost/store:{to}", back: false}}
