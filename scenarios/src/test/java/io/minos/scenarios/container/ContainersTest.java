@@ -5,11 +5,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.scenarios.hunt.HuntSubject;
+import io.minos.scenarios.launch.internal.DrawnRuns;
+import io.minos.scenarios.launch.internal.RunEnvironment;
 import io.minos.scenarios.process.Question;
+import io.minos.scenarios.scenario.Overrides;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -123,6 +128,26 @@ class ContainersTest {
         assertThat(run.path("finalTargetSha256").asText()).hasSize(64).isNotEqualTo(run.path("targetSha256").asText());
 
         assertThat(engine.run(1, "$MINOS run " + scenario + " --set to=3 --out moved")).contains("lost-write");
+
+        List<String> hunts = engine.run(0, """
+                hunt() { ${MINOS% *} 'io.minos.scenarios.container.ContainersTest$DescribedHunt' "$@"; }
+                hunt SCENARIO
+                hunt SCENARIO image:localhost/store:2
+                podman tag localhost/store:3 localhost/store:2
+                hunt SCENARIO image:localhost/store:2
+                """.replace("SCENARIO", scenario)).lines().filter(line -> line.startsWith("upgrades")).toList();
+        assertThat(hunts).doesNotHaveDuplicates().extracting(line -> line.split(" ", -1)[1])
+                .containsExactly("false", "true", "true");
+    }
+
+    /** Prints whether a hunt of a file, with other versions, draws upgrades, and the hunt's identity. */
+    static final class DescribedHunt {
+        public static void main(String[] arguments) {
+            HuntSubject hunt = DrawnRuns.of(new RunEnvironment() {}, Optional.of(arguments[0]),
+                    List.of(arguments).subList(1, arguments.length), Overrides.none(), false, false).described();
+            boolean upgrades = hunt.possible().stream().anyMatch(feature -> feature.toString().contains("upgrade"));
+            System.out.println("upgrades " + upgrades + " " + hunt.sha256());
+        }
     }
 
     @Test

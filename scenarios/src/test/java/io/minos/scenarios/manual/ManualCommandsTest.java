@@ -76,6 +76,7 @@ class ManualCommandsTest {
             "ETCDCTL_API=3 etcdctl ", "needs the server of the line before; EtcdctlTest",
             "./minos (init|doctor|run .*mystore/)", "writes a store, or needs that one; InitAndDoctorTest",
             "./minos run examples/compose/", "needs a container engine; ContainersTest",
+            "./minos (run|hunt) minos.yaml .* image:", "needs a container engine; ContainersTest",
             "curl ", "needs the server of the line before; NodeTest, MembersTest",
             "kubectl ", "needs Kubernetes",
             "mvn ", "is Maven, which runs this test",
