@@ -38,7 +38,8 @@ public final class Prerequisites {
 
     public static void assumeMemoryCgroups() {
         assumeTrue(succeeds("[ -w /sys/fs/cgroup/memory/memory.limit_in_bytes ] || { [ -w /sys/fs/cgroup/cgroup.procs ]"
-                + " && grep -qw memory /sys/fs/cgroup/cgroup.subtree_control; }"), "needs root, to make memory cgroups");
+                + " && grep -qw memory /sys/fs/cgroup/cgroup.subtree_control; }"),
+                "needs root, to make memory cgroups");
     }
 
     public static void assumePrograms(String... programs) {

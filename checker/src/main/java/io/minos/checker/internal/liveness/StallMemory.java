@@ -62,7 +62,7 @@ public record StallMemory(List<String> stalled, long millis, Map<String, List<Lo
     /** Returns why the growth of a node may be harmless, although its healthy peers do not explain it. */
     Optional<String> doubt(String node) {
         if (backlogBytesMax.isEmpty()) {
-            return Optional.of("its buffer may have a bound, so state that as resources.backlog in the store's profile");
+            return Optional.of("its buffer may have a bound, so state that as resources.backlog in the profile");
         } else if (mayKeepGarbage) {
             return Optional.of("that exceeds resources.backlog, but it may be garbage");
         } else if (!keepsGrowing(floors(node))) {

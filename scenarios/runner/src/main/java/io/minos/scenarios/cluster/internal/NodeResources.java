@@ -24,7 +24,8 @@ public final class NodeResources {
     private static final String SCRIPT = ShellScripts.read(NodeResources.class, "resources.sh");
     private static final Pattern ANONYMOUS = Pattern.compile("RssAnon:\\s*(\\d+) kB");
     /** The JVM, .NET and V8. */
-    private static final Pattern LAZY_RUNTIME = Pattern.compile("(?m)/(libjvm\\.so|libcoreclr\\.so|libnode\\.so|node$)");
+    private static final Pattern LAZY_RUNTIME =
+            Pattern.compile("(?m)/(libjvm\\.so|libcoreclr\\.so|libnode\\.so|node$)");
     private static final Pattern CREATOR = Pattern.compile("(?m)^created by (?:\\S*/)?(\\S+)");
 
     private NodeResources() {}
