@@ -218,6 +218,14 @@ final class CrashPoints {
                 end.nanos(), List.of(), disks, window.first());
     }
 
+    /** Moves the points that any cluster of the sweep has tried behind those that none has. */
+    void postpone(SweptPoints tried) {
+        Map<Boolean, List<Point>> byTried = queue.stream().collect(
+                Collectors.partitioningBy(point -> visited.contains(point.name()) || tried.recency(point.name()) >= 0));
+        queue.clear();
+        Stream.of(false, true).map(byTried::get).forEach(queue::addAll);
+    }
+
     /** Returns whether every point has had its first turn. */
     boolean hasVisitedAll() {
         return visited.size() == order.size();

@@ -233,19 +233,18 @@ public final class RecoverySweep {
         return plan.scenario().promises().covers(FaultKind.POWER_CUT.text());
     }
 
-    /** @param swept the points that this sweep has tried so far */
-    private CrashOrder order(Recording recording, long seed, SweptPoints swept) {
+    private CrashOrder order(Recording recording, long seed) {
         Optional<SweepAim> aim = plan.scenario().sweepAt();
         List<CrashState> states = cutsPower() ? List.of(CrashState.values()) : List.of(CrashState.EVERYTHING);
         var order = new CrashOrder(recording, states, limits.posix(), seed,
-                new SweptPoints(plan.scenario().swept()).then(swept), aim);
+                new SweptPoints(plan.scenario().swept()), aim);
         aim.filter(SweepAim::setUpSynced).ifPresent(any -> order.syncSetUp());
         return order;
     }
 
     private Verdict sweep(RecoveryTrial trial, Recording recording, Judgement recorded, Duration recordingTime)
             throws IOException, InterruptedException {
-        CrashOrder order = order(recording, options.seed(), new SweptPoints(List.of()));
+        CrashOrder order = order(recording, options.seed());
         boolean isAimed = plan.scenario().sweepAt().isPresent();
         var result = new SweepResult(options.command(), order.points().names(), notes(recording, trial),
                 doubts(order.points(), trial, recorded), baseline);
@@ -293,7 +292,7 @@ public final class RecoverySweep {
                 ledger.addRecordedRun(baseline.recordIn(recorded.judgement()), run);
             } else if (!ledger.isOver()) {
                 Recording recording = recording(trial, recorded);
-                CrashOrder order = order(recording, seed, ledger.query(SweepResult::swept));
+                CrashOrder order = order(recording, seed);
                 ledger.update(result -> result.addPoints(order.points().names()));
                 new SweepJob(trial, recording, order, baseline, ledger).perform();
             }

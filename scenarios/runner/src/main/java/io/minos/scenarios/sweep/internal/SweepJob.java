@@ -87,6 +87,7 @@ final class SweepJob {
 
     private void tryStates() throws IOException, InterruptedException {
         while (!ledger.isOver()) {
+            if (!order.points().hasVisitedAll()) order.points().postpone(ledger.query(SweepResult::swept));
             Optional<CrashOrder.Turn> turn = order.next();
             if (turn.isEmpty() || !ledger.begin()) break;
             tryFirst(turn.get());

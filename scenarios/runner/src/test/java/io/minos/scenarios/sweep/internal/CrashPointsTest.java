@@ -64,6 +64,17 @@ class CrashPointsTest {
     }
 
     @Test
+    void a_cluster_first_takes_the_points_that_no_other_cluster_has_tried() {
+        var points = new CrashPoints(window("write log; fsync log; rename 7.tmp db; fsync .", List.of()),
+                List.of(CrashState.NOTHING), false, 1, new SweptPoints(List.of()), Optional.empty());
+        List<String> planned = points.names();
+
+        points.postpone(SweptPoints.named(planned.stream().limit(2)));
+
+        assertThat(points.names()).startsWith(planned.get(2)).endsWith(planned.get(0), planned.get(1));
+    }
+
+    @Test
     void an_aimed_sweep_tries_its_point_and_the_end_of_the_window_of_the_lost_change() {
         String script = "rename 7.tmp db; write log; write db; fsync .; write log; remove log";
         SweepAim aim = crashes(script, Optional.empty()).stream().map(ClusterCrash::kind)
