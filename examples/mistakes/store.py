@@ -162,7 +162,7 @@ class SegmentsByName(Storage):
         if self.log.stat().st_size > self.SEGMENT:
             self.roll()
         with self.log.open("ab") as file:
-            file.write(b"\n" + encode({key: self.table[key]}))  # The last line may be torn.
+            file.write(b"\n" + encode({key: self.table[key]}) + b"\n")  # A torn write must spoil no other line.
         sync(self.log)
 
 
