@@ -8,6 +8,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.LongRunReports;
 import io.minos.reports.internal.NextCommands;
+import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.logs.RunLogs;
@@ -61,6 +62,8 @@ public final class LongRun {
     private volatile boolean violated;
     /** The segment whose recording a failure of Minos has ended, or 0. */
     private int failedSegment;
+    /** That of the first segment, which alone is aged. */
+    private String scenarioSha256 = "";
 
     /**
      * @param plan of one segment
@@ -175,6 +178,8 @@ public final class LongRun {
         var loads = new GeneratedLoad.Of(plan.scenario(), cluster, number == segments);
         ObjectNode facts = RunEvent.of(plan, own, cluster, loads)
                 .put(SegmentEnd.SEGMENT, number).put(SegmentEnd.SEGMENTS, segments);
+        if (number == 1) scenarioSha256 = facts.path(Provenance.SCENARIO_SHA256).asText();
+        facts.put(Provenance.SCENARIO_SHA256, scenarioSha256);
         boolean goesOn = false;
         try (var run = new RunContext(directory, cluster, facts, progress, assertions)) {
             ScenarioCopy.write(directory, plan.scenario(), seed);

@@ -9,7 +9,9 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
+import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.launch.internal.RunControl;
 import io.minos.scenarios.launch.internal.RunEnvironment;
@@ -22,6 +24,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -148,6 +151,21 @@ class AgedStoresTest {
         assertThat(run("run", "aged: true\n").verdict()).as(printed).isEqualTo(Verdict.VALID);
 
         assertThat(printed).contains("A node exited on a value of 16000 bytes");
+    }
+
+    @Test
+    void a_long_run_ages_its_store_once() throws IOException {
+        store("unsynced-delete", true, "");
+        Path file = Files.writeString(directory.resolve("store.yaml"), "aged: true\nduration: 1s\n" + KILL,
+                StandardOpenOption.APPEND);
+        var out = new StringWriter();
+
+        int exitCode = Cli.execute(new String[] {"run", file.toString(), "--time-limit", "2s", "--segment", "1s",
+            "--out", directory.resolve("run").toString()}, new PrintWriter(out), new PrintWriter(out));
+
+        assertThat(exitCode).as(out.toString()).isZero();
+        assertThat(HistoryReader.read(Reports.history(LongRunReports.segment(directory.resolve("run"), 2)))
+                .notes(F.AGED)).isEmpty();
     }
 
     @Test
