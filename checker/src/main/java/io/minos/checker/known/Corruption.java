@@ -23,7 +23,7 @@ record Corruption(CircumstanceRule circumstance, Set<String> symptoms) {
             "session", "compaction", "versions", "responses", "backup");
     /** These order the operations by revision, so they may blame an earlier one whose revision is given out again. */
     private static final Set<String> BY_REVISION = Set.of("api", "linearizable-register", "linearizable-txn",
-            "serializable-txn", "serializable-reads", "compaction", "versions");
+            "serializable-txn", "serializable-reads", "compaction", "versions", "watch");
 
     /** Returns whether a damaged member can violate this check. */
     static boolean canViolate(String check) {
