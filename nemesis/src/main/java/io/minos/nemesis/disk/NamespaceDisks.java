@@ -1,6 +1,7 @@
 package io.minos.nemesis.disk;
 
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.process.Commands;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -127,6 +128,14 @@ record NamespaceDisks(Kind kind, Path directory, List<String> nodes, long bytesE
         wrapped.addAll(List.of("--target", Long.toString(holder.pid()), "--wd=" + Path.of("").toAbsolutePath(), "--"));
         wrapped.addAll(command);
         return wrapped;
+    }
+
+    @Override
+    public boolean resize(String node, long bytes) throws IOException {
+        if (kind == Kind.DEVICES) return false;
+        // The kernel lists the owner as the outer user, which a user namespace could not give back to it.
+        Commands.run(wrap(List.of("mount", "--options-mode", "ignore", "-o", "remount,size=" + bytes, disk(node).toString())));
+        return true;
     }
 
     @Override

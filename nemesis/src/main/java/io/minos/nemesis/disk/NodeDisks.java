@@ -83,6 +83,15 @@ public sealed interface NodeDisks extends AutoCloseable permits NamespaceDisks, 
     /** True when the disk can be full; false when only etcd's quota can be. */
     boolean bounded();
 
+    /**
+     * Changes the size of a node's disk, which must not be less than its contents.
+     *
+     * @return false if this kind of disk keeps its size
+     */
+    default boolean resize(String node, long bytes) throws IOException {
+        return false;
+    }
+
     /** Size of one disk. */
     long bytesEach();
 

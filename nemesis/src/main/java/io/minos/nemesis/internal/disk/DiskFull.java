@@ -25,6 +25,7 @@ import io.minos.nemesis.internal.Parameters;
 import io.minos.nemesis.internal.etcd.QuotaFull;
 import io.minos.nemesis.internal.process.Kill;
 import io.minos.nemesis.internal.trigger.LogWatch.Sign;
+import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -35,6 +36,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The node's file system is full. The proof is that it refuses a write, and that the node runs into that. A store may
@@ -57,6 +60,8 @@ public final class DiskFull implements Fault {
     private static final Duration FULL_WITHIN = Duration.ofSeconds(5);
 
     private static final long LOOK_MILLIS = 50;
+    private static final long BALLAST_BYTES = 4 << 20;
+    private static final Logger log = LoggerFactory.getLogger(DiskFull.class);
 
     private final NodeDisks disks;
     private final Capabilities cluster;
@@ -65,6 +70,7 @@ public final class DiskFull implements Fault {
     private final long leaveBytes;
     private final Map<String, Ballast> ballasts = new LinkedHashMap<>();
     private final Map<String, DiskSymptoms> symptoms = new LinkedHashMap<>();
+    private final Set<String> shrunk = new LinkedHashSet<>();
     private final Set<String> noted = new LinkedHashSet<>();
 
     DiskFull(NodeDisks disks, Capabilities cluster, List<String> targets, long leaveBytes,
@@ -92,10 +98,22 @@ public final class DiskFull implements Fault {
 
     private Evidence fill(String node) throws IOException {
         var noticed = new DiskSymptoms(cluster, node, noSpace(cluster), () -> cluster.writes().put(node, PROBE_KEY, new byte[PROBE_BYTES]), overlapped);
+        if (leaveBytes == 0) shrink(node);
         Ballast ballast = Ballast.load(disks.diskFromHere(node), leaveBytes);
         symptoms.put(node, noticed);
         ballasts.put(node, ballast);
         return leaveBytes > 0 ? nearlyFull(node, ballast) : full(node, ballast);
+    }
+
+    /** A smaller disk is full at once, where a gigabyte of ballast would take seconds and as much memory. */
+    private void shrink(String node) {
+        File disk = disks.diskFromHere(node).toFile();
+        long bytes = disk.getTotalSpace() - disk.getFreeSpace() + BALLAST_BYTES;
+        try {
+            if (bytes < disks.bytesEach() && disks.resize(node, bytes)) shrunk.add(node);
+        } catch (IOException keepsItsSize) {
+            log.debug("{}'s disk is filled at its whole size: {}", node, keepsItsSize.getMessage());
+        }
     }
 
     /** The store's profile says how it names a full disk. Without one, the words of every built-in store count. */
@@ -148,6 +166,9 @@ public final class DiskFull implements Fault {
         symptoms.values().forEach(node -> attempts.attempt(() -> node.conclude(seen)));
         for (Map.Entry<String, Ballast> node : ballasts.entrySet()) {
             attempts.attempt(() -> node.getValue().release());
+        }
+        for (String node : List.copyOf(shrunk)) {
+            if (attempts.attempt(() -> disks.resize(node, disks.bytesEach()))) shrunk.remove(node);
         }
         for (String node : ballasts.keySet()) {
             attempts.attempt(() -> startIfDead(node, seen));
