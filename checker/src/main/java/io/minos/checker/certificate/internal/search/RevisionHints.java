@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,8 @@ final class RevisionHints {
     private final Map<String, NavigableMap<Long, Boolean>> knownChanges = new HashMap<>();
     private final Map<String, NavigableMap<Long, Condition>> conditions = new HashMap<>();
     private final List<Listed> listings = new ArrayList<>();
+    /** The places in {@link #listings} that cover a key. The schedule asks for every uncertain key at every step. */
+    private final Map<String, List<Integer>> listingsOfKeys = new HashMap<>();
     private final LongStream.Builder mentioned = LongStream.builder();
     private final List<Long> milestones;
     private long first = Long.MAX_VALUE;
@@ -348,13 +351,20 @@ final class RevisionHints {
         Sighting single = Optional.ofNullable(sightings.get(key)).map(all -> all.ceilingEntry(revision))
                 .map(Map.Entry::getValue).orElse(null);
         int from = SequentialStore.countWhile(listings, one -> one.revision < revision);
-        for (Listed listed : listings.subList(from, Math.min(listings.size(), from + LISTINGS_AHEAD_MAX))) {
-            if (single != null && single.revision <= listed.revision) break;
-            if (listed.listing.keys().contains(key) && contract.isListed().test(key)) {
+        List<Integer> places = listingsOfKeys.computeIfAbsent(key, this::listingsOf);
+        int next = SequentialStore.countWhile(places, place -> place < from);
+        if (next < places.size() && places.get(next) < from + LISTINGS_AHEAD_MAX) {
+            Listed listed = listings.get(places.get(next));
+            if (single == null || single.revision > listed.revision) {
                 return new Sighting(listed.revision, listed.listing.shown().stream()
                         .filter(entry -> entry.key().equals(key)).findFirst().orElse(null));
             }
         }
         return single;
+    }
+
+    private List<Integer> listingsOf(String key) {
+        return !contract.isListed().test(key) ? List.of() : IntStream.range(0, listings.size())
+                .filter(place -> listings.get(place).listing.keys().contains(key)).boxed().toList();
     }
 }
