@@ -1,5 +1,6 @@
 package io.minos.scenarios.runner;
 
+import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Recorder;
@@ -10,12 +11,14 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ClusterLifecycle;
+import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.internal.RunEvent;
 import io.minos.scenarios.runner.internal.ageing.Ageing;
+import io.minos.scenarios.runner.internal.recovery.RestartedLoad;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
 import io.minos.scenarios.scenario.Scenario;
 import java.io.IOException;
@@ -143,6 +146,23 @@ public final class Run {
             failure.addSuppressed(further);
         }
         return Optional.empty();
+    }
+
+    /**
+     * Waits until a cluster that has been restarted serves, and reads its state without any load.
+     *
+     * @param earlier the operations that may have taken effect before the restart
+     * @param settle how long the nodes may catch up before they are read
+     * @param restart kills and starts all nodes once more, after they have recovered and taken a write
+     * @return whether every node recovered
+     * @deprecated Use {@link #recoverAndRead(Recorder, LoadDriver)}.
+     */
+    @Deprecated
+    public static boolean recoverAndRead(Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids,
+            List<Action> earlier, Duration settle, Optional<Runnable> restart) throws InterruptedException {
+        var load = new RestartedLoad(scenario, system, recorder, ids, earlier, settle);
+        restart.ifPresent(load::restartOnceMore);
+        return recoverAndRead(recorder, load);
     }
 
     /**
