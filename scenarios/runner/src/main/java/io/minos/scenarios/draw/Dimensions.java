@@ -15,8 +15,8 @@ import java.util.function.Function;
  * @param bareMajority whether some calms return only a bare majority
  */
 record Dimensions(boolean aged, int valueBytes, boolean contended, boolean bareMajority) {
-    private static final int VALUE_BYTES_MAX = 16_000;
-    private static final int CONTENDED_RATE_FACTOR = 3;
+    private static final int VALUE_BYTES_MAX = 9_000;
+    private static final int CONTENDED_RATE_FACTOR = 2;
 
     /** The other themes draw the sizes of values, the keys and the way of healing with their workloads and faults. */
     static Dimensions of(Function<String, Dice> dice, RunProfile profile, Subject subject) {
@@ -25,7 +25,7 @@ record Dimensions(boolean aged, int valueBytes, boolean contended, boolean bareM
         return new Dimensions(
                 profile != RunProfile.LEAKS && subject.generatesLoad() && dice.apply("age").chance(Odds.RUN_ON_AGED_STORE),
                 isStorm && size.chance(Odds.STORM_WITH_LARGE_VALUES)
-                        ? (int) size.scaled(2L * Condition.USUAL_VALUE_BYTES_MAX, VALUE_BYTES_MAX) : 0,
+                        ? (int) size.scaled(Condition.USUAL_VALUE_BYTES_MAX * 5L / 4, VALUE_BYTES_MAX) : 0,
                 isStorm && dice.apply("contention").chance(Odds.STORM_WITH_CONTENTION),
                 isStorm && dice.apply("healing").chance(Odds.STORM_WITH_BARE_MAJORITY));
     }
@@ -36,7 +36,8 @@ record Dimensions(boolean aged, int valueBytes, boolean contended, boolean bareM
                 registers.operationsPerKey(), valueBytes > 0 ? valueBytes : registers.valueBytes(), registers.lastingKeys()));
     }
 
+    /** The history has each value several times over, so large values keep the usual rate. */
     int rateFactor() {
-        return contended ? CONTENDED_RATE_FACTOR : 1;
+        return contended && valueBytes == 0 ? CONTENDED_RATE_FACTOR : 1;
     }
 }

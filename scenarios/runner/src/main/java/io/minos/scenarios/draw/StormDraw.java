@@ -40,10 +40,12 @@ final class StormDraw {
     /** Faults a second. */
     static final double RATE = 20;
     /** The weights of the kinds that {@link #TABLE} does not have. */
-    private static final int FAULT_WEIGHT = 3;
-    private static final int ACTION_WEIGHT = 4;
+    private static final int FAULT_WEIGHT = 2;
+    private static final int ACTION_WEIGHT = 3;
+    /** A procedure or a graceful stop may keep a node of a cluster away for seconds, and the round waits for it. */
+    private static final int LENGTHY_WEIGHT = 1;
     /** A node without peers has all the time for its own work. */
-    private static final int UNREPLICATED_WEIGHT_FACTOR = 2;
+    private static final int UNREPLICATED_WEIGHT_FACTOR = 3;
     /** Enough for a node to notice a fault of its disk, its clock or its clients. */
     private static final long NOTICED_MILLIS = 1_500;
     private static final long UNREPLICATED_OUTAGE_MILLIS = 200;
@@ -62,7 +64,7 @@ final class StormDraw {
     private static final List<Row> TABLE = List.of(
             new Row(FaultKind.PARTITION, 1, 8),
             new Row(FaultKind.PAUSE, 0.9, 6),
-            new Row(FaultKind.KILL, 1, 24),
+            new Row(FaultKind.KILL, 1, 32),
             new Row(FaultKind.POWER_CUT, 1, 14),
             new Row(FaultKind.PARTITION_ONE_WAY, 0.5, 2, "in"),
             new Row(FaultKind.PARTITION_ONE_WAY, 0.5, 2, "out"),
@@ -104,7 +106,8 @@ final class StormDraw {
             return Workload.of(new RegisterWorkload(registers.share(), Math.min(KEYS_MAX, registers.keys()),
                     registers.operationsPerKey(), 0, registers.lastingKeys()));
         }
-        return WorkloadDraw.slowed(workload, 3);
+        // A request of a megabyte outlasts a storm's short election timeouts, and the writes behind it all time out.
+        return WorkloadDraw.slowed(WorkloadDraw.withoutLargeRequests(workload), 3);
     }
 
     /** Returns the conditions that this setup can bring about, in order. */
@@ -144,15 +147,19 @@ final class StormDraw {
                 && entries.stream().noneMatch(entry -> entry.kind() == recipe.kind())
                 && further.stream().noneMatch(other -> other.kind() == recipe.kind())).forEach(further::add);
         for (FaultRecipe recipe : further) {
-            int weight = (recipe.role() == Role.OPERATION ? ACTION_WEIGHT : FAULT_WEIGHT)
-                    * (setup.isReplicated() ? 1 : UNREPLICATED_WEIGHT_FACTOR);
-            entries.add(entry(new Row(recipe.kind(), 1, weight), recipe, dice, setup, rate));
+            entries.add(entry(new Row(recipe.kind(), 1, weight(recipe, setup)), recipe, dice, setup, rate));
         }
         // A fault costs more in a larger cluster, whose links grow with the square of its nodes, and on recorded disks.
         double share = !setup.isReplicated() ? 0
                 : Math.min(setup.has(FaultKind.POWER_CUT) ? 0.5 : 1, Math.pow(USUAL_NODES / setup.nodes(), 2));
         long seconds = Math.max(2 * ROUND.toSeconds(), Math.round(SECONDS * share));
         return new FaultDraw(List.of(), entries, Duration.ofSeconds(seconds), bareMajority && setup.servesWithMajority());
+    }
+
+    private static int weight(FaultRecipe recipe, Setup setup) {
+        int usual = recipe.role() == Role.OPERATION ? ACTION_WEIGHT : FAULT_WEIGHT;
+        if (!setup.isReplicated()) return usual * UNREPLICATED_WEIGHT_FACTOR;
+        return recipe.role() == Role.PROCEDURE || recipe.kind() == FaultKind.ROLLING_RESTART ? LENGTHY_WEIGHT : usual;
     }
 
     /** Returns the entries of the usual kinds. */

@@ -129,6 +129,14 @@ final class WorkloadDraw {
                 ? Workload.of(new ReadersWorkload(Math.max(1, readers.rate() / slowdown))) : workload;
     }
 
+    static Workload withoutLargeRequests(Workload workload) {
+        return workload.definition().traits().contains(WorkloadDefinition.Trait.LARGE_VALUES)
+                && workload.definition() instanceof Record parameters
+                ? Workload.of((WorkloadDefinition) Components.changed(parameters,
+                        (name, value) -> name.equals("largeValues") ? Boolean.FALSE : value))
+                : workload;
+    }
+
     static Workload withSmallRegisters(Workload workload) {
         return workload.definition() instanceof RegisterWorkload registers
                 ? Workload.of(Components.changed(registers, (name, value) -> name.equals("valueBytes") ? 0 : value))

@@ -39,8 +39,8 @@ final class SeedOrder {
      * the theme is first due.
      */
     private enum Share {
-        STORM(46, 22, 0), SWEEP(18, 34, 0), CONTENTION(2, 4, 60), TOUR(4, 2, 100), IO_POINTS(5, 12, 400), FILE(4, 5, 450),
-        OPERATIONS(5, 4, 500), RECOVERY(7, 9, 600), SWARM(4, 4, 700), LATE(4, 3, 800), LEAKS(1, 1, 1_000);
+        STORM(56, 22, 0), SWEEP(16, 34, 0), CONTENTION(2, 4, 60), TOUR(3, 2, 100), IO_POINTS(5, 12, 400), FILE(3, 5, 450),
+        OPERATIONS(4, 4, 500), RECOVERY(6, 9, 600), SWARM(2, 4, 700), LATE(2, 3, 800), LEAKS(1, 1, 1_000);
 
         private final int replicated;
         private final int otherwise;

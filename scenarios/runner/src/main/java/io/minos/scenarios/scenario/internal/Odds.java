@@ -33,7 +33,7 @@ public enum Odds {
     /** Jitter lets the messages of different connections overtake each other. */
     STORM_WITH_JITTER(0.6),
     /** A storm has a further fault of a family. Each family has dice of its own. */
-    STORM_WITH_FAMILY(0.35),
+    STORM_WITH_FAMILY(0.3),
     /** A single node has few families to choose from. */
     UNREPLICATED_STORM_WITH_FAMILY(0.6),
     /** An error or a crash comes at one system call, and not by the fault of its own kind. */
