@@ -1,8 +1,5 @@
 package io.minos.scenarios.cluster.internal;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryPoolMXBean;
-import java.lang.management.MemoryType;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -43,16 +40,10 @@ final class ClusterMemory {
 
     static ClusterMemory ofThisMachine(Consumer<String> notices) {
         var memory = new AvailableMemory(Path.of("/"));
+        var heap = new LiveHeap(Runtime.getRuntime().maxMemory() / (4 * HEAP_HEADROOM));
         return new ClusterMemory(() -> new Sample(
                 ProcessHandle.current().descendants().mapToLong(process -> memory.bytesOf(process.pid())).sum(),
-                heapPeakBytes(), memory.bytes()), Runtime.getRuntime().maxMemory(), notices);
-    }
-
-    /** The pools of young objects, which fill up in any case, are those that have no threshold. */
-    private static long heapPeakBytes() {
-        return ManagementFactory.getMemoryPoolMXBeans().stream().filter(pool -> pool.getType() == MemoryType.HEAP)
-                .filter(MemoryPoolMXBean::isUsageThresholdSupported).mapToLong(pool -> pool.getPeakUsage().getUsed())
-                .sum();
+                heap.peakBytes(), memory.bytes()), Runtime.getRuntime().maxMemory(), notices);
     }
 
     /** Returns whether one more cluster fits beside so many, each of which may still grow to the largest so far. */
