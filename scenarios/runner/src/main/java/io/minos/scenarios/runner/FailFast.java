@@ -6,6 +6,8 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.workload.CustomWorkload;
@@ -41,7 +43,7 @@ final class FailFast implements AutoCloseable {
     private static final int REST_PER_WORK_BEFORE_HOLD = 2;
 
     /** Each pass adds this much, because most violations come early, while the history is cheap to judge. */
-    private static final int REST_PER_WORK_STEP = 5;
+    private static final int REST_PER_WORK_STEP = 8;
     /** For each 100,000 operations. A check that needs longer waits for the end of the run. */
     private static final Duration TIME_PER_CHECK = Duration.ofSeconds(2);
     private static final long WORDS_MAX = 4L << 20;
@@ -59,6 +61,8 @@ final class FailFast implements AutoCloseable {
     private volatile @Nullable String failure;
     /** When the last complete pass began, on the history's clock. */
     private volatile long judgedNanos;
+    /** So many exits have been looked up in the logs, and none was a crash. For the judging thread. */
+    private long excusedExits;
 
     /** Begins to judge the history, which another thread appends to. */
     FailFast(RunContext run, Scenario scenario) {
@@ -97,7 +101,7 @@ final class FailFast implements AutoCloseable {
                 long passNanos = run.recorder.timeNanos();
                 run.recorder.flush();
                 History soFar = run.historySoFar();
-                Optional<CheckResult> crash = UnfinishedHistory.crash(soFar, run.cluster.logs(), judge);
+                Optional<CheckResult> crash = newCrash(soFar);
                 // The logs are newer than the history, so a crash counts once a later history has not excused it.
                 violation = suspected.isPresent() && crash.isPresent() ? crash.get()
                         : judge.firstViolation(soFar).orElse(null);
@@ -110,6 +114,15 @@ final class FailFast implements AutoCloseable {
         } catch (RuntimeException | OutOfMemoryError e) {
             failure = e.toString();
         }
+    }
+
+    /** A storm's disk faults end nodes rightly, and reading all logs again for those exits would take most of a pass. */
+    private Optional<CheckResult> newCrash(History soFar) {
+        long exits = EventIndex.of(soFar).exits().stream().filter(NodeExit::isUnexpected).count();
+        if (exits == excusedExits) return Optional.empty();
+        Optional<CheckResult> crash = UnfinishedHistory.crash(soFar, run.cluster.logs(), judge);
+        if (crash.isEmpty() && !UnfinishedHistory.mayBeExcused(soFar)) excusedExits = exits;
+        return crash;
     }
 
     /** Returns a crash that no fault excuses. No fault may be injected meanwhile. */

@@ -35,7 +35,8 @@ public final class UnfinishedHistory {
                 .anyMatch(check -> check.check().equals(NodeLogs.NAME) && check.verdict() == Verdict.INVALID);
     }
 
-    private static boolean mayBeExcused(History soFar) {
+    /** Returns whether a fault is in force whose later evidence may excuse a crash. */
+    public static boolean mayBeExcused(History soFar) {
         return EventIndex.of(soFar).faults(RecordedFault.Stage.IN_FORCE).stream()
                 .anyMatch(fault -> fault.mayHave(FaultTrait.CONDITIONAL, FaultTrait.FAILS_DISK, FaultTrait.FILLS_DISK,
                         FaultTrait.WRITE_PROTECTS_DISK, FaultTrait.DAMAGES_FILES));
