@@ -1,4 +1,4 @@
-package io.minos.scenarios.store.internal;
+package io.minos.scenarios.cluster.internal;
 
 import io.minos.scenarios.store.NodePlace;
 import java.util.function.UnaryOperator;
