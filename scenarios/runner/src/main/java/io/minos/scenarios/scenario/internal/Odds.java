@@ -21,7 +21,7 @@ public enum Odds {
     RUN_FOR_LEAKS_FAILS_TRANSFERS(0.5),
     RUN_ENDS_WITH_SLOW_DISKS(0.6),
 
-    /** A run has the file's workloads with the file's parameters. */
+    /** A run has the file's workloads with the file's parameters, apart from a storm's values and contention. */
     WORKLOADS_AS_WRITTEN(0.75),
     /** Such a run has no others, which would take most of the load. */
     WORKLOADS_ALONE(0.5),

@@ -171,7 +171,12 @@ class ConfiguredStoreTest {
         Scenario written = with().scenario(file(""));
         List<Scenario> drawn = drawn(hunt("nodes: 2", "cache=5"), 192);
 
-        assertThat(drawn).filteredOn(run -> run.workloads().containsAll(written.workloads())).hasSizeBetween(120, 180);
+        // A storm also draws the size of values and the contention, which change a register workload.
+        List<Scenario> others = drawn.stream().filter(run -> !run.hasStorm()).toList();
+        assertThat(others).filteredOn(run -> run.workloads().containsAll(written.workloads()))
+                .hasSizeBetween(others.size() * 5 / 8, others.size() * 15 / 16);
+        assertThat(drawn).filteredOn(run -> run.hasStorm() && run.workloads().containsAll(written.workloads()))
+                .hasSizeGreaterThan(20);
         assertThat(drawn.stream().flatMap(run -> run.faults().stream())
                 .filter(fault -> fault.kind() == FaultKind.COMMAND))
                 .hasSizeGreaterThan(20).extracting(FaultSpec::target).containsOnly(Target.parse("n2"));
