@@ -89,8 +89,8 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
      * @param builtIn whether the scenario comes with Minos
      */
     public Scenario apply(Scenario s, Set<String> filled, Fields file, boolean builtIn) {
-        return apply(s, filled, store -> TargetFile.of(store)
-                .map(described -> described.complete(s.cluster(), ScenarioFile.clusterSection(file), builtIn, this))
+        return apply(s, filled, store -> ClusterSection.TargetFile.of(store)
+                .map(described -> described.complete(s.cluster(), ClusterSection.in(file), builtIn, this))
                 .orElse(s.cluster()));
     }
 

@@ -171,7 +171,7 @@ public record Programs(String name, Path directory, Template start, Template ada
     }
 
     static boolean areIn(Fields cluster) {
-        return cluster.has(ScenarioFile.COMPOSE) || FIELDS.stream().anyMatch(cluster::has);
+        return cluster.has(ClusterSection.COMPOSE) || FIELDS.stream().anyMatch(cluster::has);
     }
 
     /** @param cluster the fields of a scenario's cluster */
@@ -230,7 +230,7 @@ public record Programs(String name, Path directory, Template start, Template ada
             throw cluster.complaint(cluster.pathOf("leaders"), "and leader are mutually exclusive; keep one of them");
         } else if (!backends().equals(Backends.names(backends().size()))) {
             throw cluster.complaint(cluster.pathOf("roles"), "must number the backends from b1, without gaps");
-        } else if (traits.contains(ClusterTrait.STATELESS) && backends().isEmpty() && !cluster.has(ScenarioFile.COMPOSE)) {
+        } else if (traits.contains(ClusterTrait.STATELESS) && backends().isEmpty() && !cluster.has(ClusterSection.COMPOSE)) {
             throw cluster.complaint(cluster.pathOf("stateless"), "needs a backend that keeps the data; give b1 a role");
         }
     }
@@ -351,7 +351,7 @@ public record Programs(String name, Path directory, Template start, Template ada
     }
 
     private static Template required(Fields cluster, String field, List<String> names) {
-        if (cluster.has(ScenarioFile.COMPOSE) && !cluster.has(field)) {
+        if (cluster.has(ClusterSection.COMPOSE) && !cluster.has(field)) {
             return Template.parse("false", names); // The engine starts the nodes, and there may be other clients.
         }
         return template(cluster, field, names).orElseThrow(() -> cluster.complaint(cluster.pathOf(field), "is missing"));

@@ -39,15 +39,11 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads scenarios. Strict: what it does not know is an error, never skipped. */
 public final class ScenarioFile {
     private static final int FILE_BYTES_MAX = 1 << 20;
-
-    /** More than any run writes; a file system in memory takes no more than what is written. */
-    static final long DISK_BYTES = 1L << 30;
 
     /** What only the simulator is told; real runs do without. */
     public static final String SIMULATION = "simulation";
@@ -74,16 +70,6 @@ public final class ScenarioFile {
             List.of(ARRIVALS, RetryPolicy.FIELD, StoreAge.FIELD),
             List.of(HEAL, LEAKS, SWEEP, SWEPT, SweepAim.FIELD, SHAPES, EpisodeForm.FIELD, StormForm.FIELD),
             Experiment.FIELDS, List.of("seed", REPEAT, REPEAT_RATE, ScenarioParameters.FIELD, SIMULATION)).flatMap(List::stream).toList();
-    private static final String ATTACH = "attach";
-    private static final String MAELSTROM = "maelstrom";
-    static final String COMPOSE = "compose";
-    private static final List<String> OF_COMPOSE = List.of("file", "nodes", "backends", "client", "port", "user",
-            "passwordVariable", "variables", "profiles", "without", "data", "copied", "outbound", "reachable");
-    private static final List<String> CLUSTER = Stream.of(List.of("target", "nodes", "flags", "disk", Hosts.FIELD, Connections.GATEWAY, Connections.TLS),
-            Programs.FIELDS, List.of(ATTACH, MAELSTROM, COMPOSE)).flatMap(List::stream).toList();
-    private static final List<String> OF_ATTACHED_CLIENTS = List.of(ATTACH, Hosts.FIELD, "target", "flags", "name",
-            "adapter", "teardown", "speaks", "ready", "leader", "leaders", "leaderOnly", "clientRouting", "version",
-            "timeouts", "profile");
     /** Parameters that may stand beside the kind: a fault of the user's own has nothing else. */
     private static final List<String> COMMANDS = List.of("inject", "heal", "evidence");
     private static final List<String> FAULT = Stream.concat(Stream.of("kind", "target", "parameters", "at", "afterOperations", "when", "every", "overlaps", "optional", "for"), COMMANDS.stream()).toList();
@@ -226,7 +212,7 @@ public final class ScenarioFile {
         return fields.made(top -> new Scenario(
                 top.text("name"),
                 top.text("description", ""),
-                top.has("cluster") ? top.mapping("cluster", CLUSTER).made(ScenarioFile::cluster) : new Scenario.Cluster(Stores.DEFAULT_TARGET, 3, Map.of(), DISK_BYTES),
+                ClusterSection.read(top),
                 top.list("workloads", WorkloadForm::read),
                 Stream.concat(top.list("faults", ScenarioFile::fault).stream(), StormForm.read(top).stream()).toList(),
                 top.duration("duration", Duration.ofSeconds(top.has(EpisodeForm.FIELD) && !top.has("faults")
@@ -311,135 +297,33 @@ public final class ScenarioFile {
 
     /** Returns the store that a scenario file describes with these values of its parameters. */
     public static Programs programs(ConfiguredFile source) {
-        Path file = source.path();
-        return read(source, top -> {
-            if (top.section("cluster", CLUSTER).has(MAELSTROM)) {
-                throw new ScenarioException(file + " names a Maelstrom program: write maelstrom:" + file);
-            }
-            return Programs.read(top.text("name"), file, top.section("cluster", CLUSTER));
-        });
-    }
-
-    static Fields clusterSection(Fields top) {
-        return top.section("cluster", CLUSTER);
-    }
-
-    static boolean describesStore(Fields cluster) {
-        return Programs.areIn(cluster) || cluster.has(MAELSTROM);
-    }
-
-    static Scenario.Cluster cluster(Fields fields) {
-        if (fields.has(ATTACH)) {
-            return attached(fields);
-        } else if (fields.has(MAELSTROM)) {
-            refuseOthers(fields, List.of(MAELSTROM, "nodes"), "does not apply to a Maelstrom program");
-            return new Scenario.Cluster(Scenario.Cluster.MAELSTROM + fields.file(), nodeRange(fields, 3).get(0), Map.of(), DISK_BYTES);
-        } else if (fields.has(COMPOSE)) {
-            return inContainers(fields);
-        }
-        String target = Programs.areIn(fields) ? described(fields) : fields.text("target", Stores.DEFAULT_TARGET);
-        if (!isTarget(target)) {
-            throw fields.unknown("target", target, Stores.targets());
-        }
-        Optional<Hosts> hosts = hosts(fields);
-        int nodes = nodeRange(fields,
-                hosts.filter(all -> !all.areNamespaces()).map(all -> all.places().size())
-                        .orElse(fields.truth("embedded", false) ? 1 : 3)).get(0);
-        return new Scenario.Cluster(target, nodes, fields.texts("flags"), fields.size("disk", DISK_BYTES), hosts, Connections.read(fields));
-    }
-
-    private static Scenario.Cluster inContainers(Fields cluster) {
-        Fields compose = cluster.mapping(COMPOSE, OF_COMPOSE);
-        List<String> decided = List.of("target", "nodes", Hosts.FIELD, Connections.TLS, "start", "join", "roles",
-                "files", "ports", "embedded");
-        refuseOthers(cluster, CLUSTER.stream().filter(field -> !decided.contains(field)).toList(),
-                "does not apply to containers, which cluster.compose and its file describe");
-        if (compose.has("client")) {
-            refuseOthers(cluster, List.of(COMPOSE, "disk", "flags", "version", "stateless", Connections.GATEWAY),
-                    "is for an adapter, and cluster.compose.client names other clients");
-        } else if (!cluster.has("adapter")) {
-            throw compose.complaint(compose.pathOf("client"), "is missing; name a built-in store or a database's URL,"
-                    + " or give cluster.adapter");
-        }
-        int nodes = compose.list("nodes", Fields.Element::text).size();
-        if (nodes == 0) {
-            throw compose.complaint(compose.pathOf("nodes"), "must list the services that clients reach");
-        }
-        return new Scenario.Cluster(described(cluster), nodes, cluster.texts("flags"), cluster.size("disk", DISK_BYTES),
-                Optional.empty(), Connections.read(cluster));
+        return read(source, top -> ClusterSection.programs(top, source.path()));
     }
 
     /** Returns the section {@code cluster.compose} of a file, if it has one. */
     public static Optional<Fields> composeSection(Fields top) {
-        return Optional.of(clusterSection(top)).filter(cluster -> cluster.has(COMPOSE))
-                .map(cluster -> cluster.mapping(COMPOSE, OF_COMPOSE));
+        return ClusterSection.compose(top);
     }
 
     /** Returns the numbers of nodes that a file allows, in ascending order. A run takes the first. */
     public static List<Integer> nodeCounts(Fields top) {
-        return nodeRange(top.section("cluster", CLUSTER), scenario(top).cluster().nodes());
+        return ClusterSection.nodeRange(ClusterSection.in(top), scenario(top).cluster().nodes());
     }
 
     /** As {@link #nodeCounts(Fields)}, for a run on this target, whose own file may decide them. */
     public static List<Integer> nodeCounts(Fields top, String target) {
-        return TargetFile.of(target).filter(store -> store.decidesNodes(clusterSection(top)))
-                .map(TargetFile::nodeCounts).orElseGet(() -> nodeCounts(top));
+        return ClusterSection.TargetFile.of(target).filter(store -> store.decidesNodes(ClusterSection.in(top)))
+                .map(ClusterSection.TargetFile::nodeCounts).orElseGet(() -> nodeCounts(top));
     }
 
     /** Returns the numbers of nodes that the file of a target states; empty if there is no file, or it states none. */
     public static List<Integer> nodeCountsOfTarget(String target) {
-        return TargetFile.of(target).map(TargetFile::nodeCounts).orElse(List.of());
-    }
-
-    static List<Integer> nodeRange(Fields cluster, int otherwise) {
-        String text = cluster.text("nodes", "");
-        if (!text.contains("..")) {
-            return List.of(cluster.integer("nodes", otherwise));
-        }
-        int max = cluster.has(MAELSTROM) ? Scenario.Cluster.MAELSTROM_NODES_MAX : Scenario.NODES_MAX;
-        return SeedRange.of(text).filter(range -> range.first() >= 1 && range.last() <= max)
-                .map(range -> IntStream.rangeClosed((int) range.first(), (int) range.last()).boxed().toList())
-                .orElseThrow(() -> cluster.complaint(cluster.pathOf("nodes"),
-                        "must be a number or a range such as 3..5, from 1 to " + max + ", not \"" + text + "\""));
+        return ClusterSection.TargetFile.of(target).map(ClusterSection.TargetFile::nodeCounts).orElse(List.of());
     }
 
     /** Returns the section {@code cluster.maelstrom} of a file, which must be there. */
     public static Fields maelstromSection(Fields top, List<String> allowed) {
-        return top.section("cluster", CLUSTER).mapping(MAELSTROM, allowed);
-    }
-
-    private static void refuseOthers(Fields cluster, List<String> allowed, String why) {
-        CLUSTER.stream().filter(field -> !allowed.contains(field) && cluster.has(field)).findFirst().ifPresent(field -> {
-            throw cluster.complaint(cluster.pathOf(field), why);
-        });
-    }
-
-    private static Optional<Hosts> hosts(Fields cluster) {
-        return cluster.has(Hosts.FIELD) ? Optional.of(Hosts.read(cluster)) : Optional.empty();
-    }
-
-    private static Scenario.Cluster attached(Fields cluster) {
-        String urls = cluster.isList(ATTACH) ? String.join(",", cluster.list(ATTACH, Fields.Element::text)) : cluster.text(ATTACH);
-        String client = Programs.areIn(cluster) ? described(cluster) : cluster.text("target", "");
-        boolean isPlugIn = AttachableStore.of(urls).isPresent();
-        refuseOthers(cluster, !isPlugIn && Endpoints.isUsersStore(client) ? OF_ATTACHED_CLIENTS
-                : List.of(ATTACH, Hosts.FIELD, isPlugIn ? "flags" : Connections.GATEWAY),
-                "is for a cluster that Minos starts, and " + ATTACH + " names an existing one");
-        Optional<Hosts> hosts = hosts(cluster);
-        Connections connections = Connections.read(cluster);
-        try {
-            Endpoints endpoints = Endpoints.parse(urls).through(client);
-            return new Scenario.Cluster(endpoints.target(), endpoints.urls().size(), cluster.texts("flags"), DISK_BYTES,
-                    hosts, connections);
-        } catch (IllegalArgumentException e) {
-            throw cluster.complaint(cluster.pathOf(ATTACH), e.getMessage());
-        }
-    }
-
-    /** Found again by {@link #programs}. */
-    private static String described(Fields cluster) {
-        Programs.read("", Path.of(cluster.file()), cluster); // complains now
-        return Programs.TARGET + cluster.file();
+        return ClusterSection.in(top).mapping("maelstrom", allowed);
     }
 
     /** How long a store may be away, by as many measures as a file has. */

@@ -10,7 +10,6 @@ import io.minos.scenarios.scenario.internal.SweepAim;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Writes what {@link ScenarioFile} reads: what comes back is equal. */
 public final class ScenarioText {
@@ -32,11 +31,7 @@ public final class ScenarioText {
         if (!brief || !s.description().isEmpty()) {
             text.field("description", s.description());
         }
-        Map<String, Object> cluster = cluster(s.cluster());
-        if (brief) {
-            cluster.remove("disk", YamlText.size(ScenarioFile.DISK_BYTES));
-        }
-        text.mapping("cluster", cluster);
+        text.mapping("cluster", ClusterSection.written(s.cluster(), brief));
         text.list("workloads", s.workloads().stream().map(brief ? WorkloadForm::withoutDefaults : ScenarioText::workload).toList());
         text.field("duration", YamlText.duration(s.duration()));
         text.field("rate", Rate.text(s.rate()));
@@ -98,25 +93,6 @@ public final class ScenarioText {
         text.list("faults", faults.stream().filter(fault -> !fault.isOfStorm()).map(ScenarioText::fault).toList());
         StormForm.write(new StormTable(faults), text);
         return text;
-    }
-
-    private static Map<String, Object> cluster(Scenario.Cluster cluster) {
-        Optional<Endpoints> attached = Endpoints.of(cluster.target());
-        Map<String, Object> fields = new LinkedHashMap<>();
-        if (attached.isPresent()) {
-            fields.put("attach", attached.get().toString());
-            if (!attached.get().client().isEmpty()) fields.put("target", attached.get().client());
-        } else {
-            fields.put("target", cluster.target());
-            fields.put("nodes", Integer.toString(cluster.nodes()));
-            fields.put("disk", YamlText.size(cluster.diskBytes()));
-        }
-        if (attached.isEmpty() && !cluster.flags().isEmpty()) {
-            fields.put("flags", cluster.flags());
-        }
-        cluster.hosts().ifPresent(hosts -> fields.put(Hosts.FIELD, hosts.written()));
-        cluster.connections().write(fields);
-        return fields;
     }
 
     /** Its fields as in a file, the kind first. */
