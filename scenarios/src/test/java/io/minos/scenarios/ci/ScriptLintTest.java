@@ -84,7 +84,7 @@ class ScriptLintTest {
     @Test
     void shell_scripts_pass_shellcheck() {
         StoreRuns.assumeInstalled("shellcheck");
-        Map<Boolean, List<String>> scripts = sources("").stream().filter(file -> !file.startsWith(".ci/launcher/"))
+        Map<Boolean, List<String>> scripts = sources("").stream().filter(file -> !file.startsWith("scenarios/launcher/"))
                 .filter(file -> file.endsWith(".sh") || namesItsShell(file))
                 .collect(Collectors.partitioningBy(ScriptLintTest::namesItsShell));
 

@@ -50,9 +50,10 @@ public record MadeUpCheckout(Path home) {
         }
         Files.writeString(home.resolve("pom.xml"), POM);
         Files.writeString(home.resolve("version"), "1");
-        Files.createDirectories(home.resolve(".ci/launcher"));
-        for (String file : List.of(".ci/reports.py", ".ci/expected-skips.txt", ".ci/launcher/build.sh",
-                ".ci/launcher/package.sh", ".ci/launcher/test.sh", ".ci/launcher/test-programs.sh")) {
+        for (String file : List.of(".ci/reports.py", ".ci/expected-skips.txt", "scenarios/launcher/build.sh",
+                "scenarios/launcher/package.sh", "scenarios/launcher/test.sh",
+                "scenarios/launcher/test-programs.sh")) {
+            Files.createDirectories(home.resolve(file).getParent());
             Files.copy(Path.of("..", file), home.resolve(file));
         }
         return programs(home);

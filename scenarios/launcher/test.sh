@@ -1,8 +1,8 @@
 # shellcheck shell=bash
 # Runs the tests and the lint, for `./minos test`.
 
-# shellcheck source=.ci/launcher/test-programs.sh
-. "$home/.ci/launcher/test-programs.sh"
+# shellcheck source=scenarios/launcher/test-programs.sh
+. "$home/scenarios/launcher/test-programs.sh"
 
 installer=   # the pid of what `test` installs beside the build. It is never cut off, since apt-get would be left half done.
 await_installer() {
