@@ -1,5 +1,6 @@
 package io.minos.scenarios.draw;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Moment;
@@ -42,7 +43,7 @@ final class FaultRecipes {
      * recipes. Upgrades are left to {@link MixedVersions}, which keeps them apart from changes of the members.
      */
     static List<FaultRecipe> own(List<FaultSpec> faults) {
-        return faults.stream().filter(fault -> fault.kind() != FaultKind.UPGRADE).map(fault -> {
+        return faults.stream().filter(fault -> !fault.facts().has(FaultTrait.CHANGES_VERSION)).map(fault -> {
             Role role = role(fault);
             double weight = RECIPES.stream().filter(recipe -> recipe.role() == role).mapToDouble(FaultRecipe::weight)
                     .sum() / faults.stream().filter(other -> role(other) == role).count();

@@ -302,7 +302,7 @@ public final class ScenarioDraw {
     private long diskBytes(List<FaultSpec> faults, List<Workload> load) {
         long ballast = load.stream().map(Workload::definition)
                 .mapToLong(workload -> workload instanceof BallastWorkload cold ? cold.bytes() : 0).sum();
-        boolean fills = faults.stream().anyMatch(fault -> fault.kind() == FaultKind.DISK_FULL);
+        boolean fills = faults.stream().anyMatch(fault -> fault.kind().definition().has(FaultTrait.FILLS_DISK));
         long given = subject.scenario().cluster().diskBytes();
         return fills && subject.program().filter(StoreProgram::hasQuota).isPresent()
                 ? Math.min(given, SMALL_DISK_BYTES + (DISK_PER_BALLAST * ballast >> 20 << 20)) : given;
@@ -384,7 +384,7 @@ public final class ScenarioDraw {
     }
 
     private Optional<String> whyNoRecipe(FaultKind kind, Setup setup) {
-        boolean drawn = kind == FaultKind.UPGRADE ? versions.areSeveral() : setup.has(kind);
+        boolean drawn = kind.definition().has(FaultTrait.CHANGES_VERSION) ? versions.areSeveral() : setup.has(kind);
         return drawn ? Optional.empty() : Optional.of(FaultRecipes.NOT_DRAWN
                 .getOrDefault(kind, "goes beyond what this cluster guarantees"));
     }

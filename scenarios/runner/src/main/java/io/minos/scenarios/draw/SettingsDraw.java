@@ -1,7 +1,6 @@
 package io.minos.scenarios.draw;
 
-import static io.minos.nemesis.fault.FaultKind.DISK_FULL;
-
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreProgram;
@@ -87,7 +86,7 @@ record SettingsDraw(Subject subject, List<SettingRange> ranges) {
                     .filter(choice -> choice.entrySet().containsAll(longLog.entrySet()))
                     .findFirst().ifPresent(flags::putAll);
         }
-        if (faults.stream().anyMatch(fault -> fault.kind() == DISK_FULL)) {
+        if (faults.stream().anyMatch(fault -> fault.kind().definition().has(FaultTrait.FILLS_DISK))) {
             subject.program().map(StoreProgram::slowReclaimSettings).orElse(Map.of()).forEach(flags::remove);
         }
         flags.putAll(subject.scenario().cluster().flags());

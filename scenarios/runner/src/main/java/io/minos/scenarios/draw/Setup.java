@@ -4,6 +4,7 @@ import static io.minos.nemesis.fault.FaultKind.KILL;
 import static io.minos.nemesis.fault.FaultKind.PARTITION;
 import static io.minos.nemesis.fault.FaultKind.POWER_CUT;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
@@ -77,7 +78,8 @@ record Setup(Subject subject, int nodes, List<Workload> workloads, boolean light
 
     Setup withoutRecordedDisks() {
         return new Setup(subject, nodes, workloads, light, allowed.stream()
-                .filter(recipe -> recipe.kind() != POWER_CUT && recipe.kind() != FaultKind.DISK_ERROR).toList(), points);
+                .filter(recipe -> !recipe.kind().definition().has(FaultTrait.LOSES_UNSYNCED_DATA, FaultTrait.FAILS_DISK))
+                .toList(), points);
     }
 
     /** Returns whether a minority of the nodes can be taken away, and the store claims to serve without them. */

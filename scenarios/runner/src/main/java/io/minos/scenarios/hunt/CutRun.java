@@ -5,11 +5,11 @@ import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.files.FileTrees;
@@ -75,7 +75,7 @@ record CutRun(Path run, Path copy) {
     /** Commands and faults on other hosts must be healed in order, and Maelstrom's checks need a whole history. */
     static boolean isPossible(Scenario scenario) {
         return !scenario.cluster().isMaelstrom() && scenario.cluster().hosts().isEmpty()
-                && !scenario.faultKinds().contains(FaultKind.COMMAND);
+                && !scenario.hasFaultThat(FaultTrait.RUNS_COMMAND);
     }
 
     /** A sweep has a violation in a state that it has kept, or in a recording that has not been found free of any. */

@@ -1,6 +1,7 @@
 package io.minos.scenarios.plan;
 
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -11,7 +12,7 @@ import java.util.function.BooleanSupplier;
 record FullDiskOffer(boolean hasQuota, BooleanSupplier canMount) implements Offer {
     @Override
     public Optional<Lack> lacks(FaultKind kind) {
-        return kind != FaultKind.DISK_FULL || hasQuota || canMount.getAsBoolean() ? Optional.empty()
+        return !kind.definition().uses(Mechanism.SMALL_DISKS) || hasQuota || canMount.getAsBoolean() ? Optional.empty()
                 : Lack.byNature("needs root or user namespaces, since the store has no quota to fill");
     }
 }

@@ -2,6 +2,7 @@ package io.minos.scenarios.plan;
 
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.canary.Canary;
 import io.minos.nemesis.network.NameServer;
 import io.minos.nemesis.process.Host;
@@ -28,7 +29,8 @@ public record MachineOffer(Optional<Hosts> hosts, boolean askHosts) implements O
         Optional<Canary.Failure> failure = Canary.failureOf(kind.definition());
         if (failure.isPresent()) {
             // Without a mount, a quota may still be filled, which the FullDiskOffer knows.
-            return kind == FaultKind.DISK_FULL && failure.get().remediable() ? Optional.empty() : failure.map(Lack::of);
+            return kind.definition().uses(Mechanism.SMALL_DISKS) && failure.get().remediable() ? Optional.empty()
+                : failure.map(Lack::of);
         }
         boolean needsNameServer = hosts.isPresent() && kind.needs().contains(Capability.NAMES);
         return kind.missing().or(() -> needsNameServer ? NameServer.missing() : Optional.empty())

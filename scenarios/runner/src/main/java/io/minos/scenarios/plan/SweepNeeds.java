@@ -3,6 +3,7 @@ package io.minos.scenarios.plan;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.durability.BallastWorkload;
 import io.minos.checker.internal.etcd.EtcdWorkload;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.liveness.VanishingWorkload;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
@@ -30,8 +31,8 @@ final class SweepNeeds {
 
     /** Every state is started with the same members and programs, on files that only the nodes have changed. */
     private static boolean allow(FaultKind kind) {
-        return !kind.needsData() && kind != FaultKind.UPGRADE && Collections.disjoint(kind.needs(),
-                List.of(Capability.MEMBERS, Capability.STANDBYS, Capability.COMMANDS));
+        return !kind.needsData() && !kind.definition().has(FaultTrait.CHANGES_VERSION)
+                && Collections.disjoint(kind.needs(), List.of(Capability.MEMBERS, Capability.STANDBYS, Capability.COMMANDS));
     }
 
     /** Returns why the scenario cannot be swept even on a machine that has all it takes. */

@@ -1,7 +1,7 @@
 package io.minos.scenarios.runner;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultJournal;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.liveness.internal.MajorityHeal;
 import io.minos.scenarios.load.Phase;
@@ -40,7 +40,7 @@ final class HealPhase {
     /** Returns whether a fault of this run can do harm that outlasts the run, or a person has stated a hypothesis. */
     private boolean isExperiment() {
         return !scenario.allFaults().isEmpty() && (Place.of(scenario.cluster()).isAttached()
-                || scenario.faultKinds().contains(FaultKind.COMMAND) || !scenario.experiment().hypothesis().isEmpty());
+                || scenario.hasFaultThat(FaultTrait.RUNS_COMMAND) || !scenario.experiment().hypothesis().isEmpty());
     }
 
     Faults faults() {

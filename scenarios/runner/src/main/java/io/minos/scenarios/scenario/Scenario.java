@@ -5,6 +5,7 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.internal.durability.BallastWorkload;
 import io.minos.checker.internal.etcd.EtcdWorkload;
 import io.minos.checker.internal.etcd.api.ApiCheck;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.facts.AgedStore;
 import io.minos.checker.internal.service.AvailabilityCheck;
 import io.minos.checker.internal.workload.PlannedWorkloads;
@@ -361,6 +362,11 @@ public record Scenario(
     /** Those of its faults. */
     public Set<FaultKind> faultKinds() {
         return allFaults().stream().map(FaultSpec::kind).collect(Collectors.toCollection(() -> EnumSet.noneOf(FaultKind.class)));
+    }
+
+    /** Returns whether some kind of its faults always has this trait. The type is internal and may change. */
+    public boolean hasFaultThat(FaultTrait trait) {
+        return allFaults().stream().anyMatch(fault -> fault.kind().definition().has(trait));
     }
 
     /** The same with other workloads. */

@@ -1,5 +1,6 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.service.ServiceLimit;
 import io.minos.checker.internal.service.ServiceLimits;
 import io.minos.checker.internal.state.GeneralState;
@@ -42,7 +43,7 @@ public final class ScenarioValidator {
     private void check() {
         for (FaultSpec fault : scenario.faults()) {
             check(fault, scenario.pathOf(fault));
-            if (scenario.hasStorm() && !fault.isOfStorm() && fault.kind() != FaultKind.UPGRADE
+            if (scenario.hasStorm() && !fault.isOfStorm() && !fault.facts().has(FaultTrait.CHANGES_VERSION)
                     && (fault.duration().isZero() || fault.trigger().repetition().isPresent())) {
                 throw new ScenarioException(file, scenario.pathOf(fault), "must end before the storm can begin; give it"
                         + " a for and no every, or move it to storm.kinds");

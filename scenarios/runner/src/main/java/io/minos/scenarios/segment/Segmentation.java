@@ -3,9 +3,9 @@ package io.minos.scenarios.segment;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.workload.CustomWorkload;
 import io.minos.checker.workload.WorkloadDefinition;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.LongRunReports;
 import io.minos.scenarios.load.LoadPlan;
 import io.minos.scenarios.scenario.Rate;
@@ -83,7 +83,7 @@ public record Segmentation(Duration length, int count) {
                     + " does, state that under promises");
         } else if (!scenario.episodes().isEmpty()) {
             return Optional.of("episodes take no fixed time, so they cannot be divided into segments");
-        } else if (scenario.faultKinds().contains(FaultKind.UPGRADE)) {
+        } else if (scenario.hasFaultThat(FaultTrait.CHANGES_VERSION)) {
             return Optional.of("an upgrade cannot be repeated in each segment");
         } else if (scenario.definitions().stream().anyMatch(CustomWorkload.class::isInstance)) {
             return Optional.of("only plain keys can be reset between segments, and no queues, logs or objects of your own");

@@ -64,7 +64,8 @@ final class FaultSelection {
         Stream<FaultSpec> swept = Stream.of(FaultSpec.of(FaultKind.POWER_CUT, new Target.Any()))
                 .filter(any -> !scenario.sweep().isZero());
         List<FaultSpec> entries = Stream.concat(scenario.allFaults().stream(), swept)
-                .filter(fault -> StormTable.allows(fault.kind()) && fault.kind() != FaultKind.COMMAND).map(fault -> {
+                .filter(fault -> StormTable.allows(fault.kind()))
+                .filter(fault -> !fault.facts().has(FaultTrait.RUNS_COMMAND)).map(fault -> {
                     Trigger.Storm own = fault.isOfStorm() ? StormTable.trigger(fault) : StormTable.DEFAULTS;
                     boolean lasts = fault.kind() == FaultKind.LATENCY;
                     boolean restarts = !fault.isOfStorm() && fault.facts().has(FaultTrait.ENDS_PROCESS);
@@ -89,7 +90,8 @@ final class FaultSelection {
         double chance = 0.8;
         for (FaultKind kind : ranked) {
             List<?> sort = List.of(kind.definition().drawRule().map(DrawRule::role),
-                    kind.definition().has(FaultTrait.ENDS_PROCESS), kind == FaultKind.POWER_CUT);
+                    kind.definition().has(FaultTrait.ENDS_PROCESS),
+                kind.definition().has(FaultTrait.LOSES_UNSYNCED_DATA));
             boolean isFirst = !bySort.containsKey(sort);
             subsets.put(Set.of(kind), isFirst && kind != FaultKind.LATENCY ? chance : chance / 2);
             if (!isFirst) continue;

@@ -1,5 +1,6 @@
 package io.minos.scenarios.shrink;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Scenario;
@@ -83,7 +84,7 @@ final class Variants {
         List<Scenario> smaller = ScenarioReductions.fewerNodes(stage).stream()
                 .filter(one -> one.cluster().nodes() == USUAL_NODES).map(one -> withClientsOf(stage, one)).toList();
         for (Suggestion one : suggestions) {
-            if (one.episode().faults().anyMatch(fault -> fault.kind() == FaultKind.COMMAND)) continue;
+            if (one.episode().faults().anyMatch(fault -> fault.facts().has(FaultTrait.RUNS_COMMAND))) continue;
             smaller.forEach(small -> all.add(variant(one, small, share, Kinship.NEW)));
             all.add(variant(one, stage, smaller.isEmpty() ? share : share / 2, Kinship.NEW));
         }

@@ -1,6 +1,6 @@
 package io.minos.scenarios.launch.internal;
 
-import io.minos.nemesis.fault.FaultKind;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.scenarios.console.internal.Interruption;
@@ -63,7 +63,7 @@ public final class CampaignRuns {
     /** Another cluster would count against a limit, and an existing cluster or a command's fault is there only once. */
     private static boolean hasToRunAlone(Scenario scenario) {
         return scenario.hasLimits() || !scenario.experiment().abort().equals(Abort.NEVER) || scenario.openLoop()
-                || Place.of(scenario.cluster()).isAttached() || scenario.faultKinds().contains(FaultKind.COMMAND);
+                || Place.of(scenario.cluster()).isAttached() || scenario.hasFaultThat(FaultTrait.RUNS_COMMAND);
     }
 
     /** Runs what is left of the campaign in {@code directory}, one run at a time. */

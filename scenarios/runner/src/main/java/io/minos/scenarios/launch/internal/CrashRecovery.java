@@ -5,8 +5,8 @@ import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.disk.NodeDisks;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.Deadline;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.crash.CrashedDisk;
 import io.minos.nemesis.network.internal.PortLedger;
 import io.minos.nemesis.process.InetSocket;
@@ -102,7 +102,8 @@ public record CrashRecovery(RunEnvironment environment, Path run, PrintWriter te
         var asRun = new ClusterSpec(environment.program(scenario.cluster().target()), scenario, nodes, Optional.empty(),
                 new SplittableRandom(0));
         var spec = new ClusterSpec(asRun.program(), asRun.cluster(), nodes, asRun.toxiproxy(), asRun.random(),
-                asRun.faults().stream().filter(kind -> kind != FaultKind.POWER_CUT).collect(Collectors.toSet()),
+                asRun.faults().stream().filter(kind -> !kind.definition().uses(Mechanism.RECORDER))
+                        .collect(Collectors.toSet()),
                 asRun.fillsQuota(), asRun.bypass(), asRun.imposedFlags(), asRun.workloads());
         return judgement().run().get(Caveats.BYPASS) instanceof String traffic ? spec.afterBypass(traffic) : spec;
     }

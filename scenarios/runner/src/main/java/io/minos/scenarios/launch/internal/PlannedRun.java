@@ -1,8 +1,8 @@
 package io.minos.scenarios.launch.internal;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.internal.members.StuckMembers;
 import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
@@ -115,7 +115,7 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
 
     /** Commands and faults on other hosts may outlast the nodes, so they are healed in order. */
     private Judgement supervise(RunControl control, Callable<Judgement> run, ManagedCluster cluster) throws Exception {
-        boolean endsWithNodes = !plan.scenario().faultKinds().contains(FaultKind.COMMAND)
+        boolean endsWithNodes = !plan.scenario().hasFaultThat(FaultTrait.RUNS_COMMAND)
                 && plan.scenario().cluster().hosts().map(Hosts::areNamespaces).orElse(true);
         return control.mayAbandon() && endsWithNodes ? Interrupts.heeding(run, cluster)
                 : environment.supervise(run, cluster);

@@ -1,9 +1,9 @@
 package io.minos.scenarios.launch.internal;
 
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.verdict.Judgement;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.cluster.internal.ClusterFootprint;
 import io.minos.scenarios.cluster.internal.FreeProcessors;
 import io.minos.scenarios.container.internal.ComposeProgram;
@@ -84,7 +84,7 @@ public final class SideBySide implements ScenarioRunner, IntPredicate {
     static boolean canObserve(RunEnvironment environment, Scenario scenario) {
         String target = scenario.cluster().target();
         if (scenario.cluster().isMaelstrom() || usesOtherHosts(scenario)
-                || scenario.faultKinds().contains(FaultKind.COMMAND)
+                || scenario.hasFaultThat(FaultTrait.RUNS_COMMAND)
                 || TestCommandsWorkload.in(scenario.definitions()).isPresent()) {
             return false;
         }

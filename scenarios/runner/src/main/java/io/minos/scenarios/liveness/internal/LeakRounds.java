@@ -4,8 +4,8 @@ import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.liveness.LivenessNotes;
 import io.minos.checker.internal.liveness.ResourceSample;
 import io.minos.checker.internal.liveness.ResourceTrend;
+import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.cluster.Nodes;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.cluster.internal.NodeResources;
@@ -113,7 +113,8 @@ public final class LeakRounds {
                 .flatMap(fault -> fault.targets().stream()).filter(withData::contains).findFirst()
                 .orElse(withData.get(0));
         return faults.stream()
-                .filter(fault -> !fault.facts().has(FaultTrait.CHANGES_VERSION) && fault.kind() != FaultKind.FAILOVER)
+                .filter(fault -> !fault.facts().has(FaultTrait.CHANGES_VERSION))
+                .filter(fault -> !fault.kind().needs().contains(Capability.STANDBYS))
                 .filter(fault -> !mayEndProcess(fault) || nodes.nodes().size() > 1)
                 .map(fault -> new FaultSpec(fault.kind(),
                         mayEndProcess(fault) ? new Target.Named(List.of(victim)) : fault.target(), fault.parameters(),

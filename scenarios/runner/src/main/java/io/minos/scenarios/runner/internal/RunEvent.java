@@ -2,11 +2,11 @@ package io.minos.scenarios.runner.internal;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.internal.revision.Compactions;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.registry.CheckSelection;
-import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.files.Sha256;
@@ -62,7 +62,7 @@ public final class RunEvent {
         }
         Upgrades.versions(scenario).forEach(version -> facts.withArray("upgradedTo").add(version));
         Upgrades.images(scenario).forEach(image -> facts.withArray("upgradeImages").add(image));
-        if (scenario.faultKinds().contains(FaultKind.UPGRADE)) {
+        if (scenario.hasFaultThat(FaultTrait.CHANGES_VERSION)) {
             recordFinalProgram(scenario, facts);
         }
         recordParameters(scenario, facts);

@@ -1,5 +1,6 @@
 package io.minos.scenarios.scenario.internal;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Trigger;
@@ -24,7 +25,7 @@ public record StormTable(List<FaultSpec> entries) {
     /** Returns whether a store's guarantees hold if faults of this kind overlap with others, as far as Minos knows. */
     public static boolean allows(FaultKind kind) {
         return kind.definition().drawRule().map(rule -> rule.role() != DrawRule.Role.EXCLUSIVE)
-                .orElse(kind != FaultKind.UPGRADE);
+                .orElse(!kind.definition().has(FaultTrait.CHANGES_VERSION));
     }
 
     /** Lets a storm's fault that states no length last for up to a few election timeouts. */

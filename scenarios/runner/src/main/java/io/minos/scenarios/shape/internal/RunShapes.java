@@ -7,12 +7,12 @@ import io.minos.checker.internal.shape.Shape;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.internal.shape.draw.ShapedWorkload;
 import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.DrawRule;
 import io.minos.reports.Caveats;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.ProgramProfile;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -43,8 +43,9 @@ public final class RunShapes {
     public static boolean hasRoomForLargeValues(Scenario scenario) {
         return scenario.cluster().connections().gatewayPercent().orElse(0) == 0
                 && scenario.cluster().diskBytes() >= 512 << 20
-                && Collections.disjoint(scenario.faultKinds(),
-                        List.of(FaultKind.DISK_FULL, FaultKind.SLOW_LINK, FaultKind.DATA_LIMIT));
+                && !scenario.faultKinds().contains(FaultKind.DATA_LIMIT)
+                && scenario.faultKinds().stream().flatMap(kind -> kind.definition().drawRule().stream())
+                        .allMatch(DrawRule::withLargeValues);
     }
 
     static List<ShapedWorkload> workloads(Scenario scenario) {

@@ -3,7 +3,7 @@ package io.minos.scenarios.runner.internal.ageing;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Quantity;
 import io.minos.nemesis.cluster.Capability;
-import io.minos.nemesis.fault.FaultKind;
+import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.network.internal.PortLedger;
 import io.minos.reports.FileProblem;
 import io.minos.scenarios.cluster.ClusterSpec;
@@ -155,7 +155,8 @@ public final class StartingState implements AutoCloseable {
         }
         if (state.isEmpty()) return;
         try {
-            opening = state.get().restore(nodes.directories(), spec.faults().contains(FaultKind.DISK_FULL));
+            opening = state.get().restore(nodes.directories(),
+                    spec.faults().stream().anyMatch(kind -> kind.definition().uses(Mechanism.SMALL_DISKS)));
         } catch (IOException e) {
             // The store has not seen the files, so the collection learns nothing about it.
             withCollection(kept -> kept.drop(state.get()));

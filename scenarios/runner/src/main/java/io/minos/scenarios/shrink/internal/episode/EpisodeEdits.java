@@ -114,7 +114,8 @@ public final class EpisodeEdits {
         failed.faults().stream().map(fault -> fault.parameters().get(CrashParameters.STATE.name()))
                 .flatMap(Stream::ofNullable).reduce((earlier, later) -> later)
                 .ifPresent(state -> all.add(edited("the same loss of data", episode, step -> ofFault(step, fault ->
-                        fault.kind() == FaultKind.POWER_CUT ? fault.with(CrashParameters.STATE.name(), state) : fault))));
+                        fault.kind().definition().has(FaultTrait.LOSES_UNSYNCED_DATA)
+                        ? fault.with(CrashParameters.STATE.name(), state) : fault))));
         all.add(edited("all nodes", episode, step -> ofFault(step, fault ->
                 fault.facts().has(FaultTrait.CRASHES) && episode.faults().count() == 1
                         ? fault.withTarget(new Target.All()) : fault)));
