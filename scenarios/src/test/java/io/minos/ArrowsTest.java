@@ -55,9 +55,9 @@ class ArrowsTest {
     private static final List<Map.Entry<String, String>> CHECKER_ROOMS = List.of(
             Map.entry("ground", "history model verdict check workload logs internal.events internal.facts"
                     + " internal.profile internal.shape internal.excuse internal.origin internal.discovery"
-                    + " internal.workload internal.etcd linear.Budget linear.Span linear.PairMap txn.internal"
-                    + " txn.ConsistencyModel txn.Phenomenon txn.Options txn.Names txn.Numbering txn.Txns"
-                    + " txn.TxnsBuilder txn.Lists txn.Ints txn.Longs txn.Bytes"),
+                    + " internal.format internal.workload internal.etcd linear.Budget linear.Span linear.PairMap"
+                    + " txn.internal txn.ConsistencyModel txn.Phenomenon txn.Options txn.Names txn.Numbering"
+                    + " txn.Txns txn.TxnsBuilder txn.Lists txn.Ints txn.Longs txn.Bytes"),
             Map.entry("readers", "interop internal.etcd.report"),
             Map.entry("evidence", "internal.evidence internal.plan internal.state internal.logs internal.assertion"
                     + " check.SuccessfulRequests"),

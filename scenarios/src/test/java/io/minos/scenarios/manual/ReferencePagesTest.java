@@ -1,5 +1,6 @@
 package io.minos.scenarios.manual;
 
+import static io.minos.scenarios.manual.GeneratedPart.assertGenerated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.nemesis.fault.FaultKind;
@@ -85,17 +86,5 @@ class ReferencePagesTest {
     private static String row(String kind, String sentence, Stream<String> names) {
         return "| `" + kind + "` | " + sentence + " | "
                 + names.map(name -> "`" + name + "`").collect(Collectors.joining(", ")) + " |\n";
-    }
-
-    private static void assertGenerated(Path page, String part, String content) throws IOException {
-        String text = Files.readString(page);
-        String mark = "<!-- generated: " + part + " -->\n";
-        assertThat(text).contains(mark);
-        int from = text.indexOf(mark) + mark.length();
-        String expected = text.substring(0, from) + content + "\n" + text.substring(text.indexOf("<!-- end -->", from));
-        if (Boolean.getBoolean("rewrite")) {
-            Files.writeString(page, expected);
-        }
-        assertThat(page).as("run this test with -Drewrite=true").hasContent(expected);
     }
 }

@@ -3,6 +3,7 @@ package io.minos.scenarios.scenario;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.internal.format.FileValue;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,6 +61,16 @@ public final class Fields {
             renamed.set(renamed.has(meant) ? field.getKey() : meant, field.getValue());
         });
         return renamed;
+    }
+
+    /** Returns the same mapping for a declared section to read. */
+    public FileValue value() {
+        return new FileValue(file, path, node, ScenarioException::new, false);
+    }
+
+    /** Returns the same mapping for a reader that is not declared yet. */
+    public static Fields of(FileValue value) {
+        return new Fields(value.file(), value.path(), value.node());
     }
 
     /** As complaints name it. */

@@ -1,5 +1,6 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.checker.internal.format.YamlTree;
 import java.util.function.Supplier;
 
 /** A scenario that cannot be run as written: one line, naming the file, the field and what is allowed. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.SavedText;
+import io.minos.checker.internal.format.YamlTree;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.verdict.Measure;
 import io.minos.nemesis.fault.FaultKind;
@@ -113,8 +114,12 @@ public final class ScenarioFile {
         return Fields.of(file, "", filledTree(file, yaml, set), TOP);
     }
 
+    static JsonNode tree(String file, String yaml) {
+        return YamlTree.read(file, yaml, ScenarioException::new);
+    }
+
     private static JsonNode filledTree(String file, String yaml, Map<String, String> set) {
-        JsonNode tree = YamlTree.read(file, yaml);
+        JsonNode tree = tree(file, yaml);
         if (tree.has("services") && !tree.has("cluster")) {
             throw new ScenarioException(file + " is a Compose file, and no scenario; 'minos init --compose " + file
                     + "' writes a scenario for it");
@@ -195,17 +200,17 @@ public final class ScenarioFile {
     }
     /** @param allowed every field that there may be */
     public static Fields fields(String file, String yaml, List<String> allowed) {
-        return Fields.of(file, "", YamlTree.read(file, yaml), allowed);
+        return Fields.of(file, "", tree(file, yaml), allowed);
     }
 
     /** Returns whether a YAML file has this field at its top, by which a caller can tell what kind of file it is. */
     public static boolean hasField(Path file, String name) {
-        return YamlTree.read(file.toString(), text(file)).has(name);
+        return tree(file.toString(), text(file)).has(name);
     }
 
     /** Returns the line of a field such as {@code limits.newLeader}, or of what should contain it; counted from 1. */
     public static int line(String yaml, String path) {
-        return YamlTree.mark(yaml, path).map(mark -> mark.getLine() + 1).orElse(1);
+        return YamlTree.line(yaml, path).orElse(1);
     }
 
     public static Scenario scenario(Fields fields) {

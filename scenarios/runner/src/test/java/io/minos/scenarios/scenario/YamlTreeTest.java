@@ -47,12 +47,12 @@ class YamlTreeTest {
     void scalars_are_what_jackson_makes_of_them() throws IOException {
         String yaml = "{a: yes, b: 'yes', c: 1_000, d: 0x10, e: 1.50, f: ~, g: , h: 2026-01-31, i: Off, j: 1:30, k: !!str 5, l: 010}";
 
-        assertThat(YamlTree.read("f", yaml)).isEqualTo(YAMLMapper.builder().build().readTree(yaml));
+        assertThat(ScenarioFile.tree("f", yaml)).isEqualTo(YAMLMapper.builder().build().readTree(yaml));
     }
 
     @Test
     void a_no_break_space_within_quotes_stays() {
-        assertThat(YamlTree.read("f", "😀:\u00a0&a '1\u00a0km'").path("😀").asText()).isEqualTo("1\u00a0km");
+        assertThat(ScenarioFile.tree("f", "😀:\u00a0&a '1\u00a0km'").path("😀").asText()).isEqualTo("1\u00a0km");
     }
 
     static Stream<Arguments> mistakes() {

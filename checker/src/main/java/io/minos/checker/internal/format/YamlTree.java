@@ -1,18 +1,20 @@
-package io.minos.scenarios.scenario;
+package io.minos.checker.internal.format;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.minos.scenarios.scenario.internal.YamlSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -23,48 +25,66 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /** Builds the tree of a YAML file, with its aliases and merge keys expanded, and finds where a field stands in it. */
-final class YamlTree {
-    private static final YAMLMapper YAML = YAMLMapper.builder().build();
+public final class YamlTree {
     private static final Pattern SMALL_INTEGER = Pattern.compile("0|[1-9]\\d{0,8}");
     private static final int CHARACTERS_MAX = 4 << 20;
 
     private final String file;
     /** The path of the field to be found, such as {@code faults[0].target}. */
     private final String wanted;
+    private final Function<String, RuntimeException> failure;
+    private final boolean typed;
     private final Map<String, JsonNode> typedScalars = new HashMap<>();
     private Optional<Node> found = Optional.empty();
     private int foundLength = -1;
     private int values;
     private int characters;
 
-    private YamlTree(String file, String wanted) {
-        this.file = file;
-        this.wanted = wanted;
+    /** Only some files need this mapper, which takes long to create. */
+    private static final class Typing {
+        static final YAMLMapper YAML = YAMLMapper.builder().build();
     }
 
-    /** @throws ScenarioException if the text is not YAML, or exceeds a limit */
-    static JsonNode read(String file, String yaml) {
-        return new YamlTree(file, "").tree(yaml);
+    private YamlTree(String file, String wanted, Function<String, RuntimeException> failure, boolean typed) {
+        this.file = file;
+        this.wanted = wanted;
+        this.failure = failure;
+        this.typed = typed;
+    }
+
+    /** @param failure makes the exception for a text that is not YAML, or exceeds a limit */
+    public static JsonNode read(String file, String yaml, Function<String, RuntimeException> failure) {
+        return new YamlTree(file, "", failure, true).tree(yaml);
+    }
+
+    /** As {@link #read}, but each plain value except a null is its text, so that the version 3.10 stays 3.10. */
+    public static JsonNode readAsWritten(String file, String yaml, Function<String, RuntimeException> failure) {
+        return new YamlTree(file, "", failure, false).tree(yaml);
     }
 
     /** Returns {@code line 5, column 12} of a field or, if it is missing, of what should contain it. */
-    static Optional<String> place(String yaml, String path) {
+    public static Optional<String> place(String yaml, String path) {
         return mark(yaml, path).map(YamlSource::place);
     }
 
-    static Optional<Mark> mark(String yaml, String path) {
-        YamlTree tree = new YamlTree("", path);
+    /** As {@link #place}, but returns the line alone, counted from 1. */
+    public static Optional<Integer> line(String yaml, String path) {
+        return mark(yaml, path).map(mark -> mark.getLine() + 1);
+    }
+
+    private static Optional<Mark> mark(String yaml, String path) {
+        YamlTree tree = new YamlTree("", path, IllegalArgumentException::new, false);
         try {
             tree.tree(yaml);
-        } catch (ScenarioException e) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty(); // the complaint is about another text
         }
         return tree.found.map(Node::getStartMark);
     }
 
     private JsonNode tree(String yaml) {
-        return YamlSource.parse(file, yaml, ScenarioException::new).map(root -> value(root, Optional.of(""), 0))
-                .orElseThrow(() -> new ScenarioException(file + ": is empty"));
+        return YamlSource.parse(file, yaml, failure).map(root -> value(root, Optional.of(""), 0))
+                .orElseThrow(() -> failure.apply(file + ": is empty"));
     }
 
     /** @param path empty if the wanted field is not within this node */
@@ -77,7 +97,7 @@ final class YamlTree {
             return mapping(mapping, path, depth);
         }
         if (node instanceof SequenceNode sequence) {
-            ArrayNode list = YAML.createArrayNode();
+            ArrayNode list = JsonNodeFactory.instance.arrayNode();
             for (Node element : sequence.getValue()) {
                 list.add(value(element, visit(element, path.map(outer -> outer + "[" + list.size() + "]")), depth + 1));
             }
@@ -89,14 +109,14 @@ final class YamlTree {
     private void count(Node node) {
         characters += node instanceof ScalarNode scalar ? scalar.getValue().length() : 0;
         if (++values > YamlSource.VALUES_MAX || characters > CHARACTERS_MAX) {
-            throw new ScenarioException(file + ": its aliases expand to more than " + YamlSource.VALUES_MAX + " values or "
+            throw failure.apply(file + ": its aliases expand to more than " + YamlSource.VALUES_MAX + " values or "
                     + (CHARACTERS_MAX >> 20) + " MiB of text");
         }
     }
 
     /** As https://yaml.org/type/merge.html says: a mapping's own keys win, and then those of the earlier merge. */
     private ObjectNode mapping(MappingNode mapping, Optional<String> path, int depth) {
-        ObjectNode object = YAML.createObjectNode();
+        ObjectNode object = JsonNodeFactory.instance.objectNode();
         List<Node> merged = new ArrayList<>();
         for (NodeTuple entry : mapping.getValue()) {
             if (!(entry.getKeyNode() instanceof ScalarNode key)) {
@@ -135,7 +155,10 @@ final class YamlTree {
 
     /** Jackson decides what a number, a truth value or a null is worth. */
     private JsonNode scalar(ScalarNode scalar) {
-        if (!scalar.isPlain() || !List.of(Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL).contains(scalar.getTag())) {
+        if (!typed && scalar.isPlain() && scalar.getTag().equals(Tag.NULL)) {
+            return NullNode.getInstance();
+        }
+        if (!typed || !scalar.isPlain() || !List.of(Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL).contains(scalar.getTag())) {
             return TextNode.valueOf(scalar.getValue());
         }
         if (SMALL_INTEGER.matcher(scalar.getValue()).matches()) {
@@ -143,14 +166,14 @@ final class YamlTree {
         }
         return typedScalars.computeIfAbsent(scalar.getValue(), text -> {
             try {
-                return YAML.readTree("value: " + text).get("value");
+                return Typing.YAML.readTree("value: " + text).get("value");
             } catch (JsonProcessingException e) {
                 return TextNode.valueOf(text); // such as .inf; the field that wants a number will complain
             }
         });
     }
 
-    private ScenarioException refusal(Node node, String why) {
-        return new ScenarioException(file + " " + YamlSource.place(node.getStartMark()) + ": " + why);
+    private RuntimeException refusal(Node node, String why) {
+        return failure.apply(file + " " + YamlSource.place(node.getStartMark()) + ": " + why);
     }
 }

@@ -1,4 +1,4 @@
-package io.minos.scenarios.scenario.internal;
+package io.minos.checker.internal.format;
 
 import java.io.StringReader;
 import java.util.ArrayList;
