@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.SavedText;
+import io.minos.checker.internal.format.FileValue;
+import io.minos.checker.internal.format.ValueType;
 import io.minos.checker.internal.format.YamlTree;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.verdict.Measure;
@@ -18,7 +20,6 @@ import io.minos.scenarios.scenario.internal.RetryPolicy;
 import io.minos.scenarios.scenario.internal.ScenarioParameters;
 import io.minos.scenarios.scenario.internal.StoreAge;
 import io.minos.scenarios.scenario.internal.SweepAim;
-import io.minos.scenarios.store.AttachableStore;
 import io.minos.scenarios.store.Stores;
 import java.io.File;
 import java.io.IOException;
@@ -102,6 +103,15 @@ public final class ScenarioFile {
     /** @param file how complaints name it */
     public static Scenario parse(String file, String yaml) {
         return ScenarioException.located(yaml, () -> scenario(fields(file, yaml)));
+    }
+
+    /** Reads a file of another format, such as a suite or a policy. A complaint has the line and the column. */
+    public static <T> T read(String file, String yaml, ValueType<T> format) {
+        return ScenarioException.located(yaml, () -> format.read(top(file, tree(file, yaml))));
+    }
+
+    private static FileValue top(String file, JsonNode tree) {
+        return FileValue.top(file, tree, ScenarioException::new);
     }
 
     /** The whole of a file, not read further yet. */
