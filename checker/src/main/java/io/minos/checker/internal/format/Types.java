@@ -136,6 +136,11 @@ public final class Types {
         return new ListType<>(elements);
     }
 
+    /** Returns the type of a list, in place of which a file may have a single element. */
+    public static <V> ValueType<List<V>> oneOrList(ValueType<V> elements) {
+        return either(elements.map(List::of), list(elements));
+    }
+
     /** Returns the type of a mapping whose names the user chooses. It keeps their order. */
     public static <V> ValueType<Map<String, V>> map(ValueType<V> values) {
         return new MapType<>(values, Optional.empty());

@@ -1,6 +1,8 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.checker.internal.format.Mapping;
 import io.minos.nemesis.process.Placeholders;
+import io.minos.scenarios.scenario.internal.ProgramKeys;
 import io.minos.scenarios.store.Backends;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,8 +20,6 @@ import java.util.stream.Stream;
  * @param ofRole the nodes of the role that the list is of; empty if it is of no role
  */
 public record AddressList(Of of, String each, Optional<String> separator, List<String> ofRole) {
-    static final List<String> FIELDS = List.of("of", "each", "separator");
-
     /** Which nodes a list has. */
     public enum Of {
         OTHERS, ALL, SELF, FIRST;
@@ -51,24 +51,21 @@ public record AddressList(Of of, String each, Optional<String> separator, List<S
     }
 
     /** @param names the placeholders that {@code each} may have */
-    static AddressList read(Fields list, List<String> names, Map<String, List<String>> roles) {
+    static AddressList read(Mapping list, List<String> names, Map<String, List<String>> roles) {
         Map<String, Of> choices = new LinkedHashMap<>();
         Stream.of(Of.values()).forEach(one -> choices.put(one.name().toLowerCase(Locale.ROOT), one));
-        String of = list.oneOf("of", list.text("of"),
-                Stream.concat(choices.keySet().stream(), roles.keySet().stream().sorted()).toList(), word -> word);
-        String each = list.text("each");
+        String of = list.get(ProgramKeys.OF);
+        if (!choices.containsKey(of) && !roles.containsKey(of)) {
+            throw list.at(ProgramKeys.OF)
+                    .unknown(of, Stream.concat(choices.keySet().stream(), roles.keySet().stream()).toList());
+        }
+        String each = list.get(ProgramKeys.EACH);
         Placeholders.unknown(each, names).ifPresent(name -> {
             String remedy = name.equals("port") ? "; add client to ports if nodes reach each other there" : "";
-            throw list.complaint(list.pathOf("each"), Template.unknown(name, names) + remedy);
+            throw list.wrong(ProgramKeys.EACH, Template.unknown(name, names) + remedy);
         });
-        Optional<String> separator = list.optionalText("separator");
-        try {
-            if (separator.isEmpty()) {
-                Template.words(each);
-            }
-        } catch (IllegalArgumentException e) {
-            throw list.complaint(list.pathOf("each"), e.getMessage());
-        }
+        Optional<String> separator = list.find(ProgramKeys.SEPARATOR);
+        if (separator.isEmpty()) list.at(ProgramKeys.EACH).checked(() -> Template.words(each));
         return choices.containsKey(of) ? new AddressList(choices.get(of), each, separator)
                 : new AddressList(Of.ALL, each, separator, roles.get(of));
     }

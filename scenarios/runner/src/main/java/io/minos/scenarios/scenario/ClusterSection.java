@@ -1,38 +1,103 @@
 package io.minos.scenarios.scenario;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.internal.format.FileValue;
+import io.minos.checker.internal.format.Key;
+import io.minos.checker.internal.format.Mapping;
+import io.minos.checker.internal.format.Section;
+import io.minos.checker.internal.format.Types;
+import io.minos.checker.internal.format.ValueType;
+import io.minos.scenarios.scenario.internal.ClusterTrait;
+import io.minos.scenarios.scenario.internal.ComposeKeys;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
+import io.minos.scenarios.scenario.internal.MaelstromSection;
+import io.minos.scenarios.scenario.internal.ProgramKeys;
 import io.minos.scenarios.store.AttachableStore;
 import io.minos.scenarios.store.Stores;
 import java.io.File;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads and writes the section {@code cluster} of a scenario file. */
+/** Declares the section {@code cluster} of a scenario file, and decides which of its keys go together. */
 final class ClusterSection {
     /** More than any run writes; a file system in memory takes no more than what is written. */
     private static final long DISK_BYTES = 1L << 30;
-    private static final String ATTACH = "attach";
-    private static final String MAELSTROM = "maelstrom";
-    static final String COMPOSE = "compose";
-    private static final List<String> OF_COMPOSE = List.of("file", "nodes", "backends", "client", "port", "user",
-            "passwordVariable", "variables", "profiles", "without", "data", "copied", "outbound", "reachable");
-    private static final List<String> CLUSTER = Stream.of(List.of("target", "nodes", "flags", "disk", Hosts.FIELD, Connections.GATEWAY, Connections.TLS),
-            Programs.FIELDS, List.of(ATTACH, MAELSTROM, COMPOSE)).flatMap(List::stream).toList();
-    private static final List<String> OF_ATTACHED_CLIENTS = List.of(ATTACH, Hosts.FIELD, "target", "flags", "name",
-            "adapter", "teardown", "speaks", "ready", "leader", "leaders", "leaderOnly", "clientRouting", "version",
-            "timeouts", "profile");
+    private static final int USUAL_NODES = 3;
+    static final Scenario.Cluster DEFAULT = new Scenario.Cluster(Stores.DEFAULT_TARGET, USUAL_NODES, Map.of(), DISK_BYTES);
+
+    static final Section<Scenario.Cluster> SECTION = new Section<>("cluster", ClusterSection::cluster);
+    static final Key<String> TARGET = SECTION.key("target", Types.TEXT, "This names the store: a"
+            + " [built-in store](../stores.md), a [Java class](../java-store.md), or `program:FILE` or `maelstrom:FILE`"
+            + " for the store that another scenario describes.").orElse(Stores.DEFAULT_TARGET);
+    private static final Key<String> NODES = SECTION.key("nodes", Types.TEXT.pattern("\\+?\\d+(\\.\\.\\d+)?")
+            .described("integer or range", Map.of("minimum", 1, "maximum", Scenario.Cluster.MAELSTROM_NODES_MAX)),
+            "The cluster has this many nodes, from 1 to " + Scenario.NODES_MAX + ", named `n1`, `n2` and so on. From a"
+            + " range such as `3..5`, a hunt draws any size, and a run takes the smallest.")
+            .byDefault(USUAL_NODES + ", or one for each host, or 1 if `embedded`");
+    static final Key<Map<String, String>> FLAGS = SECTION.key("flags", Types.TEXTS, "These settings, without leading"
+            + " dashes, are passed to the store. Each [built-in store](../stores.md) says what it does with them. Your"
+            + " own store takes the [settings of its profile](profile.md#settings).").orElse(Map.of());
+    private static final Key<Long> DISK = SECTION.key("disk", Types.SIZE, "Each node keeps its data on a file system of"
+            + " this size, which is in memory where the machine allows it.").orElse(DISK_BYTES, "`1GiB`");
+    static final Key<Hosts> HOSTS = SECTION.key("hosts", Hosts.TYPE, "With [`namespaces`](#namespaces), each node gets a"
+            + " network of its own on this machine. A mapping such as `{n1: ssh a, n2: ssh b}` runs the nodes on"
+            + " [other hosts](#other-hosts).").byDefault("this machine's loopback").needsValue();
+    private static final Key<Integer> GATEWAY = SECTION.key(Connections.GATEWAY, Connections.SHARE, "This share of the"
+            + " clients uses etcd's JSON gateway in place of gRPC. Only etcd and the reference node have a gateway.")
+            .byDefault("`0%`, unless the store serves only the gateway");
+    private static final Key<Boolean> TLS = SECTION.key(Connections.TLS, Types.BOOLEAN, "Set this to make clients and"
+            + " peers use mutual TLS, with certificates that Minos issues for the run. Minos can set that up for etcd"
+            + " and the reference node.").orElse(false);
+
+    static {
+        SECTION.include(ProgramKeys.SECTION);
+    }
+
+    static final Key<String> ATTACH = SECTION.key("attach", Types.either(Types.TEXT, urls -> true,
+            Types.list(Types.TEXT).map(urls -> String.join(",", urls))), "These are the URLs of the members of an"
+            + " [existing cluster](attach.md), which Minos tests without starting any node.").needsValue();
+    private static final Key<MaelstromSection> MAELSTROM = SECTION.key("maelstrom", MaelstromSection.SECTION,
+            "The nodes are [programs that were written for Maelstrom](#maelstrom-programs).");
+    static final Key<Mapping> COMPOSE = SECTION.key("compose", ComposeKeys.SECTION,
+            "The nodes are [services of a Compose file](#compose).");
+
+    /** Policies pin the digest of a written scenario, so the keys are written in this order. */
+    private static final Section<Scenario.Cluster> WRITTEN = new Section<>("cluster", ClusterSection::cluster);
+    static final ValueType<Scenario.Cluster> TYPE =
+            Types.variants(() -> List.of(SECTION), value -> SECTION, cluster -> WRITTEN);
+
+    static {
+        WRITTEN.key(ATTACH).fromOptional(cluster -> Endpoints.of(cluster.target()).map(Endpoints::toString));
+        WRITTEN.key(TARGET).always().fromOptional(cluster -> Endpoints.of(cluster.target()).map(Endpoints::client)
+                .or(() -> Optional.of(cluster.target())).filter(target -> !target.isEmpty()));
+        WRITTEN.key(NODES).fromOptional(cluster -> started(cluster).map(own -> Integer.toString(own.nodes())));
+        WRITTEN.key(DISK).inFull().fromOptional(cluster -> started(cluster).map(Scenario.Cluster::diskBytes));
+        WRITTEN.key(FLAGS).fromOptional(cluster -> started(cluster).map(Scenario.Cluster::flags));
+        WRITTEN.key(HOSTS).fromOptional(Scenario.Cluster::hosts);
+        WRITTEN.key(GATEWAY).fromOptional(cluster -> cluster.connections().gatewayPercent().stream().boxed().findAny());
+        WRITTEN.key(TLS).from(cluster -> cluster.connections().tls());
+    }
 
     private ClusterSection() {}
 
+    private static Optional<Scenario.Cluster> started(Scenario.Cluster cluster) {
+        return Endpoints.of(cluster.target()).isEmpty() ? Optional.of(cluster) : Optional.empty();
+    }
+
     /** Returns the cluster of a scenario file. */
     static Scenario.Cluster read(Fields top) {
-        return in(top).made(ClusterSection::cluster);
+        return SECTION.read(in(top).place());
+    }
+
+    static Mapping in(Fields top) {
+        FileValue cluster = top.value().entry("cluster");
+        return SECTION.open(top.has("cluster") ? cluster : cluster.with(JsonNodeFactory.instance.objectNode()));
     }
 
     static Programs programs(Fields top, Path file) {
@@ -42,123 +107,103 @@ final class ClusterSection {
         return Programs.read(top.text("name"), file, in(top));
     }
 
-    static Optional<Fields> compose(Fields top) {
-        return in(top).has(COMPOSE) ? Optional.of(in(top).mapping(COMPOSE, OF_COMPOSE)) : Optional.empty();
+    /** Returns the keys under {@code maelstrom}, which must be there. */
+    static Mapping maelstrom(Mapping cluster) {
+        return MaelstromSection.SECTION.open(cluster.at(MAELSTROM));
     }
 
-    static Fields in(Fields top) {
-        return top.section("cluster", CLUSTER);
-    }
-
-    static boolean describesStore(Fields cluster) {
+    private static boolean describesStore(Mapping cluster) {
         return Programs.areIn(cluster) || cluster.has(MAELSTROM);
     }
 
-    static Scenario.Cluster cluster(Fields fields) {
-        if (fields.has(ATTACH)) {
-            return attached(fields);
-        } else if (fields.has(MAELSTROM)) {
-            refuseOthers(fields, List.of(MAELSTROM, "nodes"), "does not apply to a Maelstrom program");
-            return new Scenario.Cluster(Scenario.Cluster.MAELSTROM + fields.file(), nodeRange(fields, 3).get(0), Map.of(), DISK_BYTES);
-        } else if (fields.has(COMPOSE)) {
-            return inContainers(fields);
+    private static Scenario.Cluster cluster(Mapping cluster) {
+        if (cluster.has(ATTACH)) {
+            return attached(cluster);
+        } else if (cluster.has(MAELSTROM)) {
+            allowOnly(cluster, List.of(MAELSTROM, NODES), "does not apply to a Maelstrom program");
+            return new Scenario.Cluster(Scenario.Cluster.MAELSTROM + cluster.file(),
+                    nodeRange(cluster, USUAL_NODES).get(0), Map.of(), DISK_BYTES);
+        } else if (cluster.has(COMPOSE)) {
+            return inContainers(cluster);
         }
-        String target = Programs.areIn(fields) ? described(fields) : fields.text("target", Stores.DEFAULT_TARGET);
+        String target = Programs.areIn(cluster) ? described(cluster) : cluster.get(TARGET);
         if (!ScenarioFile.isTarget(target)) {
-            throw fields.unknown("target", target, Stores.targets());
+            throw cluster.at(TARGET).unknown(target, Stores.targets());
         }
-        Optional<Hosts> hosts = hosts(fields);
-        int nodes = nodeRange(fields,
-                hosts.filter(all -> !all.areNamespaces()).map(all -> all.places().size())
-                        .orElse(fields.truth("embedded", false) ? 1 : 3)).get(0);
-        return new Scenario.Cluster(target, nodes, fields.texts("flags"), fields.size("disk", DISK_BYTES), hosts, Connections.read(fields));
+        Optional<Hosts> hosts = cluster.find(HOSTS);
+        int nodes = nodeRange(cluster, hosts.filter(all -> !all.areNamespaces()).map(all -> all.places().size())
+                .orElse(cluster.get(ClusterTrait.EMBEDDED.key()) ? 1 : USUAL_NODES)).get(0);
+        return new Scenario.Cluster(target, nodes, cluster.get(FLAGS), cluster.get(DISK), hosts, connections(cluster));
     }
 
-    private static Scenario.Cluster inContainers(Fields cluster) {
-        Fields compose = cluster.mapping(COMPOSE, OF_COMPOSE);
-        List<String> decided = List.of("target", "nodes", Hosts.FIELD, Connections.TLS, "start", "join", "roles",
-                "files", "ports", "embedded");
-        refuseOthers(cluster, CLUSTER.stream().filter(field -> !decided.contains(field)).toList(),
-                "does not apply to containers, which cluster.compose and its file describe");
-        if (compose.has("client")) {
-            refuseOthers(cluster, List.of(COMPOSE, "disk", "flags", "version", "stateless", Connections.GATEWAY),
+    private static Connections connections(Mapping cluster) {
+        return new Connections(cluster.find(GATEWAY).map(OptionalInt::of).orElse(OptionalInt.empty()), cluster.get(TLS));
+    }
+
+    private static Scenario.Cluster inContainers(Mapping cluster) {
+        Mapping compose = cluster.get(COMPOSE);
+        Stream.of(TARGET, NODES, HOSTS, TLS, ProgramKeys.START, ProgramKeys.JOIN, ProgramKeys.ROLES,
+                ClusterTrait.EMBEDDED.key(), ProgramKeys.PORTS, ProgramKeys.FILES).filter(cluster::has).findFirst()
+                .ifPresent(key -> {
+                    throw cluster.wrong(key, "does not apply to containers, which cluster.compose and its file describe");
+                });
+        if (compose.has(ComposeKeys.CLIENT)) {
+            allowOnly(cluster, List.of(COMPOSE, DISK, FLAGS, ProgramKeys.VERSION, ClusterTrait.STATELESS.key(), GATEWAY),
                     "is for an adapter, and cluster.compose.client names other clients");
-        } else if (!cluster.has("adapter")) {
-            throw compose.complaint(compose.pathOf("client"), "is missing; name a built-in store or a database's URL,"
-                    + " or give cluster.adapter");
+        } else if (!cluster.has(ProgramKeys.ADAPTER)) {
+            throw compose.wrong(ComposeKeys.CLIENT,
+                    "is missing; name a built-in store or a database's URL, or give cluster.adapter");
         }
-        int nodes = compose.list("nodes", Fields.Element::text).size();
+        int nodes = compose.get(ComposeKeys.NODES).size();
         if (nodes == 0) {
-            throw compose.complaint(compose.pathOf("nodes"), "must list the services that clients reach");
+            throw compose.wrong(ComposeKeys.NODES, "must list the services that clients reach");
         }
-        return new Scenario.Cluster(described(cluster), nodes, cluster.texts("flags"), cluster.size("disk", DISK_BYTES),
-                Optional.empty(), Connections.read(cluster));
+        return new Scenario.Cluster(described(cluster), nodes, cluster.get(FLAGS), cluster.get(DISK), Optional.empty(),
+                connections(cluster));
     }
 
-    static List<Integer> nodeRange(Fields cluster, int otherwise) {
-        String text = cluster.text("nodes", "");
-        if (!text.contains("..")) {
-            return List.of(cluster.integer("nodes", otherwise));
+    /** Returns the numbers of nodes that the section allows, in ascending order. */
+    static List<Integer> nodeRange(Mapping cluster, int otherwise) {
+        Optional<String> text = cluster.find(NODES);
+        if (text.isEmpty()) {
+            return List.of(otherwise);
+        } else if (!text.get().contains("..")) {
+            return List.of(Types.INTEGER.wanted("a whole number such as " + otherwise).read(cluster.at(NODES)));
         }
         int max = cluster.has(MAELSTROM) ? Scenario.Cluster.MAELSTROM_NODES_MAX : Scenario.NODES_MAX;
-        return SeedRange.of(text).filter(range -> range.first() >= 1 && range.last() <= max)
+        return SeedRange.of(text.get()).filter(range -> range.first() >= 1 && range.last() <= max)
                 .map(range -> IntStream.rangeClosed((int) range.first(), (int) range.last()).boxed().toList())
-                .orElseThrow(() -> cluster.complaint(cluster.pathOf("nodes"),
-                        "must be a number or a range such as 3..5, from 1 to " + max + ", not \"" + text + "\""));
+                .orElseThrow(() -> cluster.wrong(NODES,
+                        "must be a number or a range such as 3..5, from 1 to " + max + ", not \"" + text.get() + "\""));
     }
 
-    private static void refuseOthers(Fields cluster, List<String> allowed, String why) {
-        CLUSTER.stream().filter(field -> !allowed.contains(field) && cluster.has(field)).findFirst().ifPresent(field -> {
-            throw cluster.complaint(cluster.pathOf(field), why);
+    private static void allowOnly(Mapping cluster, List<Key<?>> allowed, String why) {
+        for (Key<?> key : cluster.given()) {
+            if (allowed.stream().noneMatch(one -> one.name().equals(key.name()))) throw cluster.wrong(key, why);
+        }
+    }
+
+    private static Scenario.Cluster attached(Mapping cluster) {
+        String urls = cluster.get(ATTACH);
+        String client = Programs.areIn(cluster) ? described(cluster) : cluster.find(TARGET).orElse("");
+        boolean isPlugIn = AttachableStore.of(urls).isPresent();
+        allowOnly(cluster, isPlugIn || !Endpoints.isUsersStore(client) ? List.of(ATTACH, HOSTS, isPlugIn ? FLAGS : GATEWAY)
+                : List.of(ATTACH, HOSTS, TARGET, FLAGS, ProgramKeys.NAME, ProgramKeys.ADAPTER, ProgramKeys.TEARDOWN,
+                        ProgramKeys.SPEAKS, ProgramKeys.READY, ProgramKeys.LEADER, ProgramKeys.LEADERS,
+                        ProgramKeys.LEADER_ONLY, ClusterTrait.CLIENT_ROUTING.key(), ProgramKeys.VERSION,
+                        ProgramKeys.TIMEOUTS, ProgramKeys.PROFILE),
+                "is for a cluster that Minos starts, and attach names an existing one");
+        return cluster.at(ATTACH).checked(() -> {
+            Endpoints endpoints = Endpoints.parse(urls).through(client);
+            return new Scenario.Cluster(endpoints.target(), endpoints.urls().size(), cluster.get(FLAGS), DISK_BYTES,
+                    cluster.find(HOSTS), connections(cluster));
         });
     }
 
-    private static Optional<Hosts> hosts(Fields cluster) {
-        return cluster.has(Hosts.FIELD) ? Optional.of(Hosts.read(cluster)) : Optional.empty();
-    }
-
-    private static Scenario.Cluster attached(Fields cluster) {
-        String urls = cluster.isList(ATTACH) ? String.join(",", cluster.list(ATTACH, Fields.Element::text)) : cluster.text(ATTACH);
-        String client = Programs.areIn(cluster) ? described(cluster) : cluster.text("target", "");
-        boolean isPlugIn = AttachableStore.of(urls).isPresent();
-        refuseOthers(cluster, !isPlugIn && Endpoints.isUsersStore(client) ? OF_ATTACHED_CLIENTS
-                : List.of(ATTACH, Hosts.FIELD, isPlugIn ? "flags" : Connections.GATEWAY),
-                "is for a cluster that Minos starts, and " + ATTACH + " names an existing one");
-        Optional<Hosts> hosts = hosts(cluster);
-        Connections connections = Connections.read(cluster);
-        try {
-            Endpoints endpoints = Endpoints.parse(urls).through(client);
-            return new Scenario.Cluster(endpoints.target(), endpoints.urls().size(), cluster.texts("flags"), DISK_BYTES,
-                    hosts, connections);
-        } catch (IllegalArgumentException e) {
-            throw cluster.complaint(cluster.pathOf(ATTACH), e.getMessage());
-        }
-    }
-
-    /** Found again by {@link ScenarioFile#programs}. */
-    private static String described(Fields cluster) {
-        Programs.read("", Path.of(cluster.file()), cluster); // complains now
+    /** Returns the target by which {@link ScenarioFile#programs} finds the store again. */
+    private static String described(Mapping cluster) {
+        Programs.read("", Path.of(cluster.file()), cluster); // This refuses a mistake before any run is planned.
         return Programs.TARGET + cluster.file();
-    }
-
-    static Map<String, Object> written(Scenario.Cluster cluster, boolean brief) {
-        Optional<Endpoints> attached = Endpoints.of(cluster.target());
-        Map<String, Object> fields = new LinkedHashMap<>();
-        if (attached.isPresent()) {
-            fields.put("attach", attached.get().toString());
-            if (!attached.get().client().isEmpty()) fields.put("target", attached.get().client());
-        } else {
-            fields.put("target", cluster.target());
-            fields.put("nodes", Integer.toString(cluster.nodes()));
-            fields.put("disk", YamlText.size(cluster.diskBytes()));
-        }
-        if (attached.isEmpty() && !cluster.flags().isEmpty()) {
-            fields.put("flags", cluster.flags());
-        }
-        cluster.hosts().ifPresent(hosts -> fields.put(Hosts.FIELD, hosts.written()));
-        cluster.connections().write(fields);
-        if (brief) fields.remove("disk", YamlText.size(DISK_BYTES));
-        return fields;
     }
 
     /**
@@ -167,18 +212,16 @@ final class ClusterSection {
      * @param nodeCounts the numbers of nodes that it allows, in ascending order; empty if it does not say
      */
     record TargetFile(Scenario.Cluster cluster, boolean statesDisk, List<Integer> nodeCounts, boolean isCompose) {
-        private static final String NODES = "nodes";
-        private static final String DISK = "disk";
-
         /** Returns nothing if the target names no scenario file, which is for its kind of store to refuse. */
         static Optional<TargetFile> of(String target) {
             return ConfiguredFile.ofTarget(target).filter(source -> isScenario(target, new File(source.file())))
-                    .map(source -> ScenarioFile.read(source, top -> in(top).made(fields -> {
-                        Scenario.Cluster cluster = ClusterSection.cluster(fields);
-                        return new TargetFile(cluster, fields.has(DISK),
-                                statesNodes(fields) ? nodeRange(fields, cluster.nodes()) : List.of(),
-                                fields.has(COMPOSE));
-                    })));
+                    .map(source -> ScenarioFile.read(source, top -> of(in(top))));
+        }
+
+        private static TargetFile of(Mapping stated) {
+            Scenario.Cluster cluster = SECTION.read(stated.place());
+            return new TargetFile(cluster, stated.has(DISK),
+                    statesNodes(stated) ? nodeRange(stated, cluster.nodes()) : List.of(), stated.has(COMPOSE));
         }
 
         private static boolean isScenario(String target, File file) {
@@ -186,13 +229,13 @@ final class ClusterSection {
                     && (target.startsWith(Programs.TARGET) || !file.canExecute() || file.getName().matches(".*\\.ya?ml"));
         }
 
-        private static boolean statesNodes(Fields cluster) {
+        private static boolean statesNodes(Mapping cluster) {
             return cluster.has(NODES) || cluster.has(COMPOSE)
-                    || (cluster.has(Hosts.FIELD) && !cluster.isText(Hosts.FIELD));
+                    || cluster.at(HOSTS).node().isContainerNode();
         }
 
         /** Returns whether this file decides the number of nodes for a scenario with this section {@code cluster}. */
-        boolean decidesNodes(Fields stated) {
+        boolean decidesNodes(Mapping stated) {
             return !nodeCounts.isEmpty() && (!statesNodes(stated) || describesStore(stated));
         }
 
@@ -202,7 +245,7 @@ final class ClusterSection {
          *
          * @param stated the scenario's section {@code cluster}
          */
-        Scenario.Cluster complete(Scenario.Cluster own, Fields stated, boolean builtIn, Overrides options) {
+        Scenario.Cluster complete(Scenario.Cluster own, Mapping stated, boolean builtIn, Overrides options) {
             if (isCompose && builtIn) { // No flag would reach the servers, and the file has all the nodes that there are.
                 return cluster;
             }
@@ -218,7 +261,7 @@ final class ClusterSection {
             return new Scenario.Cluster(cluster.target(), count, flags, diskBytes, hosts, own.connections());
         }
 
-        private int nodes(int own, Fields stated, boolean builtIn) {
+        private int nodes(int own, Mapping stated, boolean builtIn) {
             if (nodeCounts.isEmpty() || !(builtIn || decidesNodes(stated))) {
                 return own;
             }

@@ -1,6 +1,9 @@
 package io.minos.scenarios.scenario;
 
-import java.util.Map;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.minos.checker.internal.format.FileValue;
+import io.minos.checker.internal.format.Types;
+import io.minos.checker.internal.format.ValueType;
 import java.util.OptionalInt;
 
 /**
@@ -14,20 +17,7 @@ public record Connections(OptionalInt gatewayPercent, boolean tls) {
     public static final Connections DEFAULT = new Connections(OptionalInt.empty(), false);
     public static final String GATEWAY = "gateway";
     public static final String TLS = "tls";
-    private static final String SHARE = "a share from 0% to 100%";
-
-    static Connections read(Fields cluster) {
-        return new Connections(
-                cluster.optional(GATEWAY, SHARE, Connections::percent).map(OptionalInt::of).orElse(OptionalInt.empty()),
-                cluster.truth(TLS, false));
-    }
-
-    void write(Map<String, Object> cluster) {
-        gatewayPercent.ifPresent(percent -> cluster.put(GATEWAY, percent + "%"));
-        if (tls) {
-            cluster.put(TLS, "true");
-        }
-    }
+    static final ValueType<Integer> SHARE = Types.percent(0, 100).wanted("a share from 0% to 100%");
 
     /**
      * Returns the same with the share of the option {@code --gateway}.
@@ -35,21 +25,11 @@ public record Connections(OptionalInt gatewayPercent, boolean tls) {
      * @throws ScenarioException if the text is no share
      */
     public Connections withGateway(String share) {
-        try {
-            return new Connections(OptionalInt.of(percent(share)), tls);
-        } catch (IllegalArgumentException e) {
-            throw new ScenarioException("--gateway must be " + SHARE + ", not \"" + share + "\"");
-        }
+        return new Connections(OptionalInt.of(SHARE.read(FileValue.top("--gateway", TextNode.valueOf(share),
+                (option, path, what) -> new ScenarioException(option + " " + what)))), tls);
     }
 
     public Connections withTls() {
         return new Connections(gatewayPercent, true);
-    }
-
-    private static int percent(String text) {
-        if (!text.matches("(100|[1-9]?\\d)%")) {
-            throw new IllegalArgumentException(text);
-        }
-        return Integer.parseInt(text.substring(0, text.length() - 1));
     }
 }

@@ -1,11 +1,20 @@
 package io.minos.scenarios.scenario;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.internal.format.FileValue;
+import io.minos.checker.internal.format.Key;
+import io.minos.checker.internal.format.Mapping;
+import io.minos.checker.internal.format.Section;
+import io.minos.checker.internal.format.Types;
+import io.minos.checker.internal.format.ValueType;
+import io.minos.checker.internal.format.YamlTree;
 import io.minos.nemesis.process.Placeholders;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -15,13 +24,9 @@ import java.util.stream.IntStream;
  * @param places in the nodes' order; empty: network namespaces that Minos makes on this machine
  */
 public record Hosts(List<Place> places) {
-    static final String FIELD = "hosts";
     /** In place of hosts: a network for each node, and all else is this machine's. */
     public static final String NAMESPACES = "namespaces";
 
-    private static final String RUN = "run";
-    private static final String ADDRESS = "address";
-    private static final String DIRECTORY = "directory";
     private static final String TEMPORARY = "/tmp";
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
     private static final Pattern CONTAINER_TOOL = Pattern.compile(".*(docker|podman|nerdctl|kubectl|crictl)");
@@ -30,6 +35,22 @@ public record Hosts(List<Place> places) {
     /** The word may also be the value of an option, or follow {@code exec} as a name. */
     private static final Pattern KUBECTL_DEBUG = Pattern.compile("(?!.* exec ).*kubectl( .*)? debug .*");
     private static final List<String> NODES = IntStream.rangeClosed(1, Scenario.NODES_MAX).mapToObj(i -> "n" + i).toList();
+
+    private static final Section<Place> HOST = new Section<>("host", Hosts::place);
+    private static final Key<String> RUN = HOST.key("run", Types.TEXT, "This prefix, such as `ssh a`, makes a command"
+            + " run on the host. It must not ask for a password.").required().from(Place::run);
+    private static final Key<String> ADDRESS = HOST.key("address", Types.TEXT, "The other hosts reach the node at this"
+            + " IPv4 address.").byDefault("the address that the host reports").fromOptional(Place::address);
+    private static final Key<String> DIRECTORY = HOST.key("directory", Types.TEXT, "The node keeps its data under this"
+            + " absolute path on the host, until the run ends.").orElse(TEMPORARY).from(Place::directory).always();
+    private static final ValueType<Place> PLACE = Types.either(
+            Types.TEXT.map(run -> new Place(run, Optional.empty(), TEMPORARY), Place::run),
+            place -> place.address().isEmpty() && place.directory().equals(TEMPORARY), HOST);
+    static final ValueType<Hosts> TYPE = Types.either(
+            Types.parsed("`namespaces`", "namespaces, or a command prefix for each node such as {n1: ssh a, n2: ssh b}",
+                    Hosts::namespaces, hosts -> NAMESPACES).keywords(Map.of("enum", List.of(NAMESPACES))),
+            Hosts::areNamespaces, Types.map(PLACE).mapAt(Hosts::numbered, Hosts::byNode).described(
+                    "mapping of nodes to texts or mappings", Map.of("propertyNames", Map.of("enum", NODES))));
 
     /**
      * One host.
@@ -48,10 +69,10 @@ public record Hosts(List<Place> places) {
                 throw new IllegalArgumentException("cannot have {" + name + "}: Minos fills no names into the prefix of a host");
             });
             address.filter(text -> !IPV4.matcher(text).matches()).ifPresent(text -> {
-                throw new IllegalArgumentException(ADDRESS + " must look like 10.0.0.1, not \"" + text + "\"");
+                throw new IllegalArgumentException("address must look like 10.0.0.1, not \"" + text + "\"");
             });
             if (!directory.startsWith("/")) {
-                throw new IllegalArgumentException(DIRECTORY + " must begin with a slash, not \"" + directory + "\"");
+                throw new IllegalArgumentException("directory must begin with a slash, not \"" + directory + "\"");
             }
         }
 
@@ -90,48 +111,42 @@ public record Hosts(List<Place> places) {
 
     /** @param text as a scenario file has it after {@code hosts:} */
     public static Hosts parse(String option, String text) {
-        return read(ScenarioFile.fields(option, FIELD + ": " + text, List.of(FIELD)));
+        Section<Mapping> section = Section.of(option);
+        Key<Hosts> key = section.key(ClusterSection.HOSTS);
+        JsonNode tree = YamlTree.read(option, key.name() + ": " + text, ScenarioException::new);
+        return section.open(FileValue.top(option, tree, ScenarioException::new)).get(key);
     }
 
-    /** @param fields one of them is {@link #FIELD} */
-    static Hosts read(Fields fields) {
-        if (fields.isText(FIELD)) {
-            if (!fields.text(FIELD).equals(NAMESPACES)) {
-                throw fields.complaint(fields.pathOf(FIELD), "must be " + NAMESPACES + ", or a command prefix for each node such as {n1: ssh a, n2: ssh b}, not \"" + fields.text(FIELD) + "\"");
+    private static Hosts namespaces(String text) {
+        if (!text.equals(NAMESPACES)) throw new IllegalArgumentException(text);
+        return new Hosts(List.of());
+    }
+
+    private static Place place(Mapping host) {
+        return new Place(host.get(RUN), host.find(ADDRESS), host.get(DIRECTORY));
+    }
+
+    private static Hosts numbered(Map<String, Place> given, FileValue hosts) {
+        Map<String, Place> byNode = new TreeMap<>();
+        given.forEach((name, place) -> {
+            String node = name.toLowerCase(Locale.ROOT);
+            if (!NODES.contains(node) || byNode.put(node, place) != null) {
+                throw hosts.entry(name).wrong("is not a field; there are " + String.join(", ", NODES));
             }
-            return new Hosts(List.of());
-        }
-        Fields hosts = fields.mapping(FIELD, NODES);
-        List<Place> places = new ArrayList<>();
-        NODES.stream().takeWhile(hosts::has).forEach(node -> places.add(place(hosts, node)));
-        NODES.stream().skip(places.size()).filter(hosts::has).findFirst().ifPresent(node -> {
-            throw hosts.complaint(hosts.pathOf(NODES.get(places.size())), "is missing, and there is " + node);
         });
-        if (places.isEmpty()) {
-            throw fields.complaint(fields.pathOf(FIELD), "must name a host for n1");
+        List<String> named = List.copyOf(byNode.keySet());
+        for (int i = 0; i < named.size(); i++) {
+            if (!named.get(i).equals(NODES.get(i))) {
+                throw hosts.entry(NODES.get(i)).wrong("is missing, and there is " + named.get(i));
+            }
         }
-        return new Hosts(places);
+        if (named.isEmpty()) throw hosts.wrong("must name a host for n1");
+        return new Hosts(List.copyOf(byNode.values()));
     }
 
-    private static Place place(Fields hosts, String node) {
-        if (hosts.isText(node)) {
-            return hosts.made(fields -> new Place(fields.text(node), Optional.empty(), TEMPORARY));
-        }
-        return hosts.mapping(node, List.of(RUN, ADDRESS, DIRECTORY)).made(host -> new Place(host.text(RUN), host.optionalText(ADDRESS), host.text(DIRECTORY, TEMPORARY)));
-    }
-
-    /** What a scenario file has. */
-    Object written() {
-        if (areNamespaces()) {
-            return NAMESPACES;
-        }
-        Map<String, Object> written = new LinkedHashMap<>();
-        for (Place place : places) {
-            Map<String, Object> host = new LinkedHashMap<>(Map.of(RUN, place.run()));
-            place.address().ifPresent(address -> host.put(ADDRESS, address));
-            host.put(DIRECTORY, place.directory());
-            written.put(NODES.get(written.size()), host.equals(Map.of(RUN, place.run(), DIRECTORY, TEMPORARY)) ? place.run() : host);
-        }
-        return written;
+    private Map<String, Place> byNode() {
+        Map<String, Place> byNode = new TreeMap<>();
+        places.forEach(place -> byNode.put(NODES.get(byNode.size()), place));
+        return byNode;
     }
 }

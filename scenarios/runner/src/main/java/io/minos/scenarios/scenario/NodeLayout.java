@@ -1,6 +1,10 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.checker.internal.format.FileValue;
+import io.minos.checker.internal.format.Mapping;
 import io.minos.nemesis.process.Placeholders;
+import io.minos.scenarios.scenario.internal.PlacedText;
+import io.minos.scenarios.scenario.internal.ProgramKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,8 +12,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,8 +28,6 @@ public record NodeLayout(List<String> peerPorts, Map<String, AddressList> lists,
     public static final String CLIENT = "client";
     /** The placeholder for the name that leads other nodes to a node, wherever it is. */
     public static final String DNS_NAME = "dns-name";
-    static final List<String> FIELDS = List.of("ports", "lists", "files");
-    static final List<String> ROLE_FIELDS = List.of("nodes", "start", "adapter", "ready");
     /** The placeholders that name a node and its address for clients. */
     static final List<String> NODE_NAMES = List.of("name", "id", "host", "port");
     static final NodeLayout DEFAULT = new NodeLayout(List.of("peer"), standardLists("peer"), Map.of());
@@ -63,29 +65,27 @@ public record NodeLayout(List<String> peerPorts, Map<String, AddressList> lists,
         return Stream.concat(names().stream(), Stream.of("data")).toList();
     }
 
-    static NodeLayout read(Fields cluster, List<String> settings) {
-        List<String> ports = ports(cluster);
+    static NodeLayout read(Mapping cluster, List<String> settings) {
+        List<String> ports = cluster.find(ProgramKeys.PORTS).map(given -> ports(cluster, given))
+                .orElse(DEFAULT.peerPorts);
         Map<String, AddressList> lists = lists(cluster, ports);
         List<String> names = new ArrayList<>(new NodeLayout(ports, lists, Map.of()).namesWithData());
         names.addAll(settings);
         return new NodeLayout(ports, lists, files(cluster, names));
     }
 
-    private static List<String> ports(Fields cluster) {
-        if (!cluster.has("ports")) {
-            return DEFAULT.peerPorts;
-        }
+    private static List<String> ports(Mapping cluster, List<PlacedText> given) {
         List<String> ports = new ArrayList<>();
-        for (Fields.Element port : cluster.list("ports", element -> element)) {
+        for (PlacedText port : given) {
             if (!NAME.matcher(port.text()).matches()) {
-                throw port.complaint(NAME_RULE + "raft, not \"" + port.text() + "\"; Minos chooses the numbers");
+                throw port.place().wrong(NAME_RULE + "raft, not \"" + port.text() + "\"; Minos chooses the numbers");
             } else if (ports.contains(port.text())) {
-                throw port.complaint("names the port " + port.text() + " a second time");
+                throw port.place().wrong("names the port " + port.text() + " a second time");
             }
             ports.add(port.text().equals(CLIENT) ? 0 : ports.size(), port.text());
         }
         if (ports.isEmpty() || ports.size() > PORTS_MAX) {
-            throw cluster.complaint(cluster.pathOf("ports"), "must name 1 to " + PORTS_MAX
+            throw cluster.wrong(ProgramKeys.PORTS, "must name 1 to " + PORTS_MAX
                     + " ports; write [client] if nodes reach each other on the port for clients");
         }
         return ports;
@@ -99,45 +99,39 @@ public record NodeLayout(List<String> peerPorts, Map<String, AddressList> lists,
         return lists;
     }
 
-    private static Map<String, AddressList> lists(Fields cluster, List<String> ports) {
+    private static Map<String, AddressList> lists(Mapping cluster, List<String> ports) {
         Map<String, AddressList> lists = standardLists(ports.get(0));
         List<String> taken = new NodeLayout(ports, lists, Map.of()).namesWithData();
         // Another node's port for clients has no proxy between the nodes, unless it is among the ports.
         List<String> inEach = taken.stream()
                 .filter(name -> NODE_NAMES.contains(name) || name.equals(DNS_NAME) || name.endsWith("-port"))
                 .filter(name -> !name.equals("port") || ports.contains(CLIENT)).toList();
-        List<String> names = cluster.namesIn("lists");
-        Fields all = cluster.section("lists", names);
-        for (String name : names) {
+        Map<String, List<String>> roles = new TreeMap<>();
+        cluster.get(ProgramKeys.ROLES).forEach((name, role) -> roles.put(name, role.get(ProgramKeys.ROLE_NODES)));
+        cluster.get(ProgramKeys.LISTS).forEach((name, list) -> {
             if (!NAME.matcher(name).matches()) {
-                throw all.complaint(all.pathOf(name), NAME_RULE + "seeds");
+                throw list.wrong(NAME_RULE + "seeds");
             } else if (taken.contains(name) && !name.equals(DNS_NAME)) { // Older files may have a list of that name.
-                throw all.complaint(all.pathOf(name), "needs another name, since {" + name + "} has a meaning already");
+                throw list.wrong("needs another name, since {" + name + "} has a meaning already");
             }
-            lists.put(name, AddressList.read(all.mapping(name, AddressList.FIELDS), inEach, nodesByRole(cluster)));
-        }
+            lists.put(name, AddressList.read(list, inEach, roles));
+        });
         return lists;
     }
 
-    private static Map<String, List<String>> nodesByRole(Fields cluster) {
-        Fields roles = cluster.section("roles", cluster.namesIn("roles"));
-        return cluster.namesIn("roles").stream().collect(Collectors.toMap(role -> role,
-                role -> roles.mapping(role, ROLE_FIELDS).list("nodes", Fields.Element::text)));
-    }
-
-    private static Map<String, String> files(Fields cluster, List<String> names) {
-        Map<String, String> files = cluster.texts("files");
+    private static Map<String, String> files(Mapping cluster, List<String> names) {
+        Map<String, String> files = cluster.get(ProgramKeys.FILES);
         files.forEach((path, text) -> {
-            String where = cluster.pathOf("files") + "." + path;
+            FileValue where = cluster.at(ProgramKeys.FILES).entry(path);
             if (Arrays.stream(path.split("/", -1)).anyMatch(List.of("", ".", "..")::contains)) {
-                throw cluster.complaint(where, "must be a path below {data}, such as conf/node.conf");
+                throw where.wrong("must be a path below {data}, such as conf/node.conf");
             }
             Placeholders.unknown(text, names).ifPresent(name -> {
-                throw cluster.complaint(where, Template.unknown(name, names));
+                throw where.wrong(Template.unknown(name, names));
             });
         });
         if (String.join("", files.values()).getBytes(StandardCharsets.UTF_8).length > FILE_BYTES_MAX) {
-            throw cluster.complaint(cluster.pathOf("files"), "are larger than " + (FILE_BYTES_MAX >> 10)
+            throw cluster.wrong(ProgramKeys.FILES, "are larger than " + (FILE_BYTES_MAX >> 10)
                     + " KiB together; keep what is the same for all nodes in a file beside the scenario");
         }
         return files;

@@ -1,11 +1,29 @@
 package io.minos.scenarios.scenario;
 
+import static io.minos.scenarios.scenario.internal.ProgramKeys.ADAPTER;
+import static io.minos.scenarios.scenario.internal.ProgramKeys.JOIN;
+import static io.minos.scenarios.scenario.internal.ProgramKeys.LEADER;
+import static io.minos.scenarios.scenario.internal.ProgramKeys.LEADERS;
+import static io.minos.scenarios.scenario.internal.ProgramKeys.MEMBERS;
+import static io.minos.scenarios.scenario.internal.ProgramKeys.PROFILE;
+import static io.minos.scenarios.scenario.internal.ProgramKeys.ROLES;
+import static io.minos.scenarios.scenario.internal.ProgramKeys.ROLE_NODES;
+import static io.minos.scenarios.scenario.internal.ProgramKeys.START;
+import static io.minos.scenarios.scenario.internal.ProgramKeys.TEARDOWN;
+import static io.minos.scenarios.scenario.internal.ProgramKeys.WITHOUT_KEYS;
+import static io.minos.scenarios.scenario.internal.ProgramKeys.keyOf;
+
+import io.minos.checker.internal.format.Key;
+import io.minos.checker.internal.format.Mapping;
+import io.minos.checker.internal.format.Typos;
 import io.minos.checker.internal.profile.ProfileException;
 import io.minos.nemesis.disk.IoTracer;
 import io.minos.nemesis.fault.OperatorAction;
 import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.Placeholders;
 import io.minos.scenarios.scenario.internal.ClusterTrait;
+import io.minos.scenarios.scenario.internal.PlacedText;
+import io.minos.scenarios.scenario.internal.ProgramKeys;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.internal.ProgramProfile;
 import io.minos.scenarios.store.internal.StoreSettings;
@@ -34,7 +52,7 @@ import java.util.stream.Stream;
  * @param adapter asks one node for one client, as it is told by Maelstrom's protocol
  * @param ready succeeds when a node can be asked; empty: it can be when it listens
  * @param leader prints which node leads; empty: nobody says
- * @param speaks the workloads of Maelstrom that the adapter answers, of {@link #SPEECHES}
+ * @param speaks the workloads of Maelstrom that the adapter answers, of {@code cluster.speaks}
  * @param setup forms the cluster, once, when all nodes listen
  * @param version prints the store's version
  * @param timeouts the time limits of the commands that end, by their fields
@@ -62,23 +80,9 @@ public record Programs(String name, Path directory, Template start, Template ada
     public static final String WATCH = "watch";
     public static final String LEASE = "lease";
     public static final String LOCK = "lock";
-    private static final List<String> WITHOUT_KEYS = List.of("total-queue", "fifo-queue", "kafka", "unique-ids");
-    static final List<String> SPEECHES = Stream.concat(
-            Stream.of(LIN_KV, TXN_RW_REGISTER, G_SET, TXN_LIST_APPEND, DELETE, BANK, COUNTER, WATCH, LEASE, LOCK),
-            WITHOUT_KEYS.stream()).toList();
 
     /** The store that is described in a scenario file, as a target: this and the file. */
     public static final String TARGET = "program:";
-    private static final String BUILD = "build";
-    static final List<String> FIELDS = Stream.concat(
-            Stream.of("name", "start", "adapter", "ready", "leader", "speaks", "setup", "version", "timeouts", "leaderOnly", "noStackTraces",
-                    "profile", "join", "roles", "operators", "accepts", "leaders", "stateless", "clientRouting",
-                    "embedded", "teardown", BUILD),
-            NodeLayout.FIELDS.stream()).toList();
-
-    private static final Map<String, Duration> DEFAULT_TIMEOUTS = new TreeMap<>(Map.of(
-            "setup", Duration.ofSeconds(60), "operators", Duration.ofSeconds(15), "ready", Duration.ofSeconds(5),
-            "leader", Duration.ofSeconds(3), "version", Duration.ofSeconds(10)));
     private static final String WRITE_AND_RUN = ShellScripts.read(Programs.class, "write-and-run.sh");
 
     public Programs {
@@ -134,7 +138,7 @@ public record Programs(String name, Path directory, Template start, Template ada
     public Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
             Optional<Template> leader, Set<String> speaks) {
         this(name, directory, start, adapter, ready, leader, speaks, NodeLayout.DEFAULT, Optional.empty(),
-                Optional.empty(), DEFAULT_TIMEOUTS, false);
+                Optional.empty(), ProgramKeys.USUAL_TIMEOUTS, false);
     }
 
     /** Returns the time limit of the command {@code setup}, {@code ready}, {@code leader} or {@code version}. */
@@ -159,7 +163,7 @@ public record Programs(String name, Path directory, Template start, Template ada
 
     /** Returns the files and directories that the scenario declares as the store's build. */
     public List<Path> build() {
-        return Stream.ofNullable(commands.get(BUILD)).flatMap(paths -> paths.words().stream())
+        return Stream.ofNullable(commands.get(ProgramKeys.BUILD.name())).flatMap(paths -> paths.words().stream())
                 .map(path -> directory.resolve(path).normalize()).toList();
     }
 
@@ -170,68 +174,63 @@ public record Programs(String name, Path directory, Template start, Template ada
         return Stream.concat(words, layout.files().values().stream()).anyMatch(text -> Placeholders.has(text, placeholder));
     }
 
-    static boolean areIn(Fields cluster) {
-        return cluster.has(ClusterSection.COMPOSE) || FIELDS.stream().anyMatch(cluster::has);
+    static boolean areIn(Mapping cluster) {
+        return cluster.has(ClusterSection.COMPOSE) || ProgramKeys.SECTION.keys().stream().anyMatch(cluster::has);
     }
 
-    /** @param cluster the fields of a scenario's cluster */
-    static Programs read(String name, Path file, Fields cluster) {
-        if (cluster.has("target")) {
-            throw cluster.complaint(cluster.pathOf("target"), "is not for a store that is described by "
-                    + (cluster.has("start") ? "start" : FIELDS.stream().filter(cluster::has).findFirst().orElse("start")));
+    /** @param name the scenario's */
+    static Programs read(String name, Path file, Mapping cluster) {
+        if (cluster.has(ClusterSection.TARGET)) {
+            throw cluster.wrong(ClusterSection.TARGET, "is not for a store that is described by "
+                    + Stream.concat(Stream.of(START), ProgramKeys.SECTION.keys().stream()).filter(cluster::has)
+                            .findFirst().orElse(START).name());
         }
         Path directory = file.toAbsolutePath().normalize().getParent();
-        Optional<Path> profile = cluster.optionalText("profile").map(path -> profile(cluster, directory, path));
+        Optional<Path> profile = cluster.find(PROFILE).map(path -> profile(cluster, directory, path));
         List<String> settings = settings(cluster, profile);
         NodeLayout layout = NodeLayout.read(cluster, settings);
         List<String> names = both(layout.names(), settings);
         List<String> ofStart = both(both(layout.namesWithData(), settings), List.of("flags"));
         List<String> ofAdapter = both(NodeLayout.NODE_NAMES, settings);
-        Map<String, Template> commands = roles(cluster, Map.of("start", ofStart, "adapter", ofAdapter, "ready", names));
-        template(cluster, "join", ofStart).ifPresent(join -> commands.put("join", join));
-        Fields operators = cluster.section("operators", both(
-                Stream.of(OperatorAction.values()).map(OperatorAction::text).toList(), List.of("members", "startsBeforeAdding")));
+        Map<String, Template> commands = roles(cluster, ofStart, ofAdapter, names);
+        Mapping operators = cluster.open(ProgramKeys.OPERATORS);
         commands.putAll(operators(cluster, operators, names));
-        template(cluster, "leaders", names).ifPresent(leaders -> commands.put("leaders", leaders));
-        template(cluster, "teardown", both(ofAdapter, List.of("prefix"))).ifPresent(teardown -> {
-            if (!Placeholders.has(cluster.text("teardown"), "prefix")) {
-                throw cluster.complaint(cluster.pathOf("teardown"), "must have {prefix}, and delete only keys under it");
-            }
-            commands.put("teardown", teardown);
-        });
-        if (cluster.has(BUILD)) {
-            commands.put(BUILD, new Template(cluster.isText(BUILD) ? List.of(cluster.text(BUILD))
-                    : cluster.list(BUILD, Fields.Element::text)));
+        put(commands, "", cluster, JOIN, ofStart);
+        put(commands, "", cluster, LEADERS, names);
+        put(commands, "", cluster, TEARDOWN, both(ofAdapter, List.of("prefix")));
+        if (cluster.find(TEARDOWN).filter(teardown -> !Placeholders.has(teardown.text(), "prefix")).isPresent()) {
+            throw cluster.wrong(TEARDOWN, "must have {prefix}, and delete only keys under it");
         }
-        Set<ClusterTrait> traits = Stream.of(ClusterTrait.values()).filter(trait -> cluster.truth(trait.field(), false))
+        cluster.find(ProgramKeys.BUILD).ifPresent(paths -> commands.put(ProgramKeys.BUILD.name(), new Template(paths)));
+        Set<ClusterTrait> traits = Stream.of(ClusterTrait.values()).filter(trait -> cluster.get(trait.key()))
                 .collect(Collectors.toSet());
         boolean embedded = traits.contains(ClusterTrait.EMBEDDED);
-        Template start = cluster.has("attach") ? new Template(List.of())
-                : required(cluster, embedded ? "adapter" : "start", ofStart);
-        var programs = new Programs(name(cluster, name), directory, start,
-                embedded ? start : required(cluster, "adapter", ofAdapter), template(cluster, "ready", names),
-                template(cluster, "leader", names), speeches(cluster), layout,
-                template(cluster, "setup", names), template(cluster, "version", List.of()),
-                timeouts(cluster), cluster.truth("leaderOnly", false), cluster.truth("noStackTraces", false),
-                profile, commands, operators.truth("startsBeforeAdding", false), ScenarioFile.shapes(cluster, "accepts"),
-                traits);
+        Template start = cluster.has(ClusterSection.ATTACH) ? new Template(List.of())
+                : required(cluster, embedded ? ADAPTER : START, ofStart);
+        var programs = new Programs(cluster.find(ProgramKeys.NAME).orElse(name), directory, start,
+                embedded ? start : required(cluster, ADAPTER, ofAdapter), template(cluster, ProgramKeys.READY, names),
+                template(cluster, LEADER, names), speeches(cluster), layout, template(cluster, ProgramKeys.SETUP, names),
+                template(cluster, ProgramKeys.VERSION, List.of()), cluster.get(ProgramKeys.TIMEOUTS),
+                cluster.get(ProgramKeys.LEADER_ONLY), cluster.get(ProgramKeys.NO_STACK_TRACES), profile, commands,
+                operators.get(ProgramKeys.STARTS_BEFORE_ADDING), cluster.get(ProgramKeys.ACCEPTS), traits);
         programs.requireConsistentShape(cluster);
         settings.forEach(setting -> programs.requireUsed(cluster, setting));
         return programs;
     }
 
-    private void requireConsistentShape(Fields cluster) {
-        for (String field : List.of("start", "join", "roles")) {
-            if (cluster.has(field) && traits.contains(ClusterTrait.EMBEDDED)) {
-                throw cluster.complaint(cluster.pathOf(field), "is not for an embedded engine, whose adapter is its node");
+    private void requireConsistentShape(Mapping cluster) {
+        for (Key<?> key : List.of(START, JOIN, ROLES)) {
+            if (cluster.has(key) && traits.contains(ClusterTrait.EMBEDDED)) {
+                throw cluster.wrong(key, "is not for an embedded engine, whose adapter is its node");
             }
         }
         if (leader.isPresent() && leaders().isPresent()) {
-            throw cluster.complaint(cluster.pathOf("leaders"), "and leader are mutually exclusive; keep one of them");
+            throw cluster.wrong(LEADERS, "and leader are mutually exclusive; keep one of them");
         } else if (!backends().equals(Backends.names(backends().size()))) {
-            throw cluster.complaint(cluster.pathOf("roles"), "must number the backends from b1, without gaps");
-        } else if (traits.contains(ClusterTrait.STATELESS) && backends().isEmpty() && !cluster.has(ClusterSection.COMPOSE)) {
-            throw cluster.complaint(cluster.pathOf("stateless"), "needs a backend that keeps the data; give b1 a role");
+            throw cluster.wrong(ROLES, "must number the backends from b1, without gaps");
+        } else if (traits.contains(ClusterTrait.STATELESS) && backends().isEmpty()
+                && !cluster.has(ClusterSection.COMPOSE)) {
+            throw cluster.wrong(ClusterTrait.STATELESS.key(), "needs a backend that keeps the data; give b1 a role");
         }
     }
 
@@ -240,7 +239,7 @@ public record Programs(String name, Path directory, Template start, Template ada
     }
 
     /** Returns the names of the settings that the profile declares. */
-    private static List<String> settings(Fields cluster, Optional<Path> profile) {
+    private static List<String> settings(Mapping cluster, Optional<Path> profile) {
         Set<String> names = new TreeSet<>();
         try {
             if (profile.isPresent()) {
@@ -253,129 +252,109 @@ public record Programs(String name, Path directory, Template start, Template ada
             refusal.initCause(e);
             throw refusal;
         }
-        cluster.texts("flags").keySet().stream().filter(flag -> !names.contains(flag)).findFirst().ifPresent(flag -> {
-            throw cluster.complaint(cluster.pathOf("flags"), "has " + flag
-                    + ", which is not among the settings of the store's profile" + Spelling.hint(flag, names));
-        });
+        cluster.get(ClusterSection.FLAGS).keySet().stream().filter(flag -> !names.contains(flag)).findFirst()
+                .ifPresent(flag -> {
+                    throw cluster.wrong(ClusterSection.FLAGS, "has " + flag
+                            + ", which is not among the settings of the store's profile" + Typos.hint(flag, names));
+                });
         return List.copyOf(names);
     }
 
     /** A hunt would count a setting as covered although it never reached the store. */
-    private void requireUsed(Fields cluster, String setting) {
+    private void requireUsed(Mapping cluster, String setting) {
         if (setting.matches("flags|keep|via-.*") || layout.namesWithData().contains(setting)) {
-            throw cluster.complaint(cluster.pathOf("profile"),
+            throw cluster.wrong(PROFILE,
                     "must give the setting " + setting + " another name, since {" + setting + "} has a meaning already");
         } else if (!uses(setting) && !uses("flags")) {
-            throw cluster.complaint(cluster.pathOf("profile"), "has the setting " + setting + ", which reaches no node;"
+            throw cluster.wrong(PROFILE, "has the setting " + setting + ", which reaches no node;"
                     + " put {" + setting + "} into a command or a file, or {flags} into start");
         }
     }
 
-    /** @param names the placeholders of each command that a role may have */
-    private static Map<String, Template> roles(Fields cluster, Map<String, List<String>> names) {
+    private static Map<String, Template> roles(Mapping cluster, List<String> ofStart, List<String> ofAdapter,
+            List<String> ofReady) {
         Map<String, Template> commands = new TreeMap<>();
         Set<String> assigned = new HashSet<>();
-        Fields roles = cluster.section("roles", cluster.namesIn("roles"));
-        for (String name : cluster.namesIn("roles")) {
-            Fields role = roles.mapping(name, NodeLayout.ROLE_FIELDS);
-            List<String> nodes = role.list("nodes", Fields.Element::text);
+        for (Mapping role : cluster.get(ROLES).values()) {
+            List<String> nodes = role.get(ROLE_NODES);
             if (nodes.isEmpty() || !nodes.stream().allMatch(node -> node.matches("[nb][1-9]") && assigned.add(node))) {
-                throw role.complaint(role.pathOf("nodes"), "must list nodes that have no other role, such as [n1, n2]");
+                throw role.wrong(ROLE_NODES, "must list nodes that have no other role, such as [n1, n2]");
             } else if (nodes.stream().anyMatch(Backends::includes)
-                    && (role.has("adapter") || !role.has("start") || !role.has("ready"))) {
-                throw role.complaint(role.pathOf("nodes"), "has a backend, so the role needs start and ready, and no adapter");
+                    && (role.has(ADAPTER) || !role.has(START) || !role.has(ProgramKeys.READY))) {
+                throw role.wrong(ROLE_NODES, "has a backend, so the role needs start and ready, and no adapter");
             }
-            new TreeMap<>(names).forEach((field, allowed) -> template(role, field, allowed)
-                    .ifPresent(command -> nodes.forEach(node -> commands.put(node + "." + field, command))));
+            for (String node : nodes) {
+                put(commands, node + ".", role, ADAPTER, ofAdapter);
+                put(commands, node + ".", role, ProgramKeys.READY, ofReady);
+                put(commands, node + ".", role, START, ofStart);
+            }
         }
         return commands;
     }
 
-    private static Map<String, Template> operators(Fields cluster, Fields operators, List<String> ofNode) {
+    private static Map<String, Template> operators(Mapping cluster, Mapping operators, List<String> ofNode) {
         Map<String, Template> commands = new TreeMap<>();
-        template(operators, "members", ofNode).ifPresent(members -> commands.put("members", members));
+        put(commands, "", operators, MEMBERS, ofNode);
         List<String> names = both(ofNode, List.of("data", "keep", "via-name", "via-id", "via-host", "via-port"));
-        for (OperatorAction action : Stream.of(OperatorAction.values()).filter(one -> operators.has(one.text())).toList()) {
-            String field = action.text();
-            String needed = switch (action) {
-                case ADD_MEMBER, ADD_LEARNER -> "remove-member";
-                case REMOVE_MEMBER -> "members";
-                case PROMOTE -> operators.has("add-learner") ? "members" : "leader";
-                case TRANSFER_LEADER -> "leader";
-                case DROP_REPLICA -> "add-replica";
-                case SNAPSHOT, COMPACT, DEFRAGMENT, EXPIRE, ADD_REPLICA -> "";
-            };
-            boolean undoes = needed.equals("remove-member") || needed.equals("add-replica");
-            boolean takesEvidence = action == OperatorAction.DROP_REPLICA
-                    || (needed.isEmpty() && action != OperatorAction.ADD_REPLICA);
-            Fields owner = needed.equals("leader") ? cluster : operators;
-            if (!needed.isEmpty() && owner.optionalText(needed).isEmpty()) {
-                throw operators.complaint(operators.pathOf(field), "needs " + owner.pathOf(needed)
-                        + (undoes ? ", which undoes it" : ", which shows its effect"));
-            } else if (takesEvidence && !operators.isText(field)) {
-                Fields proved = operators.mapping(field, List.of("run", "evidence"));
-                commands.put(field, required(proved, "run", names));
-                template(proved, "evidence", names).ifPresent(evidence -> commands.put(field + ".evidence", evidence));
-            } else {
-                commands.put(field, required(operators, field, names));
-            }
+        for (OperatorAction action : OperatorAction.values()) {
+            if (!operators.has(keyOf(action))) continue;
+            prerequisite(action, operators).ifPresent(needed -> {
+                Mapping owner = needed.equals(LEADER) ? cluster : operators;
+                if (owner.find(needed).isEmpty()) {
+                    boolean shows = needed.equals(LEADER) || needed.equals(MEMBERS);
+                    throw operators.wrong(keyOf(action), "needs " + owner.at(needed).path()
+                            + (shows ? ", which shows its effect" : ", which undoes it"));
+                }
+            });
+            ProgramKeys.ActionCommands given = operators.get(keyOf(action));
+            commands.put(action.text(), parsed(given.run(), names));
+            given.evidence().ifPresent(evidence -> commands.put(action.text() + ".evidence", parsed(evidence, names)));
         }
         return commands;
     }
-    private static String name(Fields cluster, String otherwise) {
-        String name = cluster.text("name", otherwise);
-        if (cluster.has("name") && !name.matches("[A-Za-z0-9-]{1,200}")) {
-            throw cluster.complaint(cluster.pathOf("name"), "must consist of 1 to 200 letters, digits and dashes");
-        }
-        return name;
+
+    private static Optional<Key<?>> prerequisite(OperatorAction action, Mapping operators) {
+        return switch (action) {
+            case ADD_MEMBER, ADD_LEARNER -> Optional.of(keyOf(OperatorAction.REMOVE_MEMBER));
+            case REMOVE_MEMBER -> Optional.of(MEMBERS);
+            case PROMOTE -> Optional.of(operators.has(keyOf(OperatorAction.ADD_LEARNER)) ? MEMBERS : LEADER);
+            case TRANSFER_LEADER -> Optional.of(LEADER);
+            case DROP_REPLICA -> Optional.of(keyOf(OperatorAction.ADD_REPLICA));
+            case SNAPSHOT, COMPACT, DEFRAGMENT, EXPIRE, ADD_REPLICA -> Optional.empty();
+        };
     }
 
-    private static Path profile(Fields cluster, Path directory, String path) {
+    private static Path profile(Mapping cluster, Path directory, String path) {
         if (path.indexOf(0) >= 0 || !Files.isRegularFile(directory.resolve(path))) {
-            throw cluster.complaint(cluster.pathOf("profile"),
-                    "must name a file, relative to this one; there is no " + path);
+            throw cluster.wrong(PROFILE, "must name a file, relative to this one; there is no " + path);
         }
         return directory.resolve(path).normalize();
     }
 
-    private static Map<String, Duration> timeouts(Fields cluster) {
-        Fields given = cluster.section("timeouts", List.copyOf(DEFAULT_TIMEOUTS.keySet()));
-        Map<String, Duration> timeouts = new TreeMap<>();
-        DEFAULT_TIMEOUTS.forEach((command, otherwise) -> {
-            timeouts.put(command, given.duration(command, otherwise));
-            if (timeouts.get(command).isZero()) {
-                throw given.complaint(given.pathOf(command), "must be longer than 0s");
-            }
-        });
-        return timeouts;
+    private static Template required(Mapping cluster, Key<PlacedText> key, List<String> names) {
+        // With Compose, the engine starts the nodes, and there may be other clients.
+        return cluster.has(ClusterSection.COMPOSE) && !cluster.has(key) ? Template.parse("false", names)
+                : parsed(cluster.get(key), names);
     }
 
-    private static Template required(Fields cluster, String field, List<String> names) {
-        if (cluster.has(ClusterSection.COMPOSE) && !cluster.has(field)) {
-            return Template.parse("false", names); // The engine starts the nodes, and there may be other clients.
-        }
-        return template(cluster, field, names).orElseThrow(() -> cluster.complaint(cluster.pathOf(field), "is missing"));
+    private static void put(Map<String, Template> commands, String prefix, Mapping owner, Key<PlacedText> key,
+            List<String> names) {
+        template(owner, key, names).ifPresent(command -> commands.put(prefix + key.name(), command));
     }
 
-    private static Optional<Template> template(Fields cluster, String field, List<String> names) {
-        try {
-            return cluster.optionalText(field).map(text -> Template.parse(text, names));
-        } catch (IllegalArgumentException e) {
-            throw cluster.complaint(cluster.pathOf(field), e.getMessage());
-        }
+    private static Optional<Template> template(Mapping owner, Key<PlacedText> key, List<String> names) {
+        return owner.find(key).map(command -> parsed(command, names));
     }
 
-    private static Set<String> speeches(Fields cluster) {
-        Set<String> speaks = new TreeSet<>(cluster.list("speaks", element -> {
-            if (!SPEECHES.contains(element.text())) {
-                throw element.complaint("cannot be \"" + element.text() + "\"; allowed are " + String.join(", ", SPEECHES) + Spelling.hint(element.text(), SPEECHES));
-            }
-            return element.text();
-        }));
-        if (!cluster.has("speaks")) {
-            return Set.of(LIN_KV);
-        } else if (!speaks.contains(LIN_KV) && !speaks.contains(TXN_RW_REGISTER) && !WITHOUT_KEYS.containsAll(speaks)) {
-            throw cluster.complaint(cluster.pathOf("speaks"), "must have " + LIN_KV + " or " + TXN_RW_REGISTER + ", since Minos reads and writes keys to see whether a node serves");
+    private static Template parsed(PlacedText command, List<String> names) {
+        return command.place().checked(() -> Template.parse(command.text(), names));
+    }
+
+    private static Set<String> speeches(Mapping cluster) {
+        Set<String> speaks = Set.copyOf(cluster.get(ProgramKeys.SPEAKS));
+        if (!speaks.contains(LIN_KV) && !speaks.contains(TXN_RW_REGISTER) && !WITHOUT_KEYS.containsAll(speaks)) {
+            throw cluster.wrong(ProgramKeys.SPEAKS, "must have " + LIN_KV + " or " + TXN_RW_REGISTER
+                    + ", since Minos reads and writes keys to see whether a node serves");
         }
         return speaks;
     }

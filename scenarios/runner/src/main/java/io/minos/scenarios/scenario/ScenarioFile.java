@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.SavedText;
 import io.minos.checker.internal.format.FileValue;
+import io.minos.checker.internal.format.Mapping;
 import io.minos.checker.internal.format.ValueType;
 import io.minos.checker.internal.format.YamlTree;
 import io.minos.checker.internal.shape.Shapes;
@@ -316,8 +317,8 @@ public final class ScenarioFile {
     }
 
     /** Returns the section {@code cluster.compose} of a file, if it has one. */
-    public static Optional<Fields> composeSection(Fields top) {
-        return ClusterSection.compose(top);
+    public static Optional<Mapping> composeSection(Fields top) {
+        return ClusterSection.in(top).find(ClusterSection.COMPOSE);
     }
 
     /** Returns the numbers of nodes that a file allows, in ascending order. A run takes the first. */
@@ -337,8 +338,13 @@ public final class ScenarioFile {
     }
 
     /** Returns the section {@code cluster.maelstrom} of a file, which must be there. */
+    public static Mapping maelstromSection(Fields top) {
+        return ClusterSection.maelstrom(ClusterSection.in(top));
+    }
+
+    /** Returns the same section for a caller that reads its fields by their names. */
     public static Fields maelstromSection(Fields top, List<String> allowed) {
-        return ClusterSection.in(top).mapping("maelstrom", allowed);
+        return Fields.of(ClusterSection.in(top).place()).mapping("maelstrom", allowed);
     }
 
     /** How long a store may be away, by as many measures as a file has. */

@@ -31,7 +31,7 @@ public final class ScenarioText {
         if (!brief || !s.description().isEmpty()) {
             text.field("description", s.description());
         }
-        text.mapping("cluster", ClusterSection.written(s.cluster(), brief));
+        text.field("cluster", ClusterSection.TYPE.write(s.cluster(), brief));
         text.list("workloads", s.workloads().stream().map(brief ? WorkloadForm::withoutDefaults : ScenarioText::workload).toList());
         text.field("duration", YamlText.duration(s.duration()));
         text.field("rate", Rate.text(s.rate()));

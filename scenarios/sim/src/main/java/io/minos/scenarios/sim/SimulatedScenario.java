@@ -34,7 +34,7 @@ public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration 
     /** For {@code operationsMax}. */
     public static final long WITHOUT_END = Long.MAX_VALUE;
 
-    private static final int EXTENSIONS_LIMIT = 8;
+    static final int EXTENSIONS_LIMIT = 8;
     private static final int NAMES_WIDTH = 11;
 
     public SimulatedScenario {

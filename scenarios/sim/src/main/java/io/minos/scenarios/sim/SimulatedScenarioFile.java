@@ -1,8 +1,10 @@
 package io.minos.scenarios.sim;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.format.FileValue;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.nemesis.fault.FaultKind;
@@ -18,10 +20,7 @@ import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.YamlText;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,11 +29,6 @@ import java.util.stream.Stream;
  * simulator can be told. What the section leaves out is as the cluster's flags say, or as in a quiet world.
  */
 public final class SimulatedScenarioFile {
-    private static final Duration SETTLE_WITHIN = Duration.ofSeconds(60);
-    private static final List<String> SECTION = List.of(SimulationSection.NETWORK, SimulationSection.DISK, SimulationSection.CLOCKS, SimulationSection.NODE,
-            "settleWithin", "leases", "users", "askProgressEvery", "operationsMax", "extensionsMax");
-
-
     private SimulatedScenarioFile() {}
 
     /** @throws ScenarioException one line, if it is no scenario, or one that cannot be simulated */
@@ -70,15 +64,9 @@ public final class SimulatedScenarioFile {
             refuseGroupForOne(top, "faults[" + i + "].target", scenario.faults().get(i), scenario.cluster().nodes());
         }
         WorldOptions base = top.made(fields -> EtcdFlags.world(scenario.cluster()));
-        return top.section(ScenarioFile.SIMULATION, SECTION).made(section -> new SimulatedScenario(
-                scenario,
-                SimulationSection.read(section, base),
-                section.duration("settleWithin", SETTLE_WITHIN),
-                section.integer("leases", 0),
-                section.integer("users", 0),
-                section.duration("askProgressEvery", Duration.ZERO),
-                section.whole("operationsMax").orElse(SimulatedScenario.WITHOUT_END),
-                section.integer("extensionsMax", 0)));
+        FileValue section = top.value().entry(ScenarioFile.SIMULATION);
+        return SimulationSection.read(SimulationSection.SECTION.open(
+                top.has(ScenarioFile.SIMULATION) ? section : section.with(JsonNodeFactory.instance.objectNode())), scenario, base);
     }
 
     /** A file that also serves real runs may name checks that only those have, but not only such checks. */
@@ -144,26 +132,7 @@ public final class SimulatedScenarioFile {
     /** As a file that reads back equal. */
     public static String write(SimulatedScenario simulated) {
         YamlText text = ScenarioText.of(simulated.scenario());
-        Map<String, Object> section = new LinkedHashMap<>();
-        Map<String, Map<String, String>> base = SimulationSection.groups(EtcdFlags.world(simulated.scenario().cluster()));
-        SimulationSection.groups(simulated.world()).forEach((group, options) -> {
-            Map<String, String> different = new LinkedHashMap<>(options);
-            different.entrySet().removeAll(base.get(group).entrySet());
-            if (!different.isEmpty()) {
-                section.put(group, different);
-            }
-        });
-        section.put("settleWithin", YamlText.duration(simulated.settleWithin()));
-        section.put("leases", Integer.toString(simulated.leases()));
-        section.put("users", Integer.toString(simulated.users()));
-        section.put("askProgressEvery", YamlText.duration(simulated.askProgressEvery()));
-        if (simulated.operationsMax() != SimulatedScenario.WITHOUT_END) {
-            section.put("operationsMax", Long.toString(simulated.operationsMax()));
-        }
-        if (simulated.extensionsMax() > 0) {
-            section.put("extensionsMax", Integer.toString(simulated.extensionsMax()));
-        }
-        text.block(ScenarioFile.SIMULATION, section);
+        text.block(ScenarioFile.SIMULATION, SimulationSection.SECTION.write(SimulationSection.of(simulated), false));
         return text.toString();
     }
 }

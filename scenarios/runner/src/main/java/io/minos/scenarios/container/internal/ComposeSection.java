@@ -1,9 +1,10 @@
 package io.minos.scenarios.container.internal;
 
-import io.minos.scenarios.scenario.Fields;
+import io.minos.checker.internal.format.Mapping;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
+import io.minos.scenarios.scenario.internal.ComposeKeys;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.store.AttachableStore;
 import java.nio.file.Files;
@@ -61,49 +62,45 @@ public record ComposeSection(List<Path> files, List<String> nodes, List<String> 
                 : Stream.concat(Stream.of(file), first.apply(OVERRIDE_FILES)).toList();
     }
 
-    private static ComposeSection read(Fields fields, Path directory) {
-        Function<String, List<String>> list = name -> fields.list(name, Fields.Element::text);
-        List<String> files = fields.isList("file") ? list.apply("file") : List.of(fields.text("file"));
+    private static ComposeSection read(Mapping compose, Path directory) {
+        List<String> files = compose.get(ComposeKeys.FILE);
         List<String> missing = files.stream()
                 .filter(file -> file.indexOf(0) >= 0 || !Files.isRegularFile(directory.resolve(file))).toList();
         if (files.isEmpty() || !missing.isEmpty()) {
-            throw fields.complaint(fields.pathOf("file"), "must name a Compose file, relative to this file"
+            throw compose.wrong(ComposeKeys.FILE, "must name a Compose file, relative to this file"
                     + (missing.isEmpty() ? "" : "; there is no " + missing.get(0)));
         }
-        List<Integer> ports = ports(fields, list.apply("nodes").size());
-        String client = fields.text("client", "");
+        List<Integer> ports = ports(compose);
+        String client = compose.get(ComposeKeys.CLIENT);
         if (AttachableStore.of(client).isPresent() && !client.matches("[\\w:]+//\\{host}:\\{port}([/;?].*)?")) {
-            throw fields.complaint(fields.pathOf("client"), "must have {host}:{port} as its only address,"
-                    + " so that it leads to the run's own containers");
-        }
-        if (!fields.texts("variables").keySet().stream().allMatch(name -> name.matches("[A-Za-z_]\\w*"))) {
-            throw fields.complaint(fields.pathOf("variables"), "must have names of letters, digits and underscores");
+            throw compose.wrong(ComposeKeys.CLIENT,
+                    "must have {host}:{port} as its only address, so that it leads to the run's own containers");
         }
         List<Path> paths = files.stream().map(file -> directory.resolve(file).normalize()).toList();
-        var section = new ComposeSection(fields.isList("file") ? paths : withOverride(paths.get(0)),
-                list.apply("nodes"), list.apply("backends"), client, ports, fields.text("user", ""),
-                fields.text("passwordVariable", ""), fields.texts("variables"), list.apply("profiles"),
-                list.apply("without"), list.apply("data"), list.apply("copied"), fields.truth("outbound", false),
-                fields.list("reachable", NetworkFence.Reachable::read));
+        var section = new ComposeSection(compose.at(ComposeKeys.FILE).node().isArray() ? paths : withOverride(paths.get(0)),
+                compose.get(ComposeKeys.NODES), compose.get(ComposeKeys.BACKENDS), client, ports,
+                compose.get(ComposeKeys.USER), compose.get(ComposeKeys.PASSWORD_VARIABLE),
+                compose.get(ComposeKeys.VARIABLES), compose.get(ComposeKeys.PROFILES), compose.get(ComposeKeys.WITHOUT),
+                compose.get(ComposeKeys.DATA), compose.get(ComposeKeys.COPIED), compose.get(ComposeKeys.OUTBOUND),
+                compose.get(ComposeKeys.REACHABLE).stream().map(NetworkFence.Reachable::read).toList());
         if (section.backends.size() > Scenario.NODES_MAX) {
-            throw fields.complaint(fields.pathOf("backends"), "must have at most " + Scenario.NODES_MAX + " services");
+            throw compose.wrong(ComposeKeys.BACKENDS, "must have at most " + Scenario.NODES_MAX + " services");
         } else if (Set.copyOf(section.members().values()).size() < section.members().size()) {
-            throw fields.complaint(fields.pathOf("nodes"), "and backends must not name a service twice");
+            throw compose.wrong(ComposeKeys.NODES, "and backends must not name a service twice");
         }
         return section;
     }
 
-    private static List<Integer> ports(Fields fields, int nodes) {
-        List<Integer> ports = !fields.has("port") ? List.of()
-                : fields.isList("port") ? fields.list("port", one -> one.node().isInt() ? one.node().intValue() : 0)
-                : Collections.nCopies(nodes, fields.integer("port", 0));
-        if (fields.isList("port") && ports.size() != nodes) {
-            throw fields.complaint(fields.pathOf("port"), "must be one number, or a list with one for each node");
+    private static List<Integer> ports(Mapping compose) {
+        List<Integer> ports = compose.get(ComposeKeys.PORT);
+        int nodes = compose.get(ComposeKeys.NODES).size();
+        if (compose.at(ComposeKeys.PORT).node().isArray() && ports.size() != nodes) {
+            throw compose.wrong(ComposeKeys.PORT, "must be one number, or a list with one for each node");
         }
         ports.stream().filter(port -> port < 1 || port > 0xffff).findFirst().ifPresent(port -> {
-            throw fields.complaint(fields.pathOf("port"), "must be 1 to 65535, not " + port);
+            throw compose.wrong(ComposeKeys.PORT, "must be 1 to 65535, not " + port);
         });
-        return ports;
+        return ports.size() == 1 ? Collections.nCopies(nodes, ports.get(0)) : ports;
     }
 
     /** Returns a section with which the files only start. A section needs a node, whose port is not used. */

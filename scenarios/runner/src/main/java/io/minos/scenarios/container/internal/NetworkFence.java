@@ -1,7 +1,7 @@
 package io.minos.scenarios.container.internal;
 
 import io.minos.nemesis.process.Host;
-import io.minos.scenarios.scenario.Fields;
+import io.minos.scenarios.scenario.internal.PlacedText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,7 +49,7 @@ final class NetworkFence {
      * @param port 0 for all
      */
     record Reachable(String host, int port) {
-        static Reachable read(Fields.Element element) {
+        static Reachable read(PlacedText element) {
             Matcher parts = ENTRY.matcher(element.text());
             if (parts.matches() && (MACHINE_NAMES.contains(parts.group(1)) || IPV4.matcher(parts.group(1)).matches())) {
                 int port = parts.group(2) == null ? 0 : Integer.parseInt(parts.group(2));
@@ -57,7 +57,7 @@ final class NetworkFence {
                     return new Reachable(parts.group(1), port);
                 }
             }
-            throw element.complaint("must be host.docker.internal or an IPv4 address, with or without a :PORT, not "
+            throw element.place().wrong("must be host.docker.internal or an IPv4 address, with or without a :PORT, not "
                     + element.text());
         }
     }

@@ -5,6 +5,7 @@ import io.minos.scenarios.maelstrom.network.Services;
 import io.minos.scenarios.maelstrom.network.Weather;
 import io.minos.scenarios.maelstrom.workload.Workload;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.internal.MaelstromSection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +26,7 @@ import java.util.stream.IntStream;
 public record MaelstromProgram(String title, List<String> command, Path directory, List<String> names, Weather network,
         Duration recovery, Test test) {
     /** As long as Maelstrom waits. */
-    public static final Duration RECOVERY = Duration.ofSeconds(10);
+    public static final Duration RECOVERY = MaelstromSection.USUAL_RECOVERY;
     /** The environment variable that names a node's data directory, which outlasts a kill. */
     public static final String DATA_VARIABLE = "MINOS_DATA_DIR";
 

@@ -1,21 +1,16 @@
 package io.minos.scenarios.scenario.internal;
 
-/** How a cluster differs from one of equal servers. Each is a field of {@code cluster} that is false by default. */
+import io.minos.checker.internal.format.Key;
+
+/** How a cluster differs from one of equal servers. Each is a key of {@code cluster} that is false by default. */
 public enum ClusterTrait {
-    /** Only the backends keep data. */
-    STATELESS("stateless"),
-    /** A client chooses the node that gets its request. */
-    CLIENT_ROUTING("clientRouting"),
-    /** The adapter contains the engine, and is the only node. */
-    EMBEDDED("embedded");
+    STATELESS, CLIENT_ROUTING, EMBEDDED;
 
-    private final String field;
-
-    ClusterTrait(String field) {
-        this.field = field;
-    }
-
-    public String field() {
-        return field;
+    public Key<Boolean> key() {
+        return switch (this) {
+            case STATELESS -> ProgramKeys.STATELESS;
+            case CLIENT_ROUTING -> ProgramKeys.CLIENT_ROUTING;
+            case EMBEDDED -> ProgramKeys.EMBEDDED;
+        };
     }
 }
