@@ -197,10 +197,7 @@ final class OwnCluster implements DrivenCluster {
     @Override
     public Judged judge() throws IOException, InterruptedException {
         callers.end();
-        if (!nemesis.holdAtViolation() && !promises.waitBeforeFinalReads().isZero()) {
-            nemesis.healAll();
-            Thread.sleep(promises.waitBeforeFinalReads().toMillis());
-        }
+        nemesis.holdAtViolation();
         Judgement judgement = run.end(nemesis::healAll, TIMEOUT, keys.prefixes(), RunRequest.TIME_PER_CHECK);
         if (hold.isPresent()) hold.get().explain(judgement);
         judgement = BaselineReports.apply(baseline, judgement, directory, new PrintWriter(Writer.nullWriter()));

@@ -1,6 +1,7 @@
 package io.minos.scenarios.runner;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.cluster.ProcessIds;
@@ -67,30 +68,24 @@ public final class DrivenRun implements Closeable {
     }
 
     /**
-     * Waits until every node serves again, reads everything back, stops the nodes and judges. To be called when all calls have ended.
+     * Waits until every node serves again, reads everything back, stops the nodes and judges. To be called when all
+     * calls have ended. It fails as {@link Run#perform} does.
      *
      * @param heal heals all faults
      * @param timeout of one operation
      * @param prefixes of all keys that were written
      */
     public Judgement end(Runnable heal, Duration timeout, Collection<String> prefixes, Duration timePerCheck) throws IOException, InterruptedException {
-        try {
-            run.phases.enter(Phase.HEAL);
-        } finally {
-            heal.run();
-        }
-        boolean recovered = false;
-        if (run.canRecover()) {
+        var phases = new PhaseSequence(run, List.of(), timeout, false, timePerCheck);
+        return phases.judge(() -> {
+            try {
+                run.phases.enter(Phase.HEAL);
+            } finally {
+                heal.run();
+            }
             var reads = new FinalState(system, new NodeRecovery(timeout, system, run.recorder, run.ids), prefixes);
-            recovered = RecoveryPhase.perform(run.phases, reads);
-            ReadBackPhase.perform(run.phases, reads, recovered);
-        }
-        TeardownPhase.endRequests(run);
-        var holding = new TeardownPhase.Holding(run, timePerCheck, List.of());
-        holding.afterRequests();
-        if (recovered && MembersPhase.perform(run, timeout, false)) holding.afterRequests();
-        TeardownPhase.stop(run);
-        return ReportPhase.perform(run, JudgePhase.perform(run, timePerCheck, List.of()), false);
+            phases.fromRecovery(reads.settlingFor(Guarantees.of(run.facts).waitBeforeFinalReads()));
+        }, false);
     }
 
     /** Closes the system too, whatever state it is in. */

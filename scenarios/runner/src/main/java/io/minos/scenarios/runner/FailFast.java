@@ -135,8 +135,13 @@ final class FailFast implements AutoCloseable {
                 new Judge(Runnable::run, TIME_PER_CHECK));
     }
 
-    /** Returns whether a healed run ends without recovery and final reads, because a crash has decided it. */
-    static boolean endsAtCrash(RunContext run, LoadPhase.Result loaded) {
+    /** Returns whether a healed run ends without recovery and final reads, because its verdict is certain. */
+    static boolean hasDecided(RunContext run, LoadPhase phase, LoadPhase.Result loaded, TimedLoad load) {
+        return phase.failsFast() && (endsAtCrash(run, loaded)
+                || (phase.scenario().hasStorm() && endsWithoutService(run, loaded, load.state())));
+    }
+
+    private static boolean endsAtCrash(RunContext run, LoadPhase.Result loaded) {
         Optional<CheckResult> crash = crashIn(run).filter(any -> !UnfinishedHistory.mayBeCrashLoop(run.historySoFar()));
         crash.filter(any -> loaded.whole() || !loaded.foundViolation()).ifPresent(found ->
                 run.recorder.record(Event.RUNNER, null, Event.Type.INFO, F.FAIL_FAST, note(found), null, null));
@@ -144,10 +149,10 @@ final class FailFast implements AutoCloseable {
     }
 
     /**
-     * Returns whether a storm that a violation has stopped ends likewise, because the cluster does not serve. Only the
-     * recovery tells whether a dead node can start.
+     * Returns whether a violation has stopped the load, and the cluster does not serve. Only the recovery tells whether
+     * a dead node can start.
      */
-    static boolean endsWithoutService(RunContext run, LoadPhase.Result loaded, ClusterState state) {
+    private static boolean endsWithoutService(RunContext run, LoadPhase.Result loaded, ClusterState state) {
         return loaded.foundViolation() && !loaded.whole() && !state.equals(ClusterState.UNKNOWN)
                 && run.cluster.nodes().stream().noneMatch(run.cluster::isCrashed)
                 && !Deadline.await(SERVES_WITHIN, state::hasRecovered);

@@ -123,7 +123,8 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
         withoutCorruption = KnownBugTriggers.of(system.profile(), String.valueOf(facts.get("target")),
                 String.valueOf(facts.get("targetVersion"))).withoutCorruption(scenario);
         recovery = new NodeRecovery(scenario.timeout(), system, recorder, ids);
-        finals = new FinalState(system, recovery, scenario.writtenPrefixes(), scenario);
+        finals = new FinalState(system, recovery, scenario.writtenPrefixes(), scenario)
+                .settlingFor(scenario.promises().waitBeforeFinalReads());
         steering = new SteeredClients(scenario, system, recovery.client(), recorder);
         idle = new IdleConnections(recovery.client());
         apiRequests = new EtcdFinalRequests(system, recovery);
@@ -248,9 +249,6 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
             } else if (!workload.leases().isZero()) {
                 finals.awaitLeasesEnd(workload.prefix(), workload.leases());
             }
-        }
-        if (!system.nodes().stream().allMatch(system::isCrashed)) {
-            Thread.sleep(scenario.promises().waitBeforeFinalReads().toMillis());
         }
         finals.readFinalState(recovered);
         for (FinalOperations operations : ofOwnWorkloads) {

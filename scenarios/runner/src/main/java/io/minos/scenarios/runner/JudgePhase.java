@@ -77,7 +77,8 @@ final class JudgePhase {
     }
 
     /** Closes a run that did not start. If a node panicked, that is a verdict on the store and no failure of Minos. */
-    static boolean showsCrashAtStart(RunContext run, Duration timePerCheck) throws IOException {
+    static boolean showsCrashAtStart(RunContext run, Throwable failure, Duration timePerCheck) throws IOException {
+        if (!(failure instanceof IOException)) return false;
         run.close();
         return judge(run.directory, history(run.directory, Reports.history(run.directory)), run.cluster.logs(),
                 new Judge(Runnable::run, timePerCheck)).verdict() == Verdict.INVALID;

@@ -2,6 +2,7 @@ package io.minos.scenarios.runner;
 
 import io.minos.checker.history.Action;
 import java.util.List;
+import java.util.Optional;
 
 /** The clients' part in the phases that follow the heal. A run calls it from one thread. */
 public interface LoadDriver {
@@ -20,5 +21,11 @@ public interface LoadDriver {
     /** Returns whether the nodes' own states still differed when the final reads ended. */
     default boolean sawNodesDiffer() {
         return false;
+    }
+
+    /** Returns why the nodes' stacks are needed after the final reads, if they are. */
+    default Optional<String> reasonForStacks(boolean recovered) {
+        if (!recovered) return Optional.of("a node did not recover");
+        return sawNodesDiffer() ? Optional.of("the nodes did not converge") : Optional.empty();
     }
 }

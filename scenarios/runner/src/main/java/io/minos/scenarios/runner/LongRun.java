@@ -89,7 +89,7 @@ public final class LongRun {
     public Judgement perform() throws IOException, InterruptedException {
         try {
             recordAndCheck();
-        } catch (IOException | RuntimeException failure) {
+        } catch (IOException | RuntimeException | Error failure) {
             if (judge == null) {
                 throw failure;
             }
@@ -104,14 +104,12 @@ public final class LongRun {
             console.accept("Minos failed and ends the run, but the violation stands: " + failure.getMessage());
         }
         Judgement judgement = judge().report();
-        if (options.keepData() || judgement.verdict() != Verdict.VALID) {
-            keepData();
-        }
+        ReportPhase.keepData(cluster, options.directory(), judgement, options.keepData(), console);
         return judgement;
     }
 
     /** Returns whether the partial history of the last segment could be checked. */
-    private boolean checkFailedSegment(Exception failure) throws InterruptedException {
+    private boolean checkFailedSegment(Throwable failure) throws InterruptedException {
         if (failedSegment == 0 || !check.isDone()) {
             return false;
         }
@@ -121,16 +119,8 @@ public final class LongRun {
             violated = judge().soFar() == Verdict.INVALID;
             return true;
         } catch (IOException | RuntimeException further) {
-            failure.addSuppressed(further);
+            if (!further.equals(failure)) failure.addSuppressed(further); // An earlier check may be what has failed.
             return false;
-        }
-    }
-
-    private void keepData() {
-        try {
-            cluster.keepData();
-        } catch (IOException e) {
-            console.accept(ReportPhase.unsaved(e));
         }
     }
 
@@ -150,7 +140,7 @@ public final class LongRun {
         }
     }
 
-    private void reportAfter(Exception failure) {
+    private void reportAfter(Throwable failure) {
         try {
             judge().report();
         } catch (IOException e) {
@@ -183,58 +173,24 @@ public final class LongRun {
         boolean goesOn = false;
         try (var run = new RunContext(directory, cluster, facts, progress, assertions)) {
             ScenarioCopy.write(directory, plan.scenario(), seed);
-            LoadPhase.Result played;
             try {
                 if (number == 1) start(run, facts, loads);
                 else SetupPhase.takeOver(run, cluster, handover, loads);
-                played = play(run, loads, new SplittableRandom(seed));
-            } catch (IOException failure) {
-                if (judge != null || !JudgePhase.showsCrashAtStart(run, options.timePerCheck())) throw failure;
+                var loadPhase = new LoadPhase(plan.scenario(), options.failFast(), RunClock.SYSTEM,
+                        () -> options.failFast() && violated);
+                goesOn = new PhaseSequence(run, plan.scenario(), options.timePerCheck()).fromLoad(loadPhase, loads,
+                        (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)),
+                        new SplittableRandom(seed), played -> handOver(run, number, played));
+            } catch (IOException | RuntimeException | Error failure) {
+                if (TeardownPhase.afterFailure(run, failure)) failedSegment = number;
+                if (judge != null || !JudgePhase.showsCrashAtStart(run, failure, options.timePerCheck())) throw failure;
                 judge = newJudge(facts);
-                return false;
-            } catch (RuntimeException failure) {
-                failedSegment = TeardownPhase.afterFailure(run, failure) ? number : 0;
-                throw failure;
             }
-            goesOn = !run.wasHeld() && end(run, number, played.whole(), played.foundViolation());
             return goesOn;
         } finally {
             if (Files.isDirectory(options.directory().resolve(RunLogs.NODES))) {
                 logs.copyTo(directory, !goesOn);
             }
-        }
-    }
-
-    /** A segment is whole only if every node recovered too. */
-    private LoadPhase.Result play(RunContext run, TimedLoad.Source loads, SplittableRandom random)
-            throws IOException, InterruptedException {
-        try (TimedLoad load = loads.open(run.recorder, run.ids, random.split(), progress)) {
-            var loadPhase = new LoadPhase(plan.scenario(), options.failFast(), RunClock.SYSTEM,
-                    () -> options.failFast() && violated);
-            var healPhase = new HealPhase(run, plan.scenario(), Faults.of(cluster.nemesis(run.recorder, random.split())));
-            var evidence = new LoadEvidence(plan.scenario(), run, load);
-            var holding = new TeardownPhase.Holding(run, options.timePerCheck(), plan.scenario().definitions());
-            LoadPhase.Result loaded;
-            try {
-                loaded = loadPhase.perform(run, load, healPhase, random.split());
-                holding.beforeHeal(healPhase, load);
-            } finally {
-                healPhase.perform();
-            }
-            if (!run.canRecover()) return new LoadPhase.Result(false, loaded.foundViolation());
-            if (options.failFast() && FailFast.endsAtCrash(run, loaded)) {
-                holding.beforeHeal(healPhase, load);
-                return new LoadPhase.Result(false, true);
-            }
-            boolean recovered = RecoveryPhase.perform(run.phases, load);
-            if (recovered && loaded.whole()) evidence.complete();
-            ReadBackPhase.perform(run.phases, load, recovered);
-            if (run.hold().isPresent()) {
-                load.close();
-                TeardownPhase.endRequests(run);
-                holding.afterRequests();
-            }
-            return new LoadPhase.Result(loaded.whole() && recovered, loaded.foundViolation());
         }
     }
 
@@ -253,8 +209,9 @@ public final class LongRun {
         return new SegmentJudge(options.directory(), facts, new Judge(Runnable::run, options.timePerCheck()).growing(), console);
     }
 
-    private boolean end(RunContext run, int number, boolean whole, boolean foundInLoad) throws IOException, InterruptedException {
-        TeardownPhase.endRequests(run);
+    /** Records the end of a segment, and returns whether the next one takes the cluster over. */
+    private boolean handOver(RunContext run, int number, LoadPhase.Result played)
+            throws IOException, InterruptedException {
         progress.phase("judging");
         awaitCheck(); // Only one history is in memory at a time, however slow the checks are.
         progress.phase("handover");
@@ -263,16 +220,13 @@ public final class LongRun {
         Map<String, SegmentEnd.Usage> usage = cluster.usage();
         Optional<String> problem = Optional.empty();
         if (number < segments) {
-            problem = options.failFast() && (violated || foundInLoad) ? Optional.of("--fail-fast ended the run")
-                    : !whole ? Optional.of("the load of segment " + number + " was aborted, or a node did not recover from it")
-                    : handover.clear(number);
+            problem = options.failFast() && (violated || played.foundViolation())
+                    ? Optional.of("--fail-fast ended the run")
+                    : played.whole() ? handover.clear(number)
+                    : Optional.of("the load of segment " + number + " was aborted, or a node did not recover from it");
         }
         new SegmentEnd(kept, seen, usage, liveHeapBytes(), problem.orElse("")).recordIn(run.recorder);
-        if (number == segments || problem.isPresent()) {
-            if (whole) MembersPhase.perform(run, plan.scenario().timeout(), plan.scenario().majorityFirst());
-            TeardownPhase.stopAndReadLogs(run);
-            return false;
-        }
+        if (number == segments || problem.isPresent()) return false;
         cluster.stopRecording();
         run.leaveRunning();
         return true;

@@ -18,7 +18,6 @@ final class PhaseLog {
     private final AnsweredProbes probes = new AnsweredProbes();
     private Optional<HangMonitor> hangs = Optional.empty();
     private @Nullable StallMeter meter;
-    private boolean done;
 
     PhaseLog(Recorder recorder, Progress progress) {
         this.recorder = recorder;
@@ -31,12 +30,7 @@ final class PhaseLog {
         // The service is measured from the start of the load to the end of the recovery.
         if (phase.compareTo(Phase.RECOVERY) > 0) stopMeter();
         phase.record(recorder);
-        done = phase == Phase.DONE;
         if (phase == Phase.LOAD && meter == null) meter = StallMeter.start(recorder);
-    }
-
-    boolean isDone() {
-        return done;
     }
 
     void stopMeter() {

@@ -10,6 +10,7 @@ import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.reports.ForeignHistory;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.CrashFiles;
+import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.composer.internal.CommandLauncher;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.logs.RunLogs;
@@ -19,6 +20,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -26,22 +28,24 @@ import java.util.stream.Stream;
 final class ReportPhase {
     private ReportPhase() {}
 
-    /** @param keepData whether the data is kept after a VALID too */
     static Judgement perform(RunContext run, JudgePhase.Result judged, boolean keepData) throws IOException {
         if (judged.judgement().verdict() == Verdict.INVALID) {
             keepCrashFiles(run); // The report names them.
         }
         report(run.directory, judged.judgement(), run.cluster.logs(), judged.events());
-        try {
-            if (keepData || judged.judgement().verdict() != Verdict.VALID) {
-                run.cluster.keepData();
-            } else {
-                FileTrees.delete(run.directory.resolve(CommandLauncher.WORK));
-            }
-        } catch (IOException e) {
-            run.progress.notice(unsaved(e));
-        }
+        keepData(run.cluster, run.directory, judged.judgement(), keepData, run.progress::notice);
         return judged.judgement();
+    }
+
+    /** @param always whether the data is kept after a VALID too */
+    static void keepData(ClusterLifecycle cluster, Path directory, Judgement judgement, boolean always,
+            Consumer<String> notices) {
+        try {
+            if (always || judgement.verdict() != Verdict.VALID) cluster.keepData();
+            else FileTrees.delete(directory.resolve(CommandLauncher.WORK));
+        } catch (IOException e) {
+            notices.accept(unsaved(e));
+        }
     }
 
     /** A failure to save the nodes' files never hides a verdict. */

@@ -7,9 +7,7 @@ import io.minos.checker.history.Recorder;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.verdict.Judgement;
-import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.WorkloadDefinition;
-import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
@@ -17,7 +15,6 @@ import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.runner.internal.RunEvent;
-import io.minos.scenarios.runner.internal.ageing.Ageing;
 import io.minos.scenarios.runner.internal.recovery.RestartedLoad;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
 import io.minos.scenarios.scenario.Scenario;
@@ -33,7 +30,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** One run of a scenario. {@code runPhases} shows it from top to bottom. */
+/** One run of a scenario. {@link PhaseSequence} shows it from top to bottom. */
 public final class Run {
     private final Options options;
     private final Plan plan;
@@ -83,69 +80,13 @@ public final class Run {
      */
     public Judgement perform() throws IOException, InterruptedException {
         try (var run = new RunContext(options.directory(), system, RunEvent.of(plan, options, system, loads), progress)) {
-            try {
-                return runPhases(run);
-            } catch (IOException | RuntimeException | Error failure) {
-                Optional<Judgement> violation = run.isRecording() ? violationBefore(failure, run) : Optional.empty();
-                if (violation.isEmpty()) throw failure;
-                return violation.get();
-            }
+            var phases = new PhaseSequence(run, scenario, options.timePerCheck());
+            return phases.judge(() -> {
+                SetupPhase.perform(run, scenario, options.seed(), loads);
+                phases.fromLoad(new LoadPhase(scenario, options.failFast(), clock, () -> false), loads, faults, random,
+                        PhaseSequence.Successor.NONE);
+            }, options.keepData());
         }
-    }
-
-    private Judgement runPhases(RunContext run) throws IOException, InterruptedException {
-        Optional<Ageing> ageing = SetupPhase.perform(run, scenario, options.seed(), loads);
-        boolean isWhole = false;
-        var holding = new TeardownPhase.Holding(run, options.timePerCheck(), scenario.definitions());
-        try (TimedLoad load = loads.open(run.recorder, run.ids, random.split(), progress)) {
-            var loadPhase = new LoadPhase(scenario, options.failFast(), clock, () -> false);
-            var healPhase = new HealPhase(run, scenario, faults.apply(run.recorder, random.split()));
-            var evidence = new LoadEvidence(scenario, run, load);
-            LoadPhase.Result loaded;
-            try {
-                loaded = loadPhase.perform(run, load, healPhase, random.split());
-                holding.beforeHeal(healPhase, load);
-            } finally {
-                healPhase.perform();
-            }
-            if (run.canRecover() && !(options.failFast() && FailFast.endsAtCrash(run, loaded))
-                    && !(scenario.hasStorm() && FailFast.endsWithoutService(run, loaded, load.state()))) {
-                boolean recovered = RecoveryPhase.perform(run.phases, load);
-                isWhole = recovered && loaded.whole();
-                if (isWhole) evidence.complete();
-                ReadBackPhase.perform(run.phases, load, recovered);
-            }
-        }
-        TeardownPhase.endRequests(run);
-        holding.afterRequests();
-        if (isWhole && MembersPhase.perform(run, scenario.timeout(), scenario.majorityFirst())) holding.afterRequests();
-        if (isWhole && ageing.isPresent() && run.canRecover() && !progress.isTimeUp()) {
-            run.recorder.flush();
-            ageing.get().prepareEnd(() ->
-                    JudgePhase.soFar(run, run.historySoFar(), options.timePerCheck(), scenario.definitions()));
-        }
-        ageing.ifPresent(Ageing::noteStopped);
-        TeardownPhase.stop(run);
-        JudgePhase.Result judged = JudgePhase.perform(run, options.timePerCheck(), scenario.definitions());
-        ageing.ifPresent(aged -> aged.keepEnd(judged.judgement().verdict()));
-        return ReportPhase.perform(run, judged, options.keepData());
-    }
-
-    /** Writes the reports of a run that a failure has ended, and returns its judgement if that is INVALID. */
-    private Optional<Judgement> violationBefore(Throwable failure, RunContext run) {
-        try {
-            if (TeardownPhase.afterFailure(run, failure)
-                    || (failure instanceof IOException && JudgePhase.showsCrashAtStart(run, options.timePerCheck()))) {
-                Judgement partial = ReportPhase.perform(run,
-                        JudgePhase.perform(run, options.timePerCheck(), scenario.definitions()), options.keepData());
-                if (partial.verdict() == Verdict.INVALID) return Optional.of(partial);
-                progress.notice("The history up to the failure shows no violation; report "
-                        + options.directory().resolve(Reports.HTML));
-            }
-        } catch (IOException | RuntimeException further) {
-            failure.addSuppressed(further);
-        }
-        return Optional.empty();
     }
 
     /**
@@ -173,8 +114,7 @@ public final class Run {
      */
     public static boolean recoverAndRead(Recorder recorder, LoadDriver load) throws InterruptedException {
         var phases = new PhaseLog(recorder, new Progress());
-        boolean recovered = RecoveryPhase.perform(phases, load);
-        ReadBackPhase.perform(phases, load, recovered);
+        boolean recovered = PhaseSequence.recoverAndRead(phases, load, null);
         phases.enter(Phase.DONE);
         return recovered;
     }

@@ -14,6 +14,7 @@ import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.load.AbortWatch;
 import io.minos.scenarios.process.internal.GracePeriod;
+import io.minos.scenarios.runner.internal.ageing.Ageing;
 import io.minos.scenarios.runner.internal.hold.Hold;
 import io.minos.scenarios.runner.internal.steady.FaultGate;
 import io.minos.scenarios.runner.internal.steady.MemberMonitor;
@@ -34,6 +35,8 @@ final class RunContext implements Closeable {
     final FaultNotices notices;
     final PhaseLog phases;
     final ProcessIds ids = new ProcessIds();
+    /** Is present from the setup on, if that has aged the store. */
+    Optional<Ageing> ageing = Optional.empty();
     private final LiveService service = new LiveService();
     private final AssertionCollector assertions;
     private final boolean ownsAssertions;

@@ -8,7 +8,6 @@ import io.minos.scenarios.runner.internal.ageing.Ageing;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.segment.Handover;
 import java.io.IOException;
-import java.util.Optional;
 
 /** Takes a cluster to the beginning of the load. */
 final class SetupPhase {
@@ -20,19 +19,18 @@ final class SetupPhase {
         beginLoad(run);
     }
 
-    /** Returns what has aged the store, if the scenario asks for that. */
-    static Optional<Ageing> perform(RunContext run, Scenario scenario, long seed, TimedLoad.Source loads)
+    /** Ages the store too, if the scenario asks for that. */
+    static void perform(RunContext run, Scenario scenario, long seed, TimedLoad.Source loads)
             throws IOException, InterruptedException {
         begin(run);
-        Optional<Ageing> ageing = Ageing.of(scenario, run.cluster, run.recorder, run.ids, run.progress::notice);
-        if (ageing.isPresent()) {
-            ageing.get().startCluster(seed, run.progress::because);
+        run.ageing = Ageing.of(scenario, run.cluster, run.recorder, run.ids, run.progress::notice);
+        if (run.ageing.isPresent()) {
+            run.ageing.get().startCluster(seed, run.progress::because);
         } else {
             run.cluster.start(run.recorder, run.ids);
         }
         loads.fill(run.recorder, run.ids, run.progress);
         beginLoad(run);
-        return ageing;
     }
 
     private static void begin(RunContext run) {

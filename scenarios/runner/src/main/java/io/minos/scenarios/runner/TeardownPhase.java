@@ -34,7 +34,7 @@ final class TeardownPhase {
 
     /** Notes that no client records anything any more. */
     static void endRequests(RunContext run) {
-        if (run.wasHeld() || run.phases.isDone()) return;
+        if (run.wasHeld()) return;
         run.stopProbe();
         run.cluster.capability(BuildObserver.class).ifPresent(BuildObserver::look);
         run.cluster.requestCounter().ifPresent(requests -> requests.recordIn(run.recorder));
@@ -43,18 +43,15 @@ final class TeardownPhase {
 
     /** Does the rest, after {@link #endRequests}. */
     static void stop(RunContext run) throws IOException {
-        stopAndReadLogs(run);
-        run.progress.nodesStopped();
-    }
-
-    static void stopAndReadLogs(RunContext run) throws IOException {
-        if (run.wasHeld()) return;
-        run.progress.because("stopping the nodes");
-        run.phases.hangs().ifPresent(HangMonitor::beforeStop);
-        run.stopCluster();
-        for (ObjectNode log : run.cluster.raftLogs()) {
-            run.recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RAFT_LOG, log, null, null);
+        if (!run.wasHeld()) {
+            run.progress.because("stopping the nodes");
+            run.phases.hangs().ifPresent(HangMonitor::beforeStop);
+            run.stopCluster();
+            for (ObjectNode log : run.cluster.raftLogs()) {
+                run.recorder.record(Event.RUNNER, null, Event.Type.INFO, F.RAFT_LOG, log, null, null);
+            }
         }
+        run.progress.nodesStopped();
     }
 
     /** The points of a run at which a violation is held, each before a step that could cure it. */

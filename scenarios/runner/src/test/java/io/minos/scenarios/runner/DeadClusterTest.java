@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryWriter;
@@ -22,6 +23,7 @@ import io.minos.client.operation.WatchedStream;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.runner.internal.recovery.FinalState;
 import io.minos.scenarios.runner.internal.recovery.NodeRecovery;
+import io.minos.scenarios.runner.internal.recovery.RestartedLoad;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.nio.file.Path;
@@ -29,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -232,6 +235,31 @@ class DeadClusterTest {
         progress.endLoadWhen(() -> progress.invocations() > 100);
 
         assertThat(run(new MemoryCluster(), "duration: 10m", false, progress).verdict()).isEqualTo(Verdict.VALID);
+    }
+
+    @Test
+    void a_restarted_cluster_whose_nodes_differ_needs_stack_dumps() throws Exception {
+        var cluster = new MemoryCluster() {
+            @Override
+            @Nullable Outcome<Answer> intercept(String node, Operation operation) {
+                if (!node.equals("n2") || !(operation instanceof Operation.FinalRead read)) return null;
+                Answer right = connect("n1", Duration.ofSeconds(1)).perform(read).join().success().orElseThrow();
+                var nothing = new Action.Range(read.prefix(), read.serializable(), List.of(), 0);
+                return Outcome.ok(new Answer(nothing, right.facts()));
+            }
+        };
+
+        assertThat(reasonForStacks(new MemoryCluster())).isEmpty();
+        assertThat(reasonForStacks(cluster)).contains("the nodes did not converge");
+    }
+
+    private Optional<String> reasonForStacks(MemoryCluster cluster) throws Exception {
+        Scenario scenario = ScenarioFile.parse("test", "name: restarted\nworkloads: [{kind: register}]\n");
+        Path file = directory.resolve("history-" + cluster.hashCode());
+        try (var history = HistoryWriter.create(file, JsonNodeFactory.instance.objectNode())) {
+            var load = new RestartedLoad(scenario, cluster, history, new ProcessIds(), List.of(), Duration.ZERO);
+            return load.reasonForStacks(Run.recoverAndRead(history, load));
+        }
     }
 
     @Test

@@ -118,12 +118,13 @@ record RecoveryTrial(ManagedCluster cluster, Options options) {
             try {
                 cluster.launchAll();
                 patience.ifPresent(time -> load.giveUpWhen(seemsStuck(time)));
-                if (!Run.recoverAndRead(writer, load) && !load.hasGivenUp()) {
+                load.reasonForStacks(Run.recoverAndRead(writer, load)).ifPresent(reason -> {
+                    if (load.hasGivenUp()) return;
                     try (var hangs = new HangMonitor(cluster, writer, directory)) {
-                        hangs.dumpAtEnd("a node did not recover");
+                        hangs.dumpAtEnd(reason);
                         hangs.beforeStop();
                     }
-                }
+                });
             } finally {
                 assertions.stopRecording();
                 cluster.stopRecording();

@@ -50,6 +50,7 @@ public final class FinalState implements LoadDriver {
     private final List<String> prefixes;
     private final List<String> ballast;
     private final Map<String, Long> lastRevisions = new ConcurrentHashMap<>();
+    private Duration settle = Duration.ZERO;
     private boolean nodesDiffer;
 
     /** @param prefixes of all keys that were written, besides those that the recovery writes */
@@ -72,6 +73,12 @@ public final class FinalState implements LoadDriver {
         this.shared = system.facts().containsKey(RevisionMonotonic.SHARED);
         this.prefixes = !system.answers(F.READ) ? List.of()
                 : Stream.concat(prefixes.stream(), Stream.of(SystemUnderTest.OWN_PREFIX)).toList();
+    }
+
+    /** Lets the nodes catch up for this time after their recovery, before they are read. */
+    public FinalState settlingFor(Duration time) {
+        settle = time;
+        return this;
     }
 
     @Override
@@ -103,6 +110,7 @@ public final class FinalState implements LoadDriver {
     @Override
     public void readFinalState(boolean recovered) throws InterruptedException {
         try {
+            if (!system.nodes().stream().allMatch(system::isCrashed)) Thread.sleep(settle.toMillis());
             long deadline = System.nanoTime() + ProbeClient.READ_WITHIN.toNanos();
             readEverywhere(false, deadline);
             awaitAgreement(readEverywhere(true, deadline));

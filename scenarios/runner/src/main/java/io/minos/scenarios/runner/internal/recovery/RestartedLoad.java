@@ -28,7 +28,6 @@ public final class RestartedLoad implements LoadDriver {
     private final NodeRecovery recovery;
     private final FinalState finals;
     private final List<FinalOperations> ofOwnWorkloads = new ArrayList<>();
-    private final Duration settle;
     private final boolean followsRecovery;
     private boolean writesOnceMore;
     private Optional<Runnable> furtherRestart = Optional.empty();
@@ -42,12 +41,12 @@ public final class RestartedLoad implements LoadDriver {
     public RestartedLoad(Scenario scenario, SystemUnderTest system, Recorder recorder, ProcessIds ids,
             List<Action> earlier, Duration settle) {
         this.system = system;
-        this.settle = settle;
         recovery = new NodeRecovery(scenario.timeout(), system, recorder, ids);
         recovery.numberWritesFrom(Integer.parseInt(ids.next())); // Every earlier probe has taken an id.
         followsRecovery = earlier.stream()
                 .anyMatch(action -> action instanceof Action.Write write && write.key().equals(AFTER_RECOVERY));
-        finals = new FinalState(system, recovery, prefixesAfter(earlier, scenario, system), scenario);
+        finals = new FinalState(system, recovery, prefixesAfter(earlier, scenario, system), scenario)
+                .settlingFor(settle);
         for (WorkloadDefinition workload : scenario.definitions()) {
             if (workload instanceof CustomWorkload custom) ofOwnWorkloads.add(new FinalOperations(custom));
         }
@@ -124,8 +123,12 @@ public final class RestartedLoad implements LoadDriver {
     @Override
     public void readFinalState(boolean recovered) throws InterruptedException {
         if (hasGivenUp) return;
-        Thread.sleep(settle.toMillis());
         finals.readFinalState(recovered);
         for (FinalOperations operations : ofOwnWorkloads) finals.perform(operations);
+    }
+
+    @Override
+    public boolean sawNodesDiffer() {
+        return finals.sawNodesDiffer();
     }
 }
