@@ -188,8 +188,8 @@ public final class SegmentedJudgement {
             sumOfRates += reached.doubleValue();
             run.put(Judge.RATE_REACHED, Math.round(sumOfRates * 10 / number) / 10.0);
         }
-        PlanAccount.in(judgement.run()).ifPresent(account ->
-                PlanAccount.in(run).map(earlier -> earlier.plus(account)).orElse(account).addTo(run));
+        PlanAccount.in(judgement.run()).ifPresent(account -> PlanAccount.in(run)
+                .map(earlier -> earlier.plus(account, !judgement.effectiveFaults().isEmpty())).orElse(account).addTo(run));
         Optional.ofNullable(judgement.run().get(RunClues.FACT)).ifPresent(clues -> run.putIfAbsent(RunClues.FACT, clues));
         Optional.ofNullable(judgement.run().get(Judge.WEAKER_PROMISES)).ifPresent(weaker -> run.put(Judge.WEAKER_PROMISES, weaker));
         Optional.ofNullable(judgement.run().get(Judge.FAIL_FAST))

@@ -16,18 +16,21 @@ import io.minos.checker.history.Recorder;
 import io.minos.checker.history.Seen;
 import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.internal.durability.LongLivedKeys;
+import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.internal.check.LinearizableRegister;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Judgement.FaultRecord;
 import io.minos.checker.verdict.Performance;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -102,6 +105,28 @@ class SegmentedJudgementTest {
                 .extracting(Performance::p50Nanos, Performance::p99Nanos).containsExactly(2_000_000L, 3_000_000L);
         assertThat(unfinished.verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(unfinished.reason()).contains("2 of 3 segments");
+    }
+
+    @Test
+    void members_that_were_not_shown_to_catch_up_stay_named_until_a_segment_with_a_fault_shows_them() {
+        var kill = new FaultRecord("f1", "kill", List.of("n1"), Map.of(), 0, 1L, true, List.of());
+        var whole = new SegmentedJudgement(segment(1, 3, "1").run());
+
+        assertThat(unshownAfter(whole, List.of(kill), List.of("n1"))).containsExactly("n1");
+        assertThat(unshownAfter(whole, List.of(), List.of())).containsExactly("n1");
+        assertThat(unshownAfter(whole, List.of(kill), List.of())).isEmpty();
+    }
+
+    private static List<String> unshownAfter(SegmentedJudgement whole, List<FaultRecord> faults, List<String> unshown) {
+        History history = segment(whole.segments().size() + 1, 3, "1");
+        Judgement plain = JUDGE.judge(history, List.of(new LinearizableRegister()));
+        Map<String, Object> facts = new HashMap<>(plain.run());
+        var none = new PlanAccount.Tally(0, 0);
+        new PlanAccount(none, Map.of(), 0, List.of(), none, none, unshown).addTo(facts);
+        whole.add(history, new Judgement(plain.formatVersion(), plain.verdict(), plain.reason(), facts, plain.checks(),
+                faults, plain.availability(), plain.counts(), plain.performance(), plain.experiment(), plain.skipped(),
+                plain.coverage()));
+        return PlanAccount.in(whole.judgement().run()).orElseThrow().unshownNodes();
     }
 
     @Test

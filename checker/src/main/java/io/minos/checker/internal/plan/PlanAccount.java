@@ -84,12 +84,17 @@ public record PlanAccount(Tally episodes, Map<String, Tally> injections, long st
         return injections.values().stream().reduce(new Tally(0, 0), Tally::plus);
     }
 
-    /** Returns the account of both segments of a long run. */
-    public PlanAccount plus(PlanAccount later) {
+    /**
+     * Returns the account of both segments of a long run.
+     *
+     * @param laterHadFault whether the later segment had a fault, without which it shows nothing about any member
+     */
+    public PlanAccount plus(PlanAccount later, boolean laterHadFault) {
         Map<String, Tally> both = new TreeMap<>(injections);
         later.injections.forEach((kind, tally) -> both.merge(kind, tally, Tally::plus));
         return new PlanAccount(episodes.plus(later.episodes), both, stretched + later.stretched,
                 Stream.concat(mostStretched.stream(), later.mostStretched.stream()).toList(),
-                recoveries.plus(later.recoveries), loadMillis.plus(later.loadMillis), later.unshownNodes);
+                recoveries.plus(later.recoveries), loadMillis.plus(later.loadMillis),
+                laterHadFault || !later.unshownNodes.isEmpty() ? later.unshownNodes : unshownNodes);
     }
 }

@@ -89,7 +89,7 @@ class PlanAccountingTest {
     @Test
     void an_account_survives_its_file_and_adds_up_over_segments() {
         Map<String, Object> facts = new HashMap<>();
-        asPlanned().plus(account(" | phase heal")).addTo(facts);
+        asPlanned().plus(account(" | phase heal"), false).addTo(facts);
 
         assertThat(PlanAccount.in(facts).orElseThrow().allInjections()).isEqualTo(new Tally(6, 3));
         assertThat(PlanAccount.in(Map.of(PlanAccount.FACT, Map.of("episodes", "many")))).isEmpty();
