@@ -31,7 +31,7 @@ final class ListType<V> extends ValueType<List<V>> {
 
     /** Turns "integer, at least 1" into "integers, at least 1". */
     static String plural(String description) {
-        return description.replaceAll("(^| or )(text|integer|number|duration|size|mapping|list|command|path)\\b", "$1$2s");
+        return description.replaceAll("(^| or )(text|integer|number|duration|size|mapping|list|command|path|pattern)\\b", "$1$2s");
     }
 
     @Override

@@ -41,7 +41,8 @@ final class MapType<V> extends ValueType<Map<String, V>> {
 
     @Override
     public Map<String, Object> schema(FormatSchema schemas) {
-        return Map.of("type", "object", "additionalProperties", values.schema(schemas));
+        return Map.of("type", "object", "additionalProperties", withoutValue.isEmpty() ? values.schema(schemas)
+                : Map.of("anyOf", List.of(values.schema(schemas), Map.of("type", "null"))));
     }
 
     @Override

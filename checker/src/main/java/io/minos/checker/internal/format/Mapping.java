@@ -46,6 +46,11 @@ public final class Mapping {
                 .open(has(key) ? at(key) : at(key).with(JsonNodeFactory.instance.objectNode()));
     }
 
+    /** Reads the section that is the key's type. A missing section is read like an empty one. */
+    public <V> V section(Key<V> key) {
+        return key.type.read(open(key).value);
+    }
+
     /** Returns the key's value unread, with its place. */
     public FileValue at(Key<?> key) {
         return value.entry(section.declared(key).name);

@@ -86,6 +86,15 @@ public final class Section<T> extends ValueType<T> {
 
     /** Checks the names of a mapping, and reads no value yet. Capital letters make no difference in a name. */
     public Mapping open(FileValue value) {
+        return open(value, value.lenient());
+    }
+
+    /** As {@link #open(FileValue)}, but ignores the keys that only a section which includes this one declares. */
+    public Mapping openPart(FileValue value) {
+        return open(value, true);
+    }
+
+    private Mapping open(FileValue value, boolean ignoresOthers) {
         if (!fits(value.node())) throw value.wrong("must be a mapping with " + String.join(", ", keys.keySet()));
         ObjectNode renamed = JsonNodeFactory.instance.objectNode();
         for (Map.Entry<String, JsonNode> entry : value.node().properties()) {
@@ -93,7 +102,7 @@ public final class Section<T> extends ValueType<T> {
             String meant = keys.containsKey(given) ? given : keys.keySet().stream()
                     .filter(key -> key.equalsIgnoreCase(given) && !value.node().has(key) && !renamed.has(key))
                     .findFirst().orElse(given);
-            if (!keys.containsKey(meant) && !value.lenient()) {
+            if (!keys.containsKey(meant) && !ignoresOthers) {
                 throw value.entry(given).wrong("is not a field; there are " + String.join(", ", keys.keySet())
                         + Typos.hint(given, keys.keySet()));
             }

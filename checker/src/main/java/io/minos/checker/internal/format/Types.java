@@ -146,6 +146,11 @@ public final class Types {
         return new MapType<>(values, Optional.empty());
     }
 
+    /** As {@link #map(ValueType)}, but a name may stand without a value, and then has this one. */
+    public static <V> ValueType<Map<String, V>> map(ValueType<V> values, V withoutValue) {
+        return new MapType<>(values, Optional.of(withoutValue));
+    }
+
     /**
      * Returns a type that reads a value by the first of two types whose shape it has, and otherwise by the second. The
      * second may itself be such a choice, and it writes all values.

@@ -119,6 +119,8 @@ public final class YamlSource {
         } else if (e.getProblem().startsWith("found undefined alias")) {
             // The word is not repeated: it may be a password that begins with a star.
             why = "no &anchor of this name comes before the *alias; put the value in quotes if it is a text";
+        } else if (e.getProblem().startsWith("found unknown escape character")) {
+            why = "a text in double quotes has an unknown escape; put patterns in single quotes";
         } else {
             why = (e.getContext() == null ? "" : e.getContext() + ", ") + e.getProblem().strip();
         }

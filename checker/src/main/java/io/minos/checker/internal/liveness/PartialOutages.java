@@ -9,8 +9,8 @@ import io.minos.checker.history.Sorted;
 import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.facts.Calm;
 import io.minos.checker.internal.facts.ServiceErrors;
-import io.minos.checker.internal.profile.ProfileNode;
 import io.minos.checker.internal.profile.StoreProfile;
+import io.minos.checker.internal.profile.StoreTimes;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.AnomalyKind;
 import java.time.Duration;
@@ -49,9 +49,9 @@ final class PartialOutages {
     PartialOutages(History history) {
         this.history = history;
         calm = Calm.of(history);
-        ProfileNode time = StoreProfile.of(history).at("time");
-        Duration election = time.at("electionTimeout").optional(ProfileNode::duration).orElse(Duration.ZERO);
-        lengthNanosMin = time.at("catchUp").optional(ProfileNode::duration).map(Duration::toNanos)
+        StoreTimes time = StoreProfile.of(history).time();
+        Duration election = time.electionTimeout().orElse(Duration.ZERO);
+        lengthNanosMin = time.catchUp().map(Duration::toNanos)
                 .orElse(Math.max(LENGTH_MIN.toNanos(), 3 * election.toNanos()));
         // A compaction takes as long as there is to compact.
         requests = history.operations().stream().filter(one -> one.node() != null && !one.redirected() && one.ofLoad()

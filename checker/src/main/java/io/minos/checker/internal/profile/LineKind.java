@@ -1,39 +1,47 @@
 package io.minos.checker.internal.profile;
 
+import io.minos.checker.internal.format.Key;
+import io.minos.checker.internal.format.Section;
+import io.minos.checker.internal.format.Types;
+import java.util.List;
+
 /** The kinds of line that Minos looks for in a log. A profile lists patterns for each, under {@code logs}. */
 public enum LineKind {
-    /** Reports the end of a process whose crash the log has shown already. */
-    REPEATS_CRASH("repeatsCrash", "process"),
-    /** Begins a report about a crash, which the draft of an issue quotes. */
-    CRASH_REPORT("crashReport"),
-    /** Looks like an error, and only says that the process exits because of an earlier one. */
-    EXIT_NOTICE("exitNotice"),
-    /** Says that a write found no space. A client's error may say so too. */
-    NO_SPACE("noSpace"),
-    /** The full name of a function in a stack trace, or a file of Python, that belongs to the store itself. */
-    OWN_CODE("ownCode"),
-    SNAPSHOT_INSTALLED("snapshotInstalled"),
-    SNAPSHOT_SAVED("snapshotSaved"),
-    /** The node has become the leader of a term. */
-    ELECTED("elected", "term"),
-    /** The member has started, and has read this term from its disk. */
-    STARTS("startsInTerm", "member", "term"),
-    /** The member states the vote that it has cast in its current term; the candidate 0 is nobody. */
-    RECALLS("recallsVote", "member", "term", "candidate"),
-    /** The member votes for the group {@code candidate} or, without that group, for itself. */
-    CASTS("castsVote", "member", "term"),
-    /** The member has received a vote. */
-    RECEIVES("receivesVote", "member", "term", "voter");
+    REPEATS_CRASH("repeatsCrash", "A matching line reports the end of a process. It is no second crash if a crash"
+            + " message with the same group `process` came before it.", "process"),
+    CRASH_REPORT("crashReport", "A matching line begins the report of a crash, which the draft of an issue quotes."),
+    EXIT_NOTICE("exitNotice", "A matching line only says that the node exits because of an earlier error, so reports"
+            + " quote that error instead."),
+    NO_SPACE("noSpace", "A matching line, or a client's matching error, says that a write found no space. That is"
+            + " evidence that the fault `disk-full` took effect."),
+    OWN_CODE("ownCode", "A matching function, or a matching file of Python, belongs to the store and not to a library."
+            + " Minos locates a crash at the first such frame of its stack trace."),
+    SNAPSHOT_INSTALLED("snapshotInstalled", "A matching line says that the node has installed another node's snapshot."
+            + " Reports mention that if it precedes a violation."),
+    SNAPSHOT_SAVED("snapshotSaved", "A matching line says that the node has saved a snapshot. Reports mention that if"
+            + " it precedes a violation."),
+    ELECTED("elected", "A matching line says that the node has become the leader of a term. The check `raft-log` then"
+            + " allows one leader in each term.", "term"),
+    STARTS("startsInTerm", "A matching line says that the member has started, and has read this term from its disk.",
+            "member", "term"),
+    RECALLS("recallsVote", "A matching line states the vote that the member has already cast in its current term. The"
+            + " candidate `0` means that it has not voted.", "member", "term", "candidate"),
+    CASTS("castsVote", "A matching line says that the member votes for the group `candidate` or, if the pattern has no"
+            + " such group, for itself.", "member", "term"),
+    RECEIVES("receivesVote", "A matching line says that the member has received a vote.", "member", "term", "voter");
 
     final String field;
+    private final String meaning;
     private final String groups;
 
-    LineKind(String field, String... groups) {
+    LineKind(String field, String meaning, String... groups) {
         this.field = field;
+        this.meaning = meaning;
         this.groups = String.join(" ", groups);
     }
 
-    LogPattern read(ProfileNode pattern) {
-        return groups.isEmpty() ? pattern.pattern() : pattern.pattern(groups.split(" ", -1));
+    Key<List<LogPattern>> declareIn(Section<?> logs) {
+        return logs.key(field, Types.list(groups.isEmpty() ? ProfileTypes.PATTERN
+                : ProfileTypes.pattern(groups.split(" ", -1))), meaning).orElse(List.of());
     }
 }

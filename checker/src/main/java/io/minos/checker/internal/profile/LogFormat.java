@@ -1,6 +1,10 @@
 package io.minos.checker.internal.profile;
 
 import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.format.Key;
+import io.minos.checker.internal.format.Mapping;
+import io.minos.checker.internal.format.Section;
+import io.minos.checker.internal.format.Types;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -13,34 +17,93 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
-/**
- * How to read a store's logs: the section {@code logs} of its profile, after the rules that hold for every store.
- *
- * @param crashes the first that a line matches gives its kind
- * @param routineTraces false if every stack trace is a bug
- * @param timestamp present if the log's timestamps have a form that Minos does not recognise by itself
- */
+/** How to read a store's logs: the section {@code logs} of its profile, after the rules that hold for every store. */
 public record LogFormat(List<CrashMessage> crashes, List<ExcusedCrash> excused, Map<LineKind, List<LogPattern>> lines,
         boolean routineTraces, Optional<Timestamp> timestamp) {
-    /**
-     * @param kind of the anomaly
-     * @param evenAtStart whether it is a bug also in a cluster that never served, as a panic always is
-     */
-    public record CrashMessage(String kind, LogPattern message, boolean evenAtStart) {}
+    static final Section<Mapping> SECTION = Section.of("logs");
+    static final Key<List<String>> FROM = SECTION.key("from", ProfileTypes.WORDS,
+            "The log rules of these built-in stores, such as `etcd`, apply after the profile's own.").orElse(List.of());
+    private static final Key<List<CrashMessage>> CRASHES = SECTION.key("crashes", Types.list(CrashMessage.RULE),
+            "A line that matches one of these entries shows a crash. The first matching entry gives its kind.")
+            .orElse(List.of());
+    private static final Key<List<ExcusedCrash>> EXCUSED = SECTION.key("excused", Types.list(ExcusedCrash.RULE),
+            "Each entry allows a crash or an exit after certain faults, such as a refusal to start on a damaged file.")
+            .orElse(List.of());
+    private static final Key<Boolean> ROUTINE_TRACES = SECTION.key("routineTraces", Types.BOOLEAN,
+            "If true, the store may log stack traces in normal operation. If false, every stack trace is a violation.")
+            .orElse(true);
+    private static final Key<Timestamp> TIMESTAMP = SECTION.key("timestamp", Timestamp.RULE,
+            "This section describes timestamps whose form Minos does not recognize by itself.");
+    private static final Map<LineKind, Key<List<LogPattern>>> LINES = new EnumMap<>(LineKind.class);
 
-    /**
-     * A crash that a fault with any of these traits excuses.
-     *
-     * @param why a clause that follows "because"
-     */
-    public record ExcusedCrash(LogPattern message, Set<FaultTrait> traits, String why) {}
+    static {
+        for (LineKind kind : LineKind.values()) LINES.put(kind, kind.declareIn(SECTION));
+        Stream.of("noise", "roleChange").forEach(name ->
+                SECTION.key(name, ProfileTypes.WORDS, "Minos ignores this key, which older profiles may have."));
+    }
 
-    /** @param pattern its group {@code time} has the date and the time of day */
+    /** A kind of line that shows a crash. */
+    public record CrashMessage(String kind, LogPattern message, boolean evenAtStart) {
+        private static final Section<CrashMessage> RULE = new Section<>("crash", CrashMessage::read);
+        private static final Key<String> KIND = RULE.key("kind", Types.choice("panic", "fatal", "race", "stack-trace"),
+                "The check `node-logs` reports a violation of this kind. A `stack-trace` is one only with"
+                + " `routineTraces: false`.").required();
+        private static final Key<LogPattern> MESSAGE = RULE.key("message", ProfileTypes.PATTERN,
+                "The line of the crash matches this pattern.").required();
+        private static final Key<Boolean> EVEN_AT_START = RULE.key("evenAtStart", Types.BOOLEAN,
+                "If true, the message is a violation even in a cluster that never served, as a panic always is."
+                + " Otherwise Minos takes it there for a mistake in the setup.").orElse(false);
+
+        private static CrashMessage read(Mapping crash) {
+            return new CrashMessage(crash.get(KIND), crash.get(MESSAGE), crash.get(EVEN_AT_START));
+        }
+    }
+
+    /** A crash that a fault with any of these traits excuses. */
+    public record ExcusedCrash(LogPattern message, Set<FaultTrait> traits, String why) {
+        private static final Section<ExcusedCrash> RULE = new Section<>("excusedCrash", ExcusedCrash::read);
+        private static final Key<LogPattern> MESSAGE = RULE.key("message", ProfileTypes.PATTERN,
+                "The line with which the node gives up matches this pattern.").required();
+        private static final Key<List<FaultTrait>> UNDER = RULE.key("under",
+                ProfileTypes.TRAITS.check(traits -> !traits.isEmpty(), "is empty; name a trait"),
+                "Only a fault with one of these traits excuses the message.").required();
+        private static final Key<String> WHY = RULE.key("why", Types.TEXT,
+                "Reports give this reason for the excuse, after the word \"because\".").required();
+
+        private static ExcusedCrash read(Mapping crash) {
+            Set<FaultTrait> traits = Set.copyOf(crash.get(UNDER));
+            return new ExcusedCrash(crash.get(MESSAGE), traits, crash.get(WHY));
+        }
+    }
+
+    /** The form of a log's timestamps. */
     public record Timestamp(LogPattern pattern, DateTimeFormatter format) {
+        private static final Section<Timestamp> RULE = new Section<>("timestamp", Timestamp::read);
+        private static final Key<LogPattern> PATTERN = RULE.key("pattern", ProfileTypes.pattern("time"),
+                "The group `time` of this pattern finds the timestamp in a line.").required();
+        private static final Key<DateTimeFormatter> FORMAT = RULE.key("format", Types.TEXT.map(Timestamp::formatter),
+                "The timestamp has this format of Java's `DateTimeFormatter`, with a date and a time of day, such as"
+                + " `dd.MM.yyyy HH:mm:ss.SSS`.").required();
+
+        private static Timestamp read(Mapping stamp) {
+            DateTimeFormatter format = stamp.get(FORMAT);
+            return new Timestamp(stamp.get(PATTERN), format);
+        }
+
+        private static DateTimeFormatter formatter(String format) {
+            try {
+                DateTimeFormatter formatter = DateTimeFormatter.ofPattern(format, Locale.ENGLISH);
+                LocalDateTime.parse(formatter.format(LocalDate.EPOCH.atStartOfDay(ZoneOffset.UTC)), formatter);
+                return formatter;
+            } catch (IllegalArgumentException | DateTimeException e) {
+                throw new IllegalArgumentException(
+                        "must describe a date and a time of day, such as dd.MM.yyyy HH:mm:ss.SSS", e);
+            }
+        }
+
         /**
          * Returns the line's timestamp in the form of ISO 8601, with an offset if it has one.
          *
@@ -52,44 +115,15 @@ public record LogFormat(List<CrashMessage> crashes, List<ExcusedCrash> excused, 
         }
     }
 
-    static LogFormat read(ProfileNode general, ProfileNode logs) {
-        // Stored runs and older profiles have noise and roleChange, which are ignored.
-        logs.withOnly(Stream.concat(
-                Stream.of("from", "crashes", "excused", "routineTraces", "timestamp", "noise", "roleChange"),
-                Stream.of(LineKind.values()).map(kind -> kind.field)).toArray(String[]::new));
+    static LogFormat read(Mapping general, Mapping logs) {
         Map<LineKind, List<LogPattern>> lines = new EnumMap<>(LineKind.class);
-        for (LineKind kind : LineKind.values()) lines.put(kind, both(general, logs, kind.field, kind::read));
-        return new LogFormat(both(general, logs, "crashes", LogFormat::crash),
-                both(general, logs, "excused", LogFormat::excused), lines, logs.at("routineTraces").truth(true),
-                logs.at("timestamp").optional(LogFormat::timestamp));
+        LINES.forEach((kind, key) -> lines.put(kind, both(general, logs, key)));
+        return new LogFormat(both(general, logs, CRASHES), both(general, logs, EXCUSED), lines,
+                logs.get(ROUTINE_TRACES), logs.find(TIMESTAMP));
     }
 
-    private static <T> List<T> both(ProfileNode general, ProfileNode own, String name, Function<ProfileNode, T> read) {
-        return Stream.of(general, own).flatMap(logs -> logs.at(name).list(read).stream()).toList();
-    }
-
-    private static CrashMessage crash(ProfileNode crash) {
-        crash.withOnly("kind", "message", "evenAtStart");
-        return new CrashMessage(crash.required("kind").oneOf("panic", "fatal", "race", "stack-trace"),
-                crash.required("message").pattern(), crash.at("evenAtStart").truth(false));
-    }
-
-    private static ExcusedCrash excused(ProfileNode crash) {
-        crash.withOnly("message", "under", "why");
-        if (crash.required("under").list(ProfileNode::trait).isEmpty()) throw crash.at("under").wrong("is empty; name a trait");
-        return new ExcusedCrash(crash.required("message").pattern(),
-                Set.copyOf(crash.required("under").list(ProfileNode::trait)), crash.required("why").text());
-    }
-
-    private static Timestamp timestamp(ProfileNode stamp) {
-        ProfileNode format = stamp.withOnly("pattern", "format").required("format");
-        try {
-            DateTimeFormatter formatter = DateTimeFormatter.ofPattern(format.text(), Locale.ENGLISH);
-            LocalDateTime.parse(formatter.format(LocalDate.EPOCH.atStartOfDay(ZoneOffset.UTC)), formatter);
-            return new Timestamp(stamp.required("pattern").pattern("time"), formatter);
-        } catch (IllegalArgumentException | DateTimeException e) {
-            throw format.wrong("must describe a date and a time of day, such as dd.MM.yyyy HH:mm:ss.SSS");
-        }
+    private static <T> List<T> both(Mapping general, Mapping own, Key<List<T>> key) {
+        return Stream.of(general, own).flatMap(logs -> logs.get(key).stream()).toList();
     }
 
     /**

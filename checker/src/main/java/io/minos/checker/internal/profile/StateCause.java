@@ -1,19 +1,28 @@
 package io.minos.checker.internal.profile;
 
+import io.minos.checker.internal.format.Key;
+import io.minos.checker.internal.format.Mapping;
+import io.minos.checker.internal.format.Section;
+import io.minos.checker.internal.format.Types;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * What brings a node into a state.
- *
- * @param writes numbers and names of flags, whose sum is how many writes it takes
- * @param mebibytes how much data it takes
- * @param needs the flags without which the state is out of reach
- */
+/** What brings a node into a state. */
 public record StateCause(Approach by, List<String> writes, int mebibytes, List<String> needs) {
-    private static final int MEBIBYTES_MAX = 256;
+    static final Section<Mapping> SECTION = Section.of("cause");
+    private static final Key<Approach> BY = SECTION.key("by", Types.choice(List.of(Approach.values()), Approach::text),
+            "A hunt brings the situation about in this way. With `lag`, a follower is cut off or killed while it misses"
+            + " writes, and with `stall` it is paused.").byDefault("a hunt does not try");
+    private static final Key<List<String>> WRITES = SECTION.key("writes", ProfileTypes.WORDS,
+            "Reaching the situation takes as many writes as the sum of these numbers and settings, as in"
+            + " `[snapshot-every, 10]`. A hunt does not try if the sum exceeds 1,100.").orElse(List.of());
+    private static final Key<Integer> MEBIBYTES = SECTION.key("mebibytes", Types.integer(0, 256),
+            "Reaching the situation takes this many MiB of written data.").orElse(0);
+    private static final Key<List<String>> NEEDS = SECTION.key("needs", ProfileTypes.WORDS,
+            "A hunt aims at the situation only in runs that have all of these settings.").orElse(List.of());
     private static final String NUMBER = "\\d{1,9}";
 
     /** The general ways into a state. Each becomes the first steps of an episode. */
@@ -30,14 +39,8 @@ public record StateCause(Approach by, List<String> writes, int mebibytes, List<S
         this(by, List.of(), 0, List.of());
     }
 
-    static StateCause read(ProfileNode state) {
-        String size = state.at("mebibytes").optional(ProfileNode::text).orElse("0");
-        if (!size.matches(NUMBER) || Integer.parseInt(size) > MEBIBYTES_MAX) {
-            throw state.at("mebibytes").wrong("must be a whole number up to " + MEBIBYTES_MAX);
-        }
-        return new StateCause(state.at("by").oneOf(List.of(Approach.values()), Approach::text),
-                state.at("writes").list(ProfileNode::text), Integer.parseInt(size),
-                state.at("needs").list(ProfileNode::text));
+    static Optional<StateCause> read(Mapping state) {
+        return state.find(BY).map(by -> new StateCause(by, state.get(WRITES), state.get(MEBIBYTES), state.get(NEEDS)));
     }
 
     /** Returns how many writes it takes with these flags, or nothing if a flag that it depends on is not set. */

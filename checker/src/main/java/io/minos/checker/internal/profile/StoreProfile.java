@@ -6,6 +6,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.format.FileValue;
+import io.minos.checker.internal.format.Key;
+import io.minos.checker.internal.format.Mapping;
+import io.minos.checker.internal.format.Section;
+import io.minos.checker.internal.format.Types;
 import io.minos.checker.internal.shape.Shapes;
 import java.net.URL;
 import java.util.LinkedHashMap;
@@ -24,48 +29,77 @@ public final class StoreProfile {
     /** The field of the run event that holds the copy. */
     public static final String FIELD = "profile";
 
+    /** The keys that the checker reads. The store API adds those that say how to run the store. */
+    public static final Section<Mapping> SECTION = Section.of("profile");
+    private static final Key<String> STORE = SECTION.key("store", Types.TEXT,
+            "Only the store of this name has the profile's `knownBugs`, `states`, `accepts` and `terms`, so that a fork"
+            + " can share the rest. A store behind an adapter has the name in `cluster.name`.")
+            .orElse("", "any store");
+    private static final Key<Shapes> ACCEPTS = SECTION.key("accepts", ProfileTypes.WORDS.map(Shapes::of),
+            "The store can hold keys and values of these [shapes](workloads.md#shapes), as in"
+            + " `[unicode, 1MiB-values]`. Workloads send the store no other shape.").orElse(Shapes.NONE, "none");
+    private static final Key<StoreTimes> TIME = SECTION.key("time", StoreTimes.SECTION,
+            "This section says [how long the store takes](#guarantees-and-time) to start and to elect a leader.");
+    private static final Key<Mapping> LOGS = SECTION.key("logs", LogFormat.SECTION,
+            "This section says what the lines of [a node's log](#logs) mean.");
+    private static final Key<Map<String, StateSign>> STATES = SECTION.key("states", Types.map(StateSign.SECTION),
+            "Each entry defines a [situation](#situations) of a node, for which an episode can wait.").orElse(Map.of());
+    public static final Key<List<Mapping>> KNOWN_BUGS = SECTION.key("knownBugs", Types.list(BugDescription.SECTION),
+            "A violation that fits one of these [known bugs](#known-bugs) is reported under that bug's name.")
+            .orElse(List.of());
+    private static final Key<Map<String, CircumstanceRule>> CIRCUMSTANCES = SECTION.key("circumstances",
+            Types.map(CircumstanceRule.SECTION),
+            "Each entry defines an [event at a node](#circumstances), which a known bug can require.").orElse(Map.of());
+    private static final Key<StoreTerms> TERMS = SECTION.key("terms", StoreTerms.SECTION,
+            "This section gives [the store's own words](#terms), which Minos uses when it drafts an issue.");
+
     private static final Map<String, StoreProfile> BUNDLED = new ConcurrentHashMap<>();
-    private static final ProfileNode GENERAL_LOGS =
-            ProfileNode.read(Objects.requireNonNull(StoreProfile.class.getResource("general.yaml"))).at("logs");
+    private static final Mapping GENERAL_LOGS = SECTION
+            .open(ProfileFile.read(Objects.requireNonNull(StoreProfile.class.getResource("general.yaml")))).open(LOGS);
     /** The profile of a store about which nothing is known. */
     public static final StoreProfile EMPTY = ofCopy(JsonNodeFactory.instance.objectNode());
 
-    private final ProfileNode top;
+    private final Mapping top;
     private final String store;
     private final LogFormat logs;
     private final List<BugDescription> knownBugs;
     private final StoreTerms terms;
     private final Shapes accepts;
     private final Map<String, StateSign> states;
+    private final StoreTimes time;
 
-    private StoreProfile(ProfileNode top) {
-        this.top = top.withOnly("store", "guarantees", "wal", "time", "settings", "logs", "circumstances", "knownBugs",
-                "terms", "scenario", "stopSignal", "peers", "stacks", "resources", "accepts", "states");
-        states = top.at("states").map(StateSign::read);
-        List<String> shapes = top.at("accepts").list(ProfileNode::text);
-        try {
-            accepts = Shapes.of(shapes);
-        } catch (IllegalArgumentException e) {
-            throw top.at("accepts").wrong(String.valueOf(e.getMessage()));
-        }
-        store = top.at("store").text();
-        logs = LogFormat.read(GENERAL_LOGS, top.at("logs"));
-        Map<String, CircumstanceRule> circumstances = CircumstanceRule.readAll(top.at("circumstances"));
-        knownBugs = top.at("knownBugs").list(bug -> BugDescription.read(bug, circumstances));
-        terms = StoreTerms.read(top.at("terms"));
+    private StoreProfile(Mapping top) {
+        this.top = top;
+        states = top.get(STATES);
+        accepts = top.get(ACCEPTS);
+        store = top.get(STORE);
+        logs = LogFormat.read(GENERAL_LOGS, top.open(LOGS));
+        Map<String, CircumstanceRule> circumstances = CircumstanceRule.withBuiltIn(top.get(CIRCUMSTANCES));
+        knownBugs = top.get(KNOWN_BUGS).stream().map(bug -> BugDescription.read(bug, circumstances)).toList();
+        terms = top.section(TERMS);
+        time = top.section(TIME);
     }
 
-    /** @throws ProfileException if the file cannot be read, or is no profile */
+    /** @throws ProfileException if the file cannot be read, or a key that the checker reads is wrong */
     public static StoreProfile read(URL file) {
-        ProfileNode top = ProfileNode.read(file);
-        for (String section : List.of("logs", "terms")) {
-            if (!(top.value().get(section) instanceof ObjectNode own)) continue;
-            top.at(section).at("from").list(name -> bundled(name.text()).orElseThrow(() -> name.wrong(
-                    "cannot be \"" + name.text() + "\"; name a store that comes with Minos")))
-                    .forEach(other -> merge(other.top.value().path(section), own));
-            own.remove("from");
-        }
+        Mapping top = SECTION.openPart(ProfileFile.read(file));
+        inherit(top, LOGS, LogFormat.FROM);
+        inherit(top, TERMS, StoreTerms.FROM);
         return new StoreProfile(top);
+    }
+
+    /** Replaces a section's list of built-in stores by what their profiles have in that section. */
+    private static void inherit(Mapping top, Key<?> section, Key<List<String>> from) {
+        if (!top.has(section)) return;
+        Mapping own = top.open(section);
+        ObjectNode merged = (ObjectNode) own.place().node();
+        List<String> names = own.get(from);
+        for (int i = 0; i < names.size(); i++) {
+            FileValue name = own.at(from).element(i);
+            merge(bundled(names.get(i)).orElseThrow(() -> name.wrong("cannot be " + name.node()
+                    + "; name a store that comes with Minos")).top.at(section).node(), merged);
+        }
+        ((ObjectNode) top.place().node()).set(section.name(), merged.without(from.name()));
     }
 
     /** Appends the lists of one section to those of another, and adds the other values that this one lacks. */
@@ -105,7 +139,7 @@ public final class StoreProfile {
     /** @throws HarnessFailure one line, if the copy is damaged */
     public static StoreProfile ofCopy(JsonNode copy) {
         try {
-            return new StoreProfile(new ProfileNode(copy, "", "The profile in the history's first line", Map.of()));
+            return new StoreProfile(SECTION.open(ProfileFile.ofCopy(copy)));
         } catch (ProfileException e) {
             throw new HarnessFailure(String.valueOf(e.getMessage()), e);
         }
@@ -113,12 +147,16 @@ public final class StoreProfile {
 
     /** Returns the profile as JSON, with everything that it takes from other profiles. */
     public ObjectNode copy() {
-        return top.value().deepCopy();
+        return top.place().node().deepCopy();
     }
 
-    /** Returns a field that says how to run the store, which the checker does not read, such as {@code settings}. */
-    public ProfileNode at(String field) {
-        return top.at(field);
+    /** Returns the whole profile unread, for the readers of the keys that say how to run the store. */
+    public FileValue source() {
+        return top.place();
+    }
+
+    public StoreTimes time() {
+        return time;
     }
 
     private boolean describes(String name) {

@@ -1,23 +1,36 @@
 package io.minos.checker.internal.profile;
 
+import io.minos.checker.internal.format.Key;
+import io.minos.checker.internal.format.Mapping;
+import io.minos.checker.internal.format.Section;
+import io.minos.checker.internal.format.Types;
+import java.util.List;
 import java.util.Map;
 
-/**
- * The words of a store's maintainers for what a history calls by general names: the section {@code terms}.
- *
- * @param requests what the client sends, by the operation's name in the history
- * @param errors the store's message, by the error's name in the history
- * @param notation how to read the requests and responses
- * @param caveat what the store documents that the strongest guarantees, by which a run is judged, do not allow
- */
+/** The words of a store's maintainers for what a history calls by general names: the section {@code terms}. */
 public record StoreTerms(String leader, String revision, Map<String, String> requests, Map<String, String> errors,
         String notation, String caveat) {
-    static StoreTerms read(ProfileNode terms) {
-        terms.withOnly("from", "leader", "revision", "requests", "errors", "notation", "caveat");
-        return new StoreTerms(terms.at("leader").optional(ProfileNode::text).orElse("leader"),
-                terms.at("revision").optional(ProfileNode::text).orElse("revision"),
-                terms.at("requests").map(ProfileNode::text), terms.at("errors").map(ProfileNode::text),
-                terms.at("notation").text(), terms.at("caveat").text());
+    static final Section<StoreTerms> SECTION = new Section<>("terms", StoreTerms::read);
+    static final Key<List<String>> FROM = SECTION.key("from", ProfileTypes.WORDS,
+            "The keys that this section lacks are taken from these built-in stores, such as `etcd`.").orElse(List.of());
+    private static final Key<String> LEADER = SECTION.key("leader", Types.TEXT,
+            "The draft calls the leader by this word, such as `primary`.").orElse("leader");
+    private static final Key<String> REVISION = SECTION.key("revision", Types.TEXT,
+            "The draft calls the revision of a response by this word.").orElse("revision");
+    private static final Key<Map<String, String>> REQUESTS = SECTION.key("requests", Types.map(Types.TEXT),
+            "Each entry says which request the client sends for an operation of the history, as in `{read: GET}`.")
+            .orElse(Map.of());
+    private static final Key<Map<String, String>> ERRORS = SECTION.key("errors", Types.map(Types.TEXT),
+            "Each entry gives the store's own message for an error that the history knows by name.").orElse(Map.of());
+    private static final Key<String> NOTATION = SECTION.key("notation", Types.TEXT,
+            "The draft adds this text, which explains how to read its requests and responses.").orElse("");
+    private static final Key<String> CAVEAT = SECTION.key("caveat", Types.TEXT,
+            "The draft adds this text if the scenario has no `promises`. Use it to warn that the store documents weaker"
+            + " guarantees than such a run demands.").orElse("");
+
+    private static StoreTerms read(Mapping terms) {
+        return new StoreTerms(terms.get(LEADER), terms.get(REVISION), terms.get(REQUESTS), terms.get(ERRORS),
+                terms.get(NOTATION), terms.get(CAVEAT));
     }
 
     /** Returns the store's own message for an error that a history knows by name, or else that name. */

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -148,21 +149,22 @@ class StoreProfileTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
-            log: {}                                  # line 2: log is not a field; allowed are store,
-            store: a                                 # line 2: store is given twice; keep one
+            logs: {crashs: []}                       # line 2: logs.crashs is not a field; there are from,
+            store: a                                 # line 2, column 1: is not YAML: the field store is there twice
             logs: [a]                                # line 2: logs must be a mapping
             logs:                                    # line 2: logs has no value; give it one, or remove it
-            wal: *x                                  # line 2: wal is an alias; write the value out
-            logs: {a: "\\d"}                         # line 2: this is not YAML
+            wal: *x                                  # line 2, column 6: is not YAML: no &anchor of this name
+            logs: {a: "\\d"}                         # line 2, column 13: is not YAML: a text in double quotes has an
             logs: {from: [mysql]}                    # line 2: logs.from[0] cannot be "mysql"
             logs: {elected: [leader]}                # line 2: logs.elected[0] lacks a group; add (?<term>…)
             logs: {noSpace: ['(']}                     # line 2: logs.noSpace[0] is not a regular expression
             logs: {noSpace: ['a|']}                    # line 2: logs.noSpace[0] matches an empty line
-            logs: {excused: [{message: a}]}          # line 2: logs.excused[0] lacks under; add it
+            logs: {excused: [{message: a}]}          # line 2: logs.excused[0].under is missing
             logs: {excused: [{under: []}]}           # line 2: logs.excused[0].under is empty; name a trait
             logs: {timestamp: {format: 'HH:mm'}}     # line 2: logs.timestamp.format must describe a date
             circumstances: {a: {faults: [kill]}}     # line 2: circumstances.a.faults[0] cannot be "kill"; allowed are
             circumstances: {a: {}}                   # line 2: circumstances.a must be a mapping with logged
+            circumstances: {a: {crash: true, ongoing: true}} # line 2: circumstances.a.ongoing does not go with crash
             knownBugs: [{versions: [2 until 1]}]     # line 2: knownBugs[0].versions[0] must be "1.2 until 1.2.7"
             knownBugs: [{after: x}]                  # line 2: knownBugs[0].after cannot be "x"; allowed are
             knownBugs: [{corrupts: true}]            # line 2: knownBugs[0] needs after
@@ -177,23 +179,42 @@ class StoreProfileTest {
     void a_profile_may_be_saved_in_utf_16_and_a_tab_is_refused_with_its_line() throws IOException {
         Path file = Files.writeString(directory.resolve("wide.yaml"), "wal: für", StandardCharsets.UTF_16);
 
-        assertThat(StoreProfile.read(file.toUri().toURL()).at("wal").text()).isEqualTo("für");
-        assertThatThrownBy(() -> read("logs:\n\tnoSpace: [a]")).hasMessageContaining(" line 2: this is not YAML");
+        assertThat(StoreProfile.read(file.toUri().toURL()).copy().path("wal").asText()).isEqualTo("für");
+        assertThatThrownBy(() -> read("logs:\n\tnoSpace: [a]"))
+                .hasMessageContaining(" line 2, column 1: is not YAML: the line has a tab");
     }
 
     @Test
     void a_profile_has_limits_of_size() {
         assertThatThrownBy(() -> read("#".repeat(300_000))).hasMessageContaining("is larger than 256 KiB");
         assertThatThrownBy(() -> read("wal: " + "a".repeat(1_001))).hasMessageContaining("wal is longer than 1,000");
-        assertThatThrownBy(() -> read("wal: " + "[".repeat(20) + "]".repeat(20))).hasMessageContaining("too deeply");
+        assertThatThrownBy(() -> read("wal: " + "[".repeat(60) + "]".repeat(60))).hasMessageContaining("is nested");
+        assertThatThrownBy(() -> read("wal: &a " + "a".repeat(1_000) + "\naccepts: [" + "*a, ".repeat(300) + "]"))
+                .hasMessageContaining("is larger than 256 KiB with its aliases");
+    }
+
+    @Test
+    void a_profile_and_its_copy_accept_the_spellings_of_scenarios() throws IOException {
+        StoreProfile profile = read("""
+                Time: {start: &long 1m30s, catchUp: *long, electionTimeout: 0.5s}
+                LOGS: {From: [redis], routineTraces: FALSE, NoSpace: [full]}
+                """);
+
+        for (StoreProfile each : List.of(profile, StoreProfile.ofCopy(profile.copy()))) {
+            assertThat(each.time()).isEqualTo(new StoreTimes(Duration.ofSeconds(90), Optional.of(Duration.ofMillis(500)),
+                    "", Optional.of(Duration.ofSeconds(90))));
+            assertThat(each.logs().routineTraces()).isFalse();
+            assertThat(List.of("full", "MISCONF")).allMatch(line -> each.logs().is(LineKind.NO_SPACE, line));
+        }
     }
 
     @Test
     void a_copy_may_have_the_fields_of_later_versions_but_no_damage() {
         ObjectNode copy = StoreProfile.bundled("etcd").orElseThrow().copy().put("gauges", "later");
+        ((ObjectNode) copy.path("knownBugs").get(0)).put("severity", "later");
         assertThat(StoreProfile.ofCopy(copy).knownBugs("etcd")).isNotEmpty();
         assertThatThrownBy(() -> StoreProfile.ofCopy(copy.put("logs", "none"))).isInstanceOf(HarnessFailure.class)
-                .hasMessage("The profile in the history's first line: logs must be a mapping");
+                .hasMessageStartingWith("The profile in the history's first line: logs must be a mapping");
     }
 
     private StoreProfile read(String yaml) throws IOException {

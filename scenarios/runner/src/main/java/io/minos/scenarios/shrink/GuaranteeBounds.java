@@ -12,7 +12,6 @@ import io.minos.scenarios.store.SettingRange;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
 import io.minos.scenarios.store.internal.ProgramProfile;
-import io.minos.scenarios.store.internal.StoreSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +71,7 @@ final class GuaranteeBounds {
         }
         Optional<StoreProfile> profile = program.map(found -> ProgramProfile.of(found.profile()).whole())
                 .or(() -> StoreProfile.bundled(scenario.cluster().target().split(":", 2)[0]));
-        if (profile.filter(found -> StoreSettings.of(found).areOptional()).isPresent()) {
+        if (profile.filter(found -> ProgramProfile.of(found).settings().areOptional()).isPresent()) {
             flags.forEach(flag -> groups.add(Set.of(flag)));
         }
         return groups;

@@ -72,6 +72,8 @@ class ProfileOfProgramTest {
 
     @Test
     void a_wrong_profile_is_refused_with_its_store() {
+        assertThatThrownBy(() -> program("log: {}")).hasMessageContaining("line 1: log is not a field; there are ")
+                .hasMessageContaining("(did you mean logs?)");
         assertThatThrownBy(() -> program("guarantees: {survives: [kil]}"))
                 .hasMessageContaining("guarantees.survives[0] cannot be \"kil\"");
         assertThatThrownBy(() -> program("guarantees: {except: [power]}")).isInstanceOf(IOException.class)

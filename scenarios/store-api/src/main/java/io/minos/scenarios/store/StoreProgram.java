@@ -132,7 +132,7 @@ public interface StoreProgram {
 
     /** Returns about how long a node takes to start. The longer that is, the more load a hunt gives each cluster. */
     default Duration startTime() {
-        return stated().startTime();
+        return stated().whole().time().start();
     }
 
     /** Returns what the store's documentation guarantees. A hunt expects no more, unless its scenario file does. */

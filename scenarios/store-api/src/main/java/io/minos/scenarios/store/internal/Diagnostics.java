@@ -1,67 +1,59 @@
 package io.minos.scenarios.store.internal;
 
+import io.minos.checker.internal.format.Key;
+import io.minos.checker.internal.format.Mapping;
+import io.minos.checker.internal.format.Section;
+import io.minos.checker.internal.format.Types;
 import io.minos.checker.internal.liveness.ResourceSample;
 import io.minos.checker.internal.profile.ProfileException;
-import io.minos.checker.internal.profile.ProfileNode;
 import io.minos.checker.internal.profile.StoreProfile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/**
- * The sections {@code stacks} and {@code resources} of a profile.
- *
- * @param gauges the metrics that return to their old values when the clients are gone
- * @param files patterns for the names of the files that must not pile up
- * @param ignored those of {@link ResourceSample#BUILT_IN} that may grow
- * @param linger how long the store may keep what it no longer needs
- * @param backlogBytesMax how much memory a node may hold for stalled peers
- */
+/** The sections {@code stacks} and {@code resources} of a profile. */
 public record Diagnostics(Optional<NodeQuery> stacks, Optional<NodeQuery> metrics, List<String> gauges,
         List<String> files, List<String> ignored, Duration linger, OptionalLong backlogBytesMax) {
 
-    private static final List<String> TEMPORARY = List.of("*.tmp", "*.tmp.*", "*.temp", "*.part", "tmp*", "temp-*");
-    private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,5})(MiB|GiB)");
-    /** The JVM's cached thread pools keep an idle thread for a minute. */
-    private static final Duration LINGER = Duration.ofSeconds(70);
+    static final Section<Mapping> SECTION = Section.of("diagnostics");
+    private static final Section<Mapping> LEAKS = Section.of("resources");
+    private static final Key<Mapping> RESOURCES = SECTION.key("resources", LEAKS,
+            "This section says [what must not keep growing](#leaks-and-stack-dumps) in a node.");
+    private static final Key<NodeQuery> STACKS = SECTION.key("stacks", NodeQuery.SECTION,
+            "Minos takes a node's stack dump with this [query](#queries).")
+            .byDefault("the tools of the JVM or of Go, or `gdb`");
+    private static final Key<NodeQuery> METRICS = LEAKS.key("metrics", NodeQuery.SECTION,
+            "Minos reads a node's metrics with this [query](#queries). The answer may have Prometheus's format, JSON,"
+            + " or a name and a number on each line. This key needs `gauges`.");
+    private static final Key<List<String>> GAUGES = LEAKS.key("gauges", Types.list(Types.TEXT
+            .check(name -> name.matches("[\\w.:-]+"), "must be the name of a metric, without labels")),
+            "These metrics must return to their old values when the clients are gone.").orElse(List.of());
+    private static final Key<List<String>> FILES = LEAKS.key("files", Types.list(Types.TEXT.check(
+            name -> name.matches("[^/]+"), "must be a pattern for a file's name without its directory, such as '*.tmp'")),
+            "Files whose names match these globs are temporary, and must not pile up in a node's data directory.")
+            .orElse(List.of("*.tmp", "*.tmp.*", "*.temp", "*.part", "tmp*", "temp-*"));
+    private static final Key<List<String>> IGNORE = LEAKS.key("ignore",
+            Types.list(Types.choice(ResourceSample.BUILT_IN, String::toString)),
+            "Minos counts each node's threads, file descriptors and temporary files. The counts in this list may grow.")
+            .orElse(List.of());
+    private static final Key<Duration> LINGER = LEAKS.key("linger", Types.DURATION,
+            "The store may take this long to free a resource. The default allows for the JVM's thread pools, which keep"
+            + " an idle thread for a minute.").orElse(Duration.ofSeconds(70));
+    private static final Key<Long> BACKLOG = LEAKS.key("backlog",
+            Types.SIZE.within("at least 1MiB", bytes -> bytes >= 1 << 20 && bytes < 1L << 50),
+            "A node may hold at most this much memory for stalled peers. Only with this key can"
+            + " [such growth](checks.md#memory-for-a-stalled-peer) be a violation.");
 
     /** @throws ProfileException if one of the sections is wrong */
     public static Diagnostics of(StoreProfile profile) {
-        ProfileNode resources = profile.at("resources")
-                .withOnly("metrics", "gauges", "files", "ignore", "linger", "backlog");
-        if (resources.has("metrics") != resources.has("gauges")) {
+        Mapping top = SECTION.openPart(profile.source());
+        Mapping resources = top.open(RESOURCES);
+        if (resources.has(METRICS) != resources.has(GAUGES)) {
             throw resources.wrong("must have both metrics and gauges, or neither");
         }
-        return new Diagnostics(profile.at("stacks").optional(NodeQuery::read),
-                resources.at("metrics").optional(NodeQuery::read), resources.at("gauges").list(Diagnostics::gauge),
-                resources.at("files").optional(files -> files.list(Diagnostics::fileName)).orElse(TEMPORARY),
-                resources.at("ignore").list(name -> name.oneOf(ResourceSample.BUILT_IN, String::toString)),
-                resources.at("linger").optional(ProfileNode::duration).orElse(LINGER),
-                resources.has("backlog") ? OptionalLong.of(bytes(resources.at("backlog"))) : OptionalLong.empty());
-    }
-
-    private static long bytes(ProfileNode size) {
-        Matcher parts = SIZE.matcher(size.text());
-        if (!parts.matches()) {
-            throw size.wrong("must be a size of at least 1MiB, such as 64MiB or 1GiB");
-        }
-        return Long.parseLong(parts.group(1)) << (parts.group(2).equals("MiB") ? 20 : 30);
-    }
-
-    private static String gauge(ProfileNode name) {
-        if (!name.text().matches("[\\w.:-]+")) {
-            throw name.wrong("must be the name of a metric, without labels");
-        }
-        return name.text();
-    }
-
-    private static String fileName(ProfileNode pattern) {
-        if (!pattern.text().matches("[^/]+")) {
-            throw pattern.wrong("must be a pattern for a file's name without its directory, such as '*.tmp'");
-        }
-        return pattern.text();
+        return new Diagnostics(top.find(STACKS), resources.find(METRICS), resources.get(GAUGES), resources.get(FILES),
+                resources.get(IGNORE), resources.get(LINGER),
+                resources.find(BACKLOG).map(OptionalLong::of).orElse(OptionalLong.empty()));
     }
 }
