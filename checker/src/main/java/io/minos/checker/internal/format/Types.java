@@ -1,6 +1,7 @@
 package io.minos.checker.internal.format;
 
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,6 +36,8 @@ public final class Types {
     public static final ScalarType<Double> PERCENT = new ScalarType<Double>("percentage", "a percentage such as 20%",
             Map.of("type", "string"), Types::percent, percent -> Quantities.number(percent) + "%")
             .pattern(Quantities.NUMBER + "%");
+    public static final ScalarType<LocalDate> DAY = new ScalarType<LocalDate>("day", "a day such as 2026-12-31",
+            Map.of("type", "string"), LocalDate::parse, LocalDate::toString).pattern("\\d{4}-\\d\\d-\\d\\d");
     /** Reads {@code true}, {@code yes} and {@code on}, and their opposites, in any case. */
     public static final ValueType<Boolean> BOOLEAN = new ScalarType<String>("boolean", "",
             Map.of("type", List.of("boolean", "string")), text -> text, text -> text)
@@ -139,6 +142,11 @@ public final class Types {
     /** Returns the type of a list, in place of which a file may have a single element. */
     public static <V> ValueType<List<V>> oneOrList(ValueType<V> elements) {
         return either(elements.map(List::of), list(elements));
+    }
+
+    /** As {@link #oneOrList}, but refuses an empty list. */
+    public static <V> ValueType<List<V>> oneOrMore(ValueType<V> elements) {
+        return oneOrList(elements).check(all -> !all.isEmpty(), "is empty; give at least one");
     }
 
     /** Returns the type of a mapping whose names the user chooses. It keeps their order. */

@@ -1,39 +1,26 @@
 package io.minos.scenarios.suite;
 
+import io.minos.checker.internal.format.Mapping;
 import io.minos.scenarios.catalogue.Catalogue;
-import io.minos.scenarios.scenario.Fields;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.SeedRange;
-import io.minos.scenarios.scenario.Spelling;
 import io.minos.scenarios.shrink.RepeatRate;
-import io.minos.scenarios.store.Stores;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
+import io.minos.scenarios.suite.internal.SuiteKeys;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads suites, as strictly as scenarios are read. */
 public final class SuiteFile {
-    private static final List<String> TOP = List.of("scenarios", "targets", "seeds", "duration", "rate", "set",
-            Scenario.AVOID_KNOWN_BUGS, "regressions", "retries");
-    private static final int RETRIES_MAX = 5;
-
     /** @param overrides one for each target and each combination of values */
     private record Content(List<String> sources, List<Overrides> overrides, SeedRange seeds, boolean avoidKnownBugs,
             List<Path> regressions, int retries) {
@@ -51,8 +38,8 @@ public final class SuiteFile {
 
     /** @param set values for parameters and settings, which replace those of the suite */
     public static Suite read(Path file, Map<String, String> set) {
-        String yaml = ScenarioFile.text(file);
-        Content content = ScenarioException.located(yaml, () -> content(file, ScenarioFile.fields(file.toString(), yaml, TOP), set));
+        Content content = ScenarioFile.read(file.toString(), ScenarioFile.text(file),
+                SuiteKeys.SECTION.map(suite -> content(suite, set)));
         List<List<Scenario>> scenarios = content.sources.stream()
                 .map(source -> content.overrides.stream().map(changed -> Catalogue.find(source, changed))
                         .map(scenario -> content.avoidKnownBugs ? scenario.avoidingKnownBugs() : scenario).toList()).toList();
@@ -92,111 +79,36 @@ public final class SuiteFile {
         return String.join("-", padded, scenario.name(), store, Long.toString(seed));
     }
 
-    private static Content content(Path file, Fields fields, Map<String, String> set) {
-        List<String> sources = several(fields, "scenarios", element -> source(file, element));
-        if (sources.isEmpty()) {
-            throw fields.complaint("scenarios", "must name at least one");
+    private static Content content(Mapping suite, Map<String, String> set) {
+        List<String> sources = suite.get(SuiteKeys.SCENARIOS);
+        List<Optional<String>> targets = suite.get(SuiteKeys.TARGETS).stream().map(Optional::of).toList();
+        List<Overrides> overrides = (targets.isEmpty() ? Stream.of(Optional.<String>empty()) : targets.stream())
+                .map(target -> new Overrides(target, Optional.empty(), suite.find(SuiteKeys.DURATION),
+                        suite.find(SuiteKeys.RATE), Optional.empty()))
+                .flatMap(each -> combinations(suite, set).stream().map(each::setting)).toList();
+        SeedRange seeds = suite.get(SuiteKeys.SEEDS);
+        if (seeds.exceeds(Suite.RUNS_MAX / (sources.size() * overrides.size()))) {
+            throw suite.wrong(SuiteKeys.SEEDS, "make more than " + Suite.RUNS_MAX + " runs");
         }
-        List<Optional<String>> targets = new ArrayList<>(several(fields, "targets", SuiteFile::target).stream().map(Optional::of).toList());
-        if (targets.isEmpty()) {
-            targets.add(Optional.empty()); // each scenario's own
-        }
-        Optional<Duration> duration = positive(fields, "duration", name -> fields.duration(name, Duration.ZERO), Duration::isZero);
-        Optional<Double> rate = positive(fields, "rate", name -> fields.perSecond(name, 0), value -> !(value > 0));
-        List<Overrides> overrides = targets.stream().map(target -> new Overrides(target, Optional.empty(), duration, rate, Optional.empty()))
-                .flatMap(each -> combinations(fields, set).stream().map(each::setting)).toList();
-        return new Content(sources, overrides, seeds(fields, Suite.RUNS_MAX / (sources.size() * overrides.size())),
-                fields.truth(Scenario.AVOID_KNOWN_BUGS, false), regressions(file, fields), retries(fields));
-    }
-
-    /** A missing directory is refused, since a misspelt name would otherwise turn all regressions off. */
-    private static List<Path> regressions(Path suite, Fields fields) {
-        if (!fields.has("regressions")) {
-            return List.of();
-        }
-        String name = fields.text("regressions");
-        try (Stream<Path> files = Files.list(suite.resolveSibling(name))) {
-            return files.filter(file -> file.toString().matches("(?is).*\\.ya?ml")).sorted().toList();
-        } catch (IOException | InvalidPathException e) {
-            throw fields.complaint("regressions", "must name a readable directory, relative to this file, not " + name);
-        }
-    }
-
-    private static int retries(Fields fields) {
-        int retries = fields.integer("retries", 0);
-        if (retries < 0 || retries > RETRIES_MAX) {
-            throw fields.complaint("retries", "must be 0 to " + RETRIES_MAX + ", not " + retries);
-        }
-        return retries;
+        return new Content(sources, overrides, seeds, suite.get(SuiteKeys.AVOID_KNOWN_BUGS),
+                suite.get(SuiteKeys.REGRESSIONS), suite.get(SuiteKeys.RETRIES));
     }
 
     /** Returns every combination of the values under {@code set}. */
-    private static List<Map<String, String>> combinations(Fields suite, Map<String, String> given) {
-        List<String> names = suite.namesIn("set");
-        Fields set = suite.section("set", names);
+    private static List<Map<String, String>> combinations(Mapping suite, Map<String, String> given) {
         List<Map<String, String>> all = List.of(given);
-        for (String name : names.stream().filter(each -> !given.containsKey(each)).toList()) {
-            List<String> values = set.isList(name) ? several(set, name, Fields.Element::text) : List.of(set.text(name));
-            if (values.isEmpty() || (long) all.size() * values.size() > Suite.RUNS_MAX) {
-                throw set.complaint(set.pathOf(name), "must have a value, and make at most " + Suite.RUNS_MAX + " runs");
+        for (Map.Entry<String, List<String>> values : suite.get(SuiteKeys.SET).entrySet()) {
+            String name = values.getKey();
+            if (given.containsKey(name)) continue;
+            if ((long) all.size() * values.getValue().size() > Suite.RUNS_MAX) {
+                throw suite.at(SuiteKeys.SET).entry(name).wrong("must make at most " + Suite.RUNS_MAX + " runs");
             }
-            all = all.stream().flatMap(others -> values.stream().map(value -> {
+            all = all.stream().flatMap(others -> values.getValue().stream().map(value -> {
                 Map<String, String> combination = new TreeMap<>(others);
                 combination.put(name, value);
                 return combination;
             })).toList();
         }
         return all;
-    }
-
-    /** What stands in a list, each once. */
-    private static List<String> several(Fields fields, String name, Function<Fields.Element, String> read) {
-        Set<String> seen = new HashSet<>();
-        return fields.list(name, element -> {
-            String text = read.apply(element);
-            if (!seen.add(text)) {
-                throw element.complaint("names " + element.text() + " a second time");
-            }
-            return text;
-        });
-    }
-
-    /** Files are looked for beside the suite, wherever Minos is started. */
-    private static String source(Path suite, Fields.Element element) {
-        String text = element.text();
-        Path beside = suite.resolveSibling(text);
-        if (Files.isRegularFile(beside)) {
-            return beside.toString();
-        }
-        if (!Catalogue.names().contains(text)) {
-            throw element.complaint("is " + text + ", and there is neither a file " + beside + " nor a built-in scenario of that name" + Spelling.hint(text, Catalogue.names()));
-        }
-        return text;
-    }
-
-    private static String target(Fields.Element element) {
-        String text = element.text();
-        if (!ScenarioFile.isTarget(text)) {
-            throw element.complaint("cannot be \"" + text + "\"; allowed are " + String.join(", ", Stores.targets()) + Spelling.hint(text, Stores.targets()));
-        }
-        return text;
-    }
-
-    private static <T> Optional<T> positive(Fields fields, String name, Function<String, T> read, Predicate<T> isNot) {
-        Optional<T> value = fields.has(name) ? Optional.of(read.apply(name)) : Optional.empty();
-        if (value.filter(isNot).isPresent()) {
-            throw fields.complaint(name, "must be positive");
-        }
-        return value;
-    }
-
-    private static SeedRange seeds(Fields fields, int countMax) {
-        String text = fields.text("seeds");
-        SeedRange seeds = SeedRange.of(text).or(() -> SeedRange.of(text + ".." + text))
-                .orElseThrow(() -> fields.complaint("seeds", "must be one number or a range such as 1..5, not \"" + text + "\""));
-        if (seeds.exceeds(countMax)) {
-            throw fields.complaint("seeds", "make more than " + Suite.RUNS_MAX + " runs");
-        }
-        return seeds;
     }
 }

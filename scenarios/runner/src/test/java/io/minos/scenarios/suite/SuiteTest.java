@@ -95,7 +95,8 @@ class SuiteTest {
         return Stream.of(
                 Arguments.of("scenaros: [smoke]\nseeds: 1",
                         " line 1, column 1: scenaros is not a field; there are scenarios, targets, seeds, duration, rate, set, avoidKnownBugs, regressions, retries (did you mean scenarios?)"),
-                Arguments.of("seeds: 1", ": scenarios must name at least one"),
+                Arguments.of("seeds: 1", ": scenarios is missing"),
+                Arguments.of("scenarios: []\nseeds: 1", " line 1, column 1: scenarios must name at least one"),
                 Arguments.of("scenarios: smoke\nseeds: 1", " line 1, column 1: scenarios must be a list"),
                 Arguments.of("scenarios: [smoke]", ": seeds is missing"),
                 Arguments.of("scenarios: [smoke, smoke]\nseeds: 1", " line 1, column 20: scenarios[1] names smoke a second time"),
@@ -108,7 +109,7 @@ class SuiteTest {
                 Arguments.of("scenarios: [smoke]\nseeds: 1\nrate: 0", " line 3, column 1: rate must be positive"),
                 Arguments.of("scenarios: [smoke]\nseeds: 1\nduration: soon", " line 3, column 1: duration must be a duration such as 500ms, 10s or 2m, not \"soon\""),
                 Arguments.of("scenarios: [smoke\nseeds: 1", " line 2, column 6: is not YAML: while parsing a flow sequence, expected ',' or ']', but got :"),
-                Arguments.of("scenarios: [smoke]\nseeds: 1\nretries: 6", " line 3, column 1: retries must be 0 to 5, not 6"),
+                Arguments.of("scenarios: [smoke]\nseeds: 1\nretries: 6", " line 3, column 1: retries must be from 0 to 5, not 6"),
                 Arguments.of("scenarios: [smoke]\nseeds: 1\nregressions: gone",
                         " line 3, column 1: regressions must name a readable directory, relative to this file, not gone"),
                 Arguments.of("", ": is empty"),

@@ -1,7 +1,8 @@
 package io.minos.scenarios.baseline.internal;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.minos.scenarios.scenario.YamlText;
+import io.minos.checker.internal.format.Key;
+import io.minos.checker.internal.format.YamlOutput;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Optional;
@@ -22,14 +23,14 @@ final class BaselineEdit {
     /** @param place of the entry, from 0 */
     static String withLabels(String yaml, int place, List<String> labels) {
         if (labels.isEmpty()) return yaml;
-        Node all = field((MappingNode) new Yaml().compose(new StringReader(yaml)), "accepted").orElseThrow()
-                .getValueNode();
+        Node all = field((MappingNode) new Yaml().compose(new StringReader(yaml)), BaselineFile.ACCEPTED)
+                .orElseThrow().getValueNode();
         var entry = (MappingNode) (all instanceof SequenceNode list ? list.getValue().get(place) : all);
         String inline = labels.stream().map(label -> new TextNode(label).toString()).collect(Collectors.joining(", "));
         String newline = yaml.contains("\r\n") ? "\r\n" : "\n";
-        Node with = field(entry, "with").map(NodeTuple::getValueNode).orElse(null);
+        Node with = field(entry, BaselineFile.WITH).map(NodeTuple::getValueNode).orElse(null);
         if (with == null) {
-            Mark reason = field(entry, "reason").map(NodeTuple::getKeyNode).orElse(entry).getStartMark();
+            Mark reason = field(entry, BaselineFile.REASON).map(NodeTuple::getKeyNode).orElse(entry).getStartMark();
             return inserted(yaml, offset(yaml, reason), "with: [" + inline + "]"
                     + (entry.getFlowStyle() == FlowStyle.FLOW ? ", " : newline + " ".repeat(reason.getColumn())));
         }
@@ -41,13 +42,13 @@ final class BaselineEdit {
         if (list.getFlowStyle() == FlowStyle.FLOW) return inserted(yaml, end, ", " + inline);
         String item = newline + " ".repeat(list.getStartMark().getColumn()) + "- ";
         return inserted(yaml, (yaml + newline).indexOf(newline, end),
-                labels.stream().map(label -> item + YamlText.quoted(label)).collect(Collectors.joining()));
+                labels.stream().map(label -> item + YamlOutput.quoted(label)).collect(Collectors.joining()));
     }
 
-    private static Optional<NodeTuple> field(MappingNode map, String name) {
+    private static Optional<NodeTuple> field(MappingNode map, Key<?> wanted) {
         return map.getValue().stream()
-                .filter(field -> field.getKeyNode() instanceof ScalarNode key && key.getValue().equals(name))
-                .findFirst();
+                .filter(field -> field.getKeyNode() instanceof ScalarNode key
+                        && key.getValue().equalsIgnoreCase(wanted.name())).findFirst();
     }
 
     private static int offset(String yaml, Mark mark) {

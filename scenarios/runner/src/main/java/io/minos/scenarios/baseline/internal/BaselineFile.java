@@ -1,11 +1,15 @@
 package io.minos.scenarios.baseline.internal;
 
+import io.minos.checker.internal.format.Key;
+import io.minos.checker.internal.format.Mapping;
+import io.minos.checker.internal.format.Section;
+import io.minos.checker.internal.format.Types;
+import io.minos.checker.internal.format.ValueType;
+import io.minos.checker.internal.format.YamlOutput;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.Baseline;
-import io.minos.scenarios.scenario.Fields;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.YamlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,16 +18,42 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads a baseline, and adds entries to its file. */
 public final class BaselineFile {
 
-    private static final String ACCEPTED = "accepted";
-    private static final List<String> ENTRY = List.of("finding", "store", "with", "reason", "until");
+    private static final ValueType<String> SAID =
+            Types.TEXT.map(String::strip, text -> text).check(text -> !text.isEmpty(), "needs a value");
+    /** A key that was left empty must not widen the entry. */
+    private static final Section<Baseline.Accepted> ENTRY = new Section<>("entry", BaselineFile::entry);
+    private static final Key<String> FINDING = ENTRY.key("finding", SAID,
+            "The entry accepts the [finding of this name](results.md#names-of-findings).")
+            .required().from(Baseline.Accepted::finding);
+    private static final Key<String> STORE = ENTRY.key("store", SAID,
+            "The entry holds only for runs of the store with this name.")
+            .orElse("", "all stores").needsValue().from(Baseline.Accepted::store);
+    static final Key<String> REASON = ENTRY.key("reason", SAID,
+            "This text says why the team accepts the finding. Reports quote it.")
+            .required().from(Baseline.Accepted::reason);
+    private static final Key<String> UNTIL = ENTRY.key("until", Types.DAY.check(day -> day.getYear() <= 9999,
+            "must be a day such as 2026-12-31").map(LocalDate::toString, LocalDate::parse),
+            "The entry holds through this day in UTC, such as `2030-06-30`. After that day, the finding fails runs"
+            + " again.").orElse("", "no expiry").needsValue().from(Baseline.Accepted::until);
+    static final Key<List<String>> WITH = ENTRY.key("with", Types.list(Types.TEXT).inLines(),
+            "This list says after which faults the finding is accepted, as in `lost-write after restart`. It also names"
+            + " the consequences that are accepted in a run that has the finding.")
+            .orElse(List.of()).from(Baseline.Accepted::with);
+
+    public static final Section<Mapping> SECTION = Section.of("baseline");
+    static final Key<List<Baseline.Accepted>> ACCEPTED = SECTION.key("accepted",
+            Types.list(ENTRY.inLines()).described("list of mappings", Map.of("type", List.of("array", "null"))),
+            "The findings in this list do not fail a command that is given the baseline.").orElse(List.of());
+
+    private static final String HEADING = ACCEPTED.name() + ":";
     private static final String START =
             "# The findings that do not fail a run with --baseline. 'minos accept' adds entries.\n";
     private static final Pattern ITEM = Pattern.compile("(?m)^( *)-\\s");
@@ -84,9 +114,9 @@ public final class BaselineFile {
         expected.addAll(added);
         String indent = ITEM.matcher(before).results().findFirst().map(found -> found.group(1)).orElse("  ");
         String more = (before.isEmpty() || before.endsWith("\n") ? "" : "\n")
-                + (content(before).isEmpty() ? ACCEPTED + ":\n" : "")
-                + added.stream().map(entry -> yaml(entry).indent(indent.length())).collect(Collectors.joining());
-        String after = before.replaceFirst("(?m)^accepted: *\\[ *\\]", ACCEPTED + ":")
+                + (content(before).isEmpty() ? HEADING + "\n" : "")
+                + YamlOutput.lines(ACCEPTED.type().write(added, false)).indent(indent.length());
+        String after = before.replaceFirst("(?m)^accepted: *\\[ *\\]", HEADING)
                 + (before.contains("\r\n") ? more.replace("\n", "\r\n") : more);
         if (!has(file, after, expected)) {
             throw new ScenarioException("cannot add to " + file + ", which is unchanged: it must end with its "
@@ -109,17 +139,6 @@ public final class BaselineFile {
         }
     }
 
-    private static String yaml(Baseline.Accepted entry) {
-        return "- finding: " + YamlText.quoted(entry.finding()) + "\n" + field("store", entry.store())
-                + field("reason", entry.reason()) + field("until", entry.until()) + (entry.with().isEmpty() ? ""
-                        : entry.with().stream().map(label -> "    - " + YamlText.quoted(label) + "\n")
-                                .collect(Collectors.joining("", "  with:\n", "")));
-    }
-
-    private static String field(String name, String value) {
-        return value.isEmpty() ? "" : "  " + name + ": " + YamlText.quoted(value) + "\n";
-    }
-
     private static String text(Path file) {
         return Files.exists(file) ? ScenarioFile.text(file) : START;
     }
@@ -129,23 +148,14 @@ public final class BaselineFile {
     }
 
     private static List<Baseline.Accepted> entries(Path file, String yaml) {
-        if (List.of("", ACCEPTED + ":").contains(content(yaml))) {
+        if (List.of("", HEADING).contains(content(yaml))) {
             return List.of();
         }
-        return ScenarioException.located(yaml, () -> ScenarioFile.fields(file.toString(), yaml, List.of(ACCEPTED))
-                .list(ACCEPTED, each -> entry(Fields.of(each.file(), each.path(), each.node(), ENTRY))));
+        return ScenarioFile.read(file.toString(), yaml, SECTION.map(top -> top.get(ACCEPTED)));
     }
 
-    private static Baseline.Accepted entry(Fields fields) {
-        // A field that was left empty must not widen the entry.
-        Stream.of("store", "until").filter(fields::has).forEach(name -> required(fields, name));
-        return new Baseline.Accepted(required(fields, "finding"), fields.text("store", ""),
-                fields.list("with", Fields.Element::text), required(fields, "reason"),
-                fields.optional("until", "a day such as 2026-12-31", BaselineFile::day).orElse(""));
-    }
-
-    private static String required(Fields fields, String name) {
-        return fields.optionalText(name).map(String::strip).filter(text -> !text.isEmpty())
-                .orElseThrow(() -> fields.complaint(fields.pathOf(name), "needs a value"));
+    private static Baseline.Accepted entry(Mapping entry) {
+        return new Baseline.Accepted(entry.get(FINDING), entry.get(STORE), entry.get(WITH), entry.get(REASON),
+                entry.get(UNTIL));
     }
 }

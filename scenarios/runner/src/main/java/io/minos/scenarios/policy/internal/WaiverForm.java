@@ -1,0 +1,64 @@
+package io.minos.scenarios.policy.internal;
+
+import io.minos.checker.internal.format.FileValue;
+import io.minos.checker.internal.format.Key;
+import io.minos.checker.internal.format.Mapping;
+import io.minos.checker.internal.format.Section;
+import io.minos.checker.internal.format.Types;
+import io.minos.checker.internal.format.ValueType;
+import io.minos.checker.verdict.Fingerprint;
+import io.minos.reports.gate.Policy.Waiver;
+import io.minos.reports.internal.finding.Baseline;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** Declares a waiver of a policy. */
+public final class WaiverForm {
+    private static final ValueType<String> SAID = Types.TEXT.check(text -> !text.isBlank(), "is missing");
+
+    public static final Section<Mapping> SECTION = Section.of("waiver");
+    private static final Key<String> FINDING = SECTION.key("finding", SAID,
+            "The waiver covers the [finding of this name](results.md#names-of-findings). Give either this key or"
+            + " `fingerprint`.");
+    private static final Key<List<String>> WITH = SECTION.key("with", Types.list(Types.TEXT),
+            "The waiver also covers these facts and consequences of the `finding`, as an entry of a"
+            + " [baseline](results.md#baselines) does.").orElse(List.of());
+    private static final Key<Fingerprint> FINGERPRINT = SECTION.key("fingerprint",
+            Types.parsed("text", "check/operation/what, as reports have it", Fingerprint::of, Fingerprint::toString),
+            "The waiver covers only the violations with this check, operation and kind, such as `set/read/lost`.");
+    private static final Key<String> REASON = SECTION.key("reason", SAID,
+            "This text says why the build may ship with the finding.").required();
+    private static final Key<String> OWNER = SECTION.key("owner", SAID,
+            "This person or team answers for the waiver.").required();
+    private static final Key<LocalDate> UNTIL = SECTION.key("until", Types.DAY,
+            "The waiver holds through this day, such as `2030-06-30`.").required();
+    private static final Key<String> MATCHING = SECTION.key("matching", SAID,
+            "With `fingerprint`, the waiver covers only the violations whose summary contains this text.");
+
+    private WaiverForm() {}
+
+    /** @param requireCheck refuses a name that no check has */
+    static Waiver read(Mapping waiver, BiConsumer<FileValue, String> requireCheck) {
+        boolean byName = waiver.has(FINDING);
+        for (Key<?> key : byName ? List.of(FINGERPRINT, MATCHING) : List.of(WITH)) {
+            if (waiver.has(key)) {
+                throw waiver.wrong(key, byName ? "does not go with finding; remove one of the two"
+                        : "lists the consequences of a finding, so the waiver needs the field finding");
+            }
+        }
+        Optional<Fingerprint> fingerprint = waiver.find(FINGERPRINT);
+        fingerprint.ifPresent(named -> requireCheck.accept(waiver.at(FINGERPRINT), named.promise()));
+        String finding = fingerprint.isPresent() ? "" : waiver.get(FINDING);
+        String reason = waiver.get(REASON);
+        String owner = waiver.get(OWNER);
+        if (reason.equals("WHY") || owner.equals("WHO")) {
+            throw waiver.wrong(OWNER, "and the reason must be filled in, in place of WHO and WHY");
+        }
+        LocalDate until = waiver.get(UNTIL);
+        String matching = waiver.has(MATCHING) ? waiver.get(MATCHING) : "";
+        return fingerprint.map(named -> new Waiver(named, reason, owner, until, matching)).orElseGet(() ->
+                Waiver.of(new Baseline.Accepted(finding, "", waiver.get(WITH), reason, until.toString()), owner));
+    }
+}
