@@ -24,6 +24,7 @@ import java.util.TreeSet;
 final class SegmentReserve implements Closeable {
     private static final long LOOK_MILLIS = 500;
     private static final long STOP_MILLIS = 10_000;
+    /** Counted from the last write, because a slow or traced disk is no failed one. */
     private static final long WAIT_NANOS_MAX = 60_000_000_000L;
     /** Larger writes of zeros make small appends slower afterwards: the file system then lays out larger pieces. */
     private static final int ZEROS_BYTES = 4096;
@@ -43,6 +44,7 @@ final class SegmentReserve implements Closeable {
 
     private volatile boolean hasRoom;
     private volatile boolean closed;
+    private volatile long progressNanos;
 
     /** @param next the segment to be started next */
     SegmentReserve(Directory directory, SegmentSize size, long next) throws IOException {
@@ -65,14 +67,14 @@ final class SegmentReserve implements Closeable {
     synchronized void await(long from, int count) throws NoSpaceException, WalFailedException {
         wanted = Math.max(wanted, from + count - 1);
         long mine = ++asked;
-        long deadline = System.nanoTime() + WAIT_NANOS_MAX;
+        progressNanos = System.nanoTime();
         notifyAll();
         while (!areReady(from, count)) {
             if (failure.isPresent() && answered >= mine) {
                 throw refusal(failure.get());
             }
-            if (closed || System.nanoTime() - deadline > 0) {
-                throw new WalFailedException(closed ? "the WAL is closed" : "no segment within " + WAIT_NANOS_MAX / 1_000_000_000 + " s");
+            if (closed || System.nanoTime() - progressNanos > WAIT_NANOS_MAX) {
+                throw new WalFailedException(closed ? "the WAL is closed" : "a new segment has not grown for " + WAIT_NANOS_MAX / 1_000_000_000 + " s");
             }
             try {
                 wait(LOOK_MILLIS);
@@ -205,6 +207,7 @@ final class SegmentReserve implements Closeable {
                 }
                 zeros.clear();
                 at += directory.extend(channel, zeros, at, noSpace);
+                progressNanos = System.nanoTime();
             }
             directory.sync(channel, file);
         }
