@@ -1,5 +1,5 @@
 name: api
-description: any request of etcd's KV API, with large values and ten compactions a second, under partitions and kills
+description: arbitrary requests of etcd's KV API, with large values and ten compactions a second, under partitions and kills
 
 workloads:
   - {kind: api, share: 6, keys: 16, largeValues: true}

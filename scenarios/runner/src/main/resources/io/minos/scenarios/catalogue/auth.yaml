@@ -1,5 +1,5 @@
 name: auth
-description: users' rights change while members are cut off, killed, and catch up by snapshot
+description: users' permissions change while members are partitioned or killed, and then catch up from a snapshot
 
 workloads:
   - {kind: auth, share: 6}
@@ -11,7 +11,7 @@ rate: 400
 duration: 36s
 
 faults:
-  - {kind: partition, target: follower, at: 4s, for: 6s}   # long enough that it needs a snapshot
+  - {kind: partition, target: follower, at: 4s, for: 6s}   # long enough that the follower needs a snapshot
   - {kind: kill, target: follower, at: 14s, for: 5s}
   - {kind: partition, target: leader, at: 23s, for: 3s}
   - {kind: kill, target: all, at: 30s, for: 500ms}

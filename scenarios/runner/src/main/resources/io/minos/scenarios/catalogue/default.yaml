@@ -3,16 +3,16 @@ description: registers, sets, transactions, watches and arbitrary requests under
 
 cluster:
   target: reference
-  disk: 192MiB          # each node's own file system, and twelve times its quota
+  disk: 192MiB          # the size of each node's file system; the store's quota is a twelfth of it
 
 workloads:
   - {kind: register, share: 4, keys: 5, operationsPerKey: 120}
-  - {kind: readers, rate: 30}   # at each node, a process that only reads: it finds who answers on his own authority
+  - {kind: readers, rate: 30}   # one client per node only reads, which exposes the stale reads of a deposed leader
   - {kind: set, share: 2, elementsPerSet: 300}
   - {kind: txn, share: 2, groups: 3, keysPerGroup: 3, transactionsPerGroup: 60}
-  - {kind: api}                 # any request of etcd's KV API, on ten keys that live for the whole run
-  - {kind: maintenance}         # hashes compared between members, the status, and a learner that comes and goes
-  - {kind: sessions}            # clients that go from node to node
+  - {kind: api}                 # arbitrary requests of etcd's KV API, on ten keys that live for the whole run
+  - {kind: maintenance}         # compares the members' hashes, reads their status, and adds and removes a learner
+  - {kind: sessions}            # each client writes on one node, and reads its write on the next
   - {kind: watch, streams: 6, old: 2, perStream: 3, slow: 1}
 
 concurrency: 12
@@ -21,7 +21,7 @@ timeout: 3s
 compactEvery: 10s
 duration: 27s
 
-faults:                 # the time that injecting and healing take comes on top
+faults:                 # injecting and healing take time too, so the run lasts longer than its duration
   - {kind: partition, target: leader, at: 1s, for: 2500ms}
   - {kind: kill, target: leader, at: 4s, for: 300ms}
   - {kind: latency, target: all, parameters: {latency: 20ms, jitter: 10ms}, at: 5s, for: 500ms}
@@ -33,4 +33,4 @@ faults:                 # the time that injecting and healing take comes on top
   - {kind: pause, target: leader, at: 12600ms, for: 300ms}
   - {kind: latency, target: leader, parameters: {latency: 50ms}, at: 13s, for: 400ms}
   - {kind: partition, target: leader, at: 13500ms, for: 500ms}
-  - {kind: disk-full, target: leader, parameters: {quota: true}, at: 14500ms, for: 500ms}   # NOSPACE, and a restart under it
+  - {kind: disk-full, target: leader, parameters: {quota: true}, at: 14500ms, for: 500ms}   # raises the alarm NOSPACE, and restarts the leader under that alarm

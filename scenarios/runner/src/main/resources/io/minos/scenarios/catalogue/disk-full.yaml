@@ -1,5 +1,5 @@
 name: disk-full
-description: the store fills up until NOSPACE, its leader restarts, and space is freed; then a follower's disk is full
+description: the store's quota fills up until it raises NOSPACE, the leader restarts, and space is freed; then a follower's disk is full
 
 cluster:
   disk: 192MiB

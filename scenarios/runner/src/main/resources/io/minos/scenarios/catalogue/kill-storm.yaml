@@ -1,5 +1,5 @@
 name: kill-storm
-description: kill -9 and a quick restart, again and again, of any node, the leader or all; about 200 with --time-limit 8m
+description: a random node, the leader or all nodes are killed and quickly restarted, again and again; --time-limit 8m gives about 200 kills
 
 workloads:
   - {kind: register}
@@ -13,4 +13,4 @@ compactEvery: 15s
 duration: 60s
 
 faults:
-  - {kind: kill, target: [random, random, random, leader, leader, all], at: 2s, every: 1s, for: 300ms}   # what a node takes to serve again comes on top
+  - {kind: kill, target: [random, random, random, leader, leader, all], at: 2s, every: 1s, for: 300ms}   # the next kill also waits until the node serves again

@@ -1,9 +1,9 @@
 name: kills
-description: leaders and followers killed and started again, and once the whole cluster
+description: leaders and followers are killed and restarted, and once the whole cluster is
 
 workloads:
   - {kind: register}
-  - {kind: readers, rate: 30}   # at each node, a process that only reads: it finds who answers on his own authority
+  - {kind: readers, rate: 30}   # one client per node only reads, which exposes the stale reads of a deposed leader
   - {kind: set}
   - {kind: txn}
   - {kind: sessions}

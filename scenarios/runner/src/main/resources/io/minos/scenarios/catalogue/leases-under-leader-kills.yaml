@@ -1,5 +1,5 @@
 name: leases-under-leader-kills
-description: leases renewed, revoked and left to run out while one leader after the other is killed or paused beyond their time
+description: leases are renewed, revoked or left to expire, while one leader after another is killed, or paused for longer than the leases last
 
 workloads:
   - {kind: lease, share: 6, held: 8, ttlSeconds: 2}
@@ -12,6 +12,6 @@ duration: 42s
 
 faults:
   - {kind: kill, target: leader, at: 3s, for: 2s}
-  - {kind: pause, target: leader, at: 9s, for: 5s}     # a leader that wakes deposed must revoke nothing
+  - {kind: pause, target: leader, at: 9s, for: 5s}     # a leader that was deposed during its pause must not revoke any lease
   - {kind: kill, target: leader, at: 18s, for: 2s}
-  - {kind: pause, target: leader, at: 24s, for: 5s}    # what follows is calm: all that is not renewed must go in time
+  - {kind: pause, target: leader, at: 24s, for: 5s}    # no fault follows, so every lease that is not renewed must expire on time

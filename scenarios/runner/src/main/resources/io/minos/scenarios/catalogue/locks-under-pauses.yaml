@@ -1,8 +1,8 @@
 name: locks-under-pauses
-description: locks by etcd's recipe while nodes are paused for longer than the leases, and holders doze; fences must hold
+description: clients follow etcd's lock recipe while nodes and lock holders pause for longer than the leases last; a late fenced write must fail
 
 workloads:
-  - {kind: lock, share: 6, locks: 2, contendersPerLock: 3, ttlSeconds: 2, dozePercent: 10, strict: false}   # strict: unfenced writes count as well
+  - {kind: lock, share: 6, locks: 2, contendersPerLock: 3, ttlSeconds: 2, dozePercent: 10, strict: false}   # with strict: true, a late unfenced write is a violation too
   - {kind: register, share: 1}
   - {kind: watch}
 

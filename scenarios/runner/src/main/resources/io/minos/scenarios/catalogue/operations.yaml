@@ -1,9 +1,9 @@
 name: operations
-description: what operators do while clients write; the leader hands over, the database is compacted and defragmented, every node is restarted
+description: while clients write, an operator transfers the leadership, compacts and defragments the database, and restarts every node
 
 workloads:
   - {kind: register}
-  - {kind: readers, rate: 30}   # at each node, a process that only reads: it finds who answers on his own authority
+  - {kind: readers, rate: 30}   # one client per node only reads, which exposes the stale reads of a deposed leader
   - {kind: set}
   - {kind: txn}
   - {kind: sessions}

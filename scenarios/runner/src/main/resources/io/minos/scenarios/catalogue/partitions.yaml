@@ -1,9 +1,9 @@
 name: partitions
-description: the leader cut off, a follower cut off, and one-way cuts in both directions
+description: the leader is partitioned, then a follower, and then links are cut in only one direction, each way
 
 workloads:
   - {kind: register}
-  - {kind: readers, rate: 30}   # at each node, a process that only reads: it finds who answers on his own authority
+  - {kind: readers, rate: 30}   # one client per node only reads, which exposes the stale reads of a deposed leader
   - {kind: set}
   - {kind: txn}
   - {kind: sessions}

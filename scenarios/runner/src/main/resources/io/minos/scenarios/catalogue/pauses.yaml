@@ -1,9 +1,9 @@
 name: pauses
-description: processes stopped and continued, as a long garbage collection or a suspended machine would
+description: nodes are paused and resumed, as by a long garbage collection or a suspended machine
 
 workloads:
   - {kind: register}
-  - {kind: readers, rate: 30}   # at each node, a process that only reads: it finds who answers on his own authority
+  - {kind: readers, rate: 30}   # one client per node only reads, which exposes the stale reads of a deposed leader
   - {kind: set}
   - {kind: txn}
   - {kind: sessions}

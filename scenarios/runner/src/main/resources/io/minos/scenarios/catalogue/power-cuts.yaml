@@ -1,5 +1,5 @@
 name: power-cuts
-description: the whole cluster loses power while its followers have slow disks, and then the leader alone
+description: the whole cluster loses power while its followers have slow disks, and then only the leader loses power
 
 cluster:
   disk: 192MiB
@@ -15,7 +15,8 @@ concurrency: 8
 rate: 200
 duration: 42s
 
-# What a follower acknowledges before it has synced is lost when all lose power, and the more the longer its syncs take. Each line hits another follower.
+# A follower that acknowledges entries before it has synced them loses them when all nodes lose power. The slower its
+# syncs are, the more it loses. Of two equal lines, each hits another follower.
 faults:
   - {kind: slow-disk, target: follower, parameters: {factor: 50}, at: 2s, for: 4s}
   - {kind: slow-disk, target: follower, parameters: {factor: 50}, at: 2s, for: 4s}

@@ -6,7 +6,7 @@ workloads:
   - {kind: set}
   - {kind: txn}
   - {kind: sessions}
-  - {kind: readers, rate: 20}   # at each node, a process that only reads: a member that was removed must not answer as if it were one
+  - {kind: readers, rate: 20}   # one client per node only reads, because a removed member must not serve stale reads
   - {kind: watch}
 
 concurrency: 8
@@ -15,5 +15,5 @@ duration: 34s
 
 faults:
   - {kind: member-replace, target: follower, at: 6s, for: 1s}
-  - {kind: member-replace, target: leader, parameters: {learner: true}, at: 14s, for: 1s}   # the new member learns first, and then votes
+  - {kind: member-replace, target: leader, parameters: {learner: true}, at: 14s, for: 1s}   # the new member joins as a learner, and is then promoted
   - {kind: member-remove, target: leader, at: 24s, for: 4s}

@@ -1,5 +1,5 @@
 name: slow-network
-description: the leader's peers are far away, then cut off, then far away again
+description: the leader's links have high latency and are then cut, and then all links have high latency
 
 workloads:
   - {kind: register}

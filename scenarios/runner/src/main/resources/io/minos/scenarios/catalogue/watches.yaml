@@ -1,5 +1,5 @@
 name: watches
-description: many short watches from the past, from compactions and from the future, at nodes that fall behind or have started from a snapshot
+description: many short watches start at past, compacted and future revisions, on nodes that lag or have restarted from a snapshot
 
 workloads:
   - {kind: register}
@@ -13,4 +13,4 @@ duration: 36s
 
 faults:
   - {kind: partition, target: follower, at: 8s, for: 6s}
-  - {kind: kill, target: all, at: 24s, for: 300ms}   # they start from snapshots that are newer than the compaction
+  - {kind: kill, target: all, at: 24s, for: 300ms}   # the nodes restart from snapshots that are newer than the compaction

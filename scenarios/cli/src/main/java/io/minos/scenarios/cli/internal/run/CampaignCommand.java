@@ -56,7 +56,7 @@ public final class CampaignCommand extends StoreCommand {
 
     @Option(names = "--jobs", paramLabel = "N",
             description = "Run this many clusters at once, up to 32. Allow about two processors for each. A run "
-                    + "with limits still runs alone (default: 1, since a gate may judge any run's latency).")
+                    + "with service limits still runs alone (default: 1, since a gate may judge any run's latency).")
     private int jobs = 1;
 
     @Mixin

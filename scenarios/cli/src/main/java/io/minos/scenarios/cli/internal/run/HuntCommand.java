@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
 public final class HuntCommand extends StoreCommand {
     @Parameters(arity = "0..1", paramLabel = "FILE",
             description = "Scenario file that describes the store. Generated scenarios keep its cluster, guarantees "
-                    + "and limits, and include its workloads and faults.")
+                    + "and service limits on outages, and include its workloads and faults.")
     private @Nullable String file;
 
     @Option(names = "--target", paramLabel = "TARGET", split = ",",
@@ -69,7 +69,8 @@ public final class HuntCommand extends StoreCommand {
     private @Nullable Integer runs;
 
     @Option(names = "--jobs", paramLabel = "N",
-            description = "Run this many clusters at once, up to 32. Allow about two processors for each "
+            description = "Run this many clusters at once, up to 32. With 2 or more, a cluster that has been stuck "
+                    + "for 15 s does not count, and the next run starts beside it "
                     + "(default: one more while a processor is idle and memory suffices, if the clusters keep to "
                     + "their own ports and directories).")
     private @Nullable Integer jobs;
