@@ -1,6 +1,9 @@
 package io.minos.scenarios.generator;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -9,18 +12,20 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.minos.checker.workload.OperationGenerator;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Generators, and what decides who does what and when, do so by their state and by the time and the random numbers they are given. */
 class PurityTest {
+    private static final String STORM = "io.minos.scenarios.runner.internal.storm";
     private static final String[] PACKAGES = {"io.minos.scenarios.generator", "io.minos.scenarios.etcd.internal.api",
         "io.minos.scenarios.etcd.internal.kubernetes", "io.minos.scenarios.etcd.internal.maintenance"};
     private static final JavaClasses GENERATORS = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages(PACKAGES)
             .that(DescribedPredicate.describe("are no forwarders", type -> !isForwarder(type)));
     private static final JavaClasses DECISIONS = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages(Stream.concat(Stream.of(PACKAGES), Stream.of("io.minos.scenarios.load", "io.minos.checker.internal",
+            .importPackages(Stream.concat(Stream.of(PACKAGES), Stream.of(STORM, "io.minos.scenarios.load", "io.minos.checker.internal",
                     "io.minos.checker.txn.internal.check")).toList())
             .that(DescribedPredicate.describe("are the runner's, or generators of workloads",
                     type -> type.getName().startsWith("io.minos.scenarios.") || type.isAssignableTo(OperationGenerator.class)));
@@ -39,6 +44,22 @@ class PurityTest {
                 "java.lang..", "java.util", "java.util.function",
                 "java.util.random", "java.util.stream",
                 "org.jspecify.annotations").check(GENERATORS);
+    }
+
+    @Test
+    void a_storm_knows_the_descriptions_of_faults_and_no_cluster() {
+        classes().that().resideInAPackage(STORM).should().onlyDependOnClassesThat(resideInAnyPackage(STORM,
+                "io.minos.scenarios.scenario.internal", "io.minos.checker.internal.events", "java.time", "java.lang..",
+                "java.util", "java.util.function", "java.util.random", "java.util.stream", "org.jspecify.annotations")
+                .or(nameMatching(".*[.](FaultSpec|FaultKind|Target|Trigger|DrawRule|FaultDefinition|MajorityHeal.OpenFault)"
+                        + "([$].*)?"))).check(DECISIONS);
+    }
+
+    @Test
+    void a_storm_has_no_mutable_field_that_outlives_a_call_and_no_dice_without_a_seed() {
+        fields().that().areDeclaredInClassesThat().resideInAPackage(STORM)
+                .and().areNotDeclaredIn(STORM + ".StormTurn").should().beFinal().check(DECISIONS);
+        noClasses().should().callConstructor(SplittableRandom.class).check(DECISIONS);
     }
 
     @Test

@@ -20,7 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -42,20 +41,25 @@ public final class MajorityHeal {
         }
     }
 
+    /** Takes the nodes away that a bare majority does not need. */
+    public interface Injector {
+        /** Injects a fault that lasts until the full heal, and returns false if it has no target. */
+        boolean inject(FaultSpec fault);
+    }
+
     private final HangMonitor monitor;
     private final Capabilities cluster;
     private final Guarantees guarantees;
     private final LivenessClients clients;
-    private final Predicate<FaultSpec> inject;
+    private final Injector injector;
     private boolean hasStalled;
 
-    /** @param inject injects a fault that lasts until the full heal, and returns false if it has no target */
-    public MajorityHeal(HangMonitor monitor, Guarantees guarantees, LivenessClients clients, Predicate<FaultSpec> inject) {
+    public MajorityHeal(HangMonitor monitor, Guarantees guarantees, LivenessClients clients, Injector injector) {
         this.monitor = monitor;
         this.cluster = monitor.cluster().capabilities();
         this.guarantees = guarantees;
         this.clients = clients;
-        this.inject = inject;
+        this.injector = injector;
     }
 
     /** Performs both steps, and returns whether a bare majority serves now. The caller heals the rest. */
@@ -167,7 +171,7 @@ public final class MajorityHeal {
                 .filter(kind -> guarantees.covers(kind.text())).findFirst()
                 .map(kind -> new FaultSpec(kind, new Target.Named(surplus), Map.of(), new Trigger.After(Duration.ZERO),
                         Duration.ZERO, true));
-        if (outage.isPresent() && inject.test(outage.get())) {
+        if (outage.isPresent() && injector.inject(outage.get())) {
             return requireProgress(serving.stream().filter(node -> !surplus.contains(node)).toList());
         }
         skip(String.join(", ", surplus) + " may be neither paused nor killed");

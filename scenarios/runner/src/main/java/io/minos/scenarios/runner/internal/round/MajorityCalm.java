@@ -1,6 +1,5 @@
 package io.minos.scenarios.runner.internal.round;
 
-import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.liveness.internal.MajorityHeal;
 import io.minos.scenarios.runner.internal.episode.EpisodeStage;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
@@ -9,14 +8,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Begins a calm with only a bare majority of the nodes, which has to serve before the others return. For one lane.
  *
  * @param heals makes the heal, given its way to take a node away
  */
-public record MajorityCalm(Function<Predicate<FaultSpec>, MajorityHeal> heals) {
+public record MajorityCalm(Function<MajorityHeal.Injector, MajorityHeal> heals) {
     private static final Duration INJECTED_WITHIN = Duration.ofSeconds(30);
     private static final long POLL_MILLIS = 5;
 

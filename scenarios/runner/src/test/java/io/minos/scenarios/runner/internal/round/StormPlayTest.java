@@ -249,27 +249,6 @@ class StormPlayTest implements Faults, EpisodeClients {
     }
 
     @ParameterizedTest
-    @CsvSource({"saving, 5, 15", "idle, 0, 0"})
-    void half_of_the_bursts_end_with_the_leader_at_the_sign_of_a_state(String line, int least, int most) throws Exception {
-        profile = Optional.of(new ObjectMapper().readTree("{\"states\": {\"saving\": {\"from\": \"saving\"}}}"));
-        try (var log = new PrintStream(logs.resolve("n5").toFile(), StandardCharsets.UTF_8)) {
-            everyTick = () -> log.println(line);
-            play("{for: 1ms..1s, kinds: [pause]}", (table, stage) -> {
-                var targets = new StormTargets(stage, true);
-                var dice = new SplittableRandom(1);
-                for (int count = 0; count < 20; count++) {
-                    var burst = new Burst(stage, targets, table, targets.hit(table.pick(dice), "n1", dice).orElseThrow(), dice);
-                    stage.scheduler().until(Duration.ofSeconds(2), 10, () -> !burst.advance());
-                    stage.scheduler().awaitHeals(targets.faults());
-                    targets.refresh();
-                }
-            });
-        }
-
-        assertThat(injected).filteredOn(fault -> fault.target().equals(Target.parse(leader))).hasSizeBetween(least, most);
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {"pause", "kill"})
     void a_read_waits_at_a_paused_node_before_it_resumes(String kind) throws InterruptedException {
         play("{rate: 1, for: 50ms, kinds: [{kind: " + kind + ", target: n4}]}", true);

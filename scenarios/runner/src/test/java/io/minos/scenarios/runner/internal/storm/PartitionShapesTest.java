@@ -1,4 +1,4 @@
-package io.minos.scenarios.runner.internal.round;
+package io.minos.scenarios.runner.internal.storm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

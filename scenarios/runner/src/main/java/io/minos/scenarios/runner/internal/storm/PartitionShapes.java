@@ -1,4 +1,4 @@
-package io.minos.scenarios.runner.internal.round;
+package io.minos.scenarios.runner.internal.storm;
 
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
