@@ -11,11 +11,24 @@ import java.util.function.Function;
  * @param form completes "it must …"
  * @param example one that can be given; empty: none is needed
  * @param reading of all that is given, since parameters may exclude or bound each other
+ * @param meaning one plain sentence for the reference and the schema, in Markdown
  */
-public record Parameter<T>(String name, String otherwise, String form, String example, Function<Map<String, String>, T> reading) {
+public record Parameter<T>(String name, String otherwise, String form, String example, Function<Map<String, String>, T> reading,
+        String meaning) {
+    /** Creates a parameter that gets its sentence from {@link #means}. */
+    public Parameter(String name, String otherwise, String form, String example,
+            Function<Map<String, String>, T> reading) {
+        this(name, otherwise, form, example, reading, "");
+    }
+
     /** The default is the example. */
     public Parameter(String name, String otherwise, String form, Function<Map<String, String>, T> reading) {
         this(name, otherwise, form, otherwise, reading);
+    }
+
+    /** Returns this parameter with its sentence. */
+    public Parameter<T> means(String sentence) {
+        return new Parameter<>(name, otherwise, form, example, reading, sentence);
     }
 
     /** @throws IllegalArgumentException it is malformed; the message is for people */

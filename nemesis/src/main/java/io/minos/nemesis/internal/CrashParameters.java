@@ -15,8 +15,10 @@ public final class CrashParameters {
 
     public static final Parameter<String> STATE = Parameters.oneOf("state", RANDOM,
             Stream.concat(Stream.of(CrashState.values()).map(CrashState::text), Stream.of(RANDOM, EXT4))
-                    .toArray(String[]::new));
-    public static final Parameter<Boolean> POSIX = Parameters.flag("posix", "false");
+                    .toArray(String[]::new))
+            .means("This [crash state](crash-states.md) says which unsynced changes survive a power cut.");
+    public static final Parameter<Boolean> POSIX = Parameters.flag("posix", "false")
+            .means("With `true`, only what POSIX guarantees counts as durable at a power cut.");
 
     private CrashParameters() {}
 

@@ -29,20 +29,30 @@ public record IoPointSpec(List<String> calls, String file, int count, boolean af
             Stream.of(IoRule.CALLS, List.of("read"), SOCKET_CALLS).flatMap(List::stream).toList();
     private static final String ANY = "any";
     private static final Duration WAIT_MAX = Duration.ofSeconds(60);
-    private static final Parameter<IoAction> ACTION = choice("action", IoAction.values(), IoAction::text);
-    private static final Parameter<IoActivity> DURING = choice("during", IoActivity.values(), IoActivity::text);
+    private static final Parameter<IoAction> ACTION = choice("action", IoAction.values(), IoAction::text)
+            .means("This happens to the node or to the chosen call. `record` only logs all matching calls.");
+    private static final Parameter<IoActivity> DURING = choice("during", IoActivity.values(), IoActivity::text)
+            .means("With `load`, the fault waits for the call. Otherwise Minos causes this activity to provoke the"
+                    + " call.");
     private static final Parameter<List<String>> CALL = new Parameter<>("call", ANY,
-            "be any, or some of " + String.join(", ", ALL_CALLS), "fdatasync", IoPointSpec::calls);
+            "be any, or some of " + String.join(", ", ALL_CALLS), "fdatasync", IoPointSpec::calls)
+            .means("Only these system calls match. `any` means all calls that change files.");
     private static final Parameter<String> FILE = new Parameter<>("file", "*",
-            "be a path below the data directory, in which * matches any text", IoPointSpec::file);
-    private static final Parameter<Integer> COUNT = Parameters.whole("count", "1", 1, 1_000_000);
+            "be a path below the data directory, in which * matches any text", IoPointSpec::file)
+            .means("Only calls on this file match. It may be given by the last components of its path.");
+    private static final Parameter<Integer> COUNT = Parameters.whole("count", "1", 1, 1_000_000)
+            .means("The fault hits the matching call with this number, counted from the start of the fault.");
     private static final Parameter<Boolean> POSITION = new Parameter<>("position", "before", "be before or after",
-            IoPointSpec::isAfter);
+            IoPointSpec::isAfter)
+            .means("The action comes before the call has taken effect, or after.");
     private static final Parameter<Duration> DELAY = new Parameter<>("delay", "",
-            "look like 200ms or 2s; it is 1s for the action delay, and else none", IoPointSpec::delay);
-    private static final Parameter<Integer> KEEP = Parameters.whole("keep", "0", 0, 1_000_000);
+            "look like 200ms or 2s; it is 1s for the action delay, and else none", IoPointSpec::delay)
+            .means("The calling thread is held for this long before the action, at most 60 s.");
+    private static final Parameter<Integer> KEEP = Parameters.whole("keep", "0", 0, 1_000_000)
+            .means("With `during: compaction`, the compaction retains this many revisions.");
     private static final Parameter<Duration> DOWN = new Parameter<>("down", "0s", "look like 200ms or 2s",
-            given -> bounded("down", "0s", given));
+            given -> bounded("down", "0s", given))
+            .means("With `during: start`, the node stays down for this long before its restart, at most 60 s.");
 
     public static Parameter<?>[] parameters() {
         return new Parameter<?>[] {CALL, FILE, COUNT, POSITION, ACTION, DELAY, DURING, KEEP, DOWN,

@@ -11,8 +11,10 @@ import java.util.Set;
 
 /** Where a fault of the network is, when its parameters say it and not its target: the sides of a partition, or single links. */
 public record NamedWays(List<List<String>> groups, List<Way> links) {
-    public static final Parameter<NamedWays> GROUPS = new Parameter<>("groups", "", "look like n1,n2|n3, each node once", NamedWays::of);
-    public static final Parameter<NamedWays> LINKS = new Parameter<>("links", "", "look like n1-n2,n2-n3", NamedWays::of);
+    public static final Parameter<NamedWays> GROUPS = new Parameter<>("groups", "", "look like n1,n2|n3, each node once", NamedWays::of)
+            .means("These are the sides of the partition. They take the place of `target`.");
+    public static final Parameter<NamedWays> LINKS = new Parameter<>("links", "", "look like n1-n2,n2-n3", NamedWays::of)
+            .means("The fault hits only these links between nodes. They take the place of `target`.");
 
     public NamedWays {
         groups = List.copyOf(groups);

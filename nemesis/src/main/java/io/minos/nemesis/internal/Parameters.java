@@ -1,34 +1,32 @@
 package io.minos.nemesis.internal;
 
+import io.minos.checker.internal.format.Quantities;
 import io.minos.nemesis.fault.Parameter;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Creates the common types of {@link Parameter}. */
 public final class Parameters {
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(ms|s|m|h)");
-    private static final Map<String, Integer> MILLIS = Map.of("ms", 1, "s", 1_000, "m", 60_000, "h", 3_600_000);
     /** Sums of durations must not overflow a count of nanoseconds. */
-    private static final BigDecimal MILLIS_MAX = BigDecimal.TEN.pow(12);
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,15})(KiB|MiB|GiB)?");
+    private static final long MILLIS_MAX = 1_000_000_000_000L;
     private static final Pattern RATE = Pattern.compile("\\d(\\.\\d{1,9})?");
     private static final Pattern PERCENT = Pattern.compile("-?\\d{1,4}%");
     private static final Pattern WHOLE = Pattern.compile("\\d{1,9}");
-    /** Whether a full disk is the store's own quota. */
-    public static final Parameter<Boolean> QUOTA = flag("quota", "false");
-    public static final Parameter<Boolean> WAITS = flag("waits", "true");
-    /** Whether a user's command runs on this machine or on the node's host. */
-    public static final Parameter<String> WHERE = oneOf("where", "here", "here", "host");
+    public static final Parameter<Boolean> QUOTA = flag("quota", "false")
+            .means("With `true`, Minos fills etcd's quota in place of the file system.");
+    public static final Parameter<Boolean> WAITS = flag("waits", "true")
+            .means("With `true`, a node restarts only while all other nodes serve. With `false`, the targets stop in"
+                    + " whatever state they are, and the heal starts them.");
+    public static final Parameter<String> WHERE = oneOf("where", "here", "here", "host")
+            .means("The commands run on Minos's machine (`here`), or on the target's host.");
     public static final String AS_WRITTEN = "as-written";
-    /** The kind of fault that stands in for a command in a rehearsal. */
     public static final Parameter<String> REHEARSAL =
-            oneOf("rehearsal", "pause", "pause", "kill", "partition", AS_WRITTEN);
+            oneOf("rehearsal", "pause", "pause", "kill", "partition", AS_WRITTEN)
+            .means("When an experiment is rehearsed on nodes that Minos starts, this fault stands in for the"
+                    + " commands. With `as-written`, the commands run.");
 
     private Parameters() {}
 
@@ -56,17 +54,20 @@ public final class Parameters {
 
     /** Faults count in whole milliseconds, so a finer duration is refused and not rounded to nothing. */
     private static Optional<Duration> duration(String text) {
-        return Optional.of(DURATION.matcher(text)).filter(Matcher::matches)
-                .map(parts -> new BigDecimal(parts.group(1)).multiply(BigDecimal.valueOf(MILLIS.get(parts.group(2)))))
-                .filter(millis -> millis.stripTrailingZeros().scale() <= 0 && millis.compareTo(MILLIS_MAX) <= 0)
-                .map(millis -> Duration.ofMillis(millis.longValueExact()));
+        return parsed(text, Quantities::parseDuration)
+                .filter(time -> time.getNano() % 1_000_000 == 0 && time.toMillis() <= MILLIS_MAX);
     }
 
     public static Parameter<Long> bytes(String name, String otherwise) {
-        return of(name, otherwise, "look like 65536, 64KiB or 1MiB", text -> Optional.of(SIZE.matcher(text)).filter(Matcher::matches).map(matcher -> {
-            int shift = matcher.group(2) == null ? 0 : Map.of("KiB", 10, "MiB", 20, "GiB", 30).get(matcher.group(2));
-            return Math.multiplyExact(Long.parseLong(matcher.group(1)), 1L << shift);
-        }));
+        return of(name, otherwise, "look like 65536, 64KiB or 1MiB", text -> parsed(text, Quantities::parseSize));
+    }
+
+    private static <T> Optional<T> parsed(String text, Function<String, T> parser) {
+        try {
+            return Optional.of(parser.apply(text));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     public static Parameter<Double> rate(String name, String otherwise) {

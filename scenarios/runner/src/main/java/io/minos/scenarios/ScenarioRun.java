@@ -1,5 +1,6 @@
 package io.minos.scenarios;
 
+import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.internal.finding.Baseline;
@@ -9,7 +10,6 @@ import io.minos.scenarios.launch.internal.RunEnvironment;
 import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.YamlText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -69,7 +69,7 @@ public final class ScenarioRun {
 
     /** Sets the duration of the load, to which the schedule of faults is scaled. */
     public ScenarioRun timeLimit(Duration load) {
-        request.timeLimit(YamlText.duration(load));
+        request.timeLimit(Quantities.duration(load));
         return this;
     }
 

@@ -3,6 +3,7 @@ package io.minos.checker.internal.assertion;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.F;
 import io.minos.checker.internal.facts.ForeignWrites;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.WorkloadDefinition;
 import java.nio.file.Path;
@@ -17,14 +18,17 @@ import java.util.function.Predicate;
 /**
  * Runs a directory of commands in the convention of Antithesis's test composer. It cannot run without the user's
  * files, so it is not registered, and only a scenario file can define it.
- *
- * @param environment variables for the commands, whose values may have {@link #PLACEHOLDERS}
- * @param parallel how many parallel drivers run at a time
- * @param timeout after which a command is killed
- * @param nonzeroExit what such an exit makes of the run: {@code unknown}, {@code invalid}, or nothing ({@code allow})
  */
-public record TestCommandsWorkload(Path directory, Map<String, String> environment, int parallel, Duration timeout,
-        String nonzeroExit) implements WorkloadDefinition {
+public record TestCommandsWorkload(
+        @Meaning("This directory has the [test commands](assertions.md#test-commands). It is relative to the"
+                + " scenario's file.") Path directory,
+        @Meaning("The commands get these variables, whose values may have placeholders such as `{endpoints}`.")
+        Map<String, String> environment,
+        @Meaning(max = 64, value = "This many parallel drivers run at a time.") int parallel,
+        @Meaning("Minos kills a command after this time.") Duration timeout,
+        @Meaning("A command that exits with an error makes the run `unknown` or `invalid`. With `allow`, it changes"
+                + " nothing.") String nonzeroExit)
+        implements WorkloadDefinition {
     public static final String KIND = F.TEST_COMMANDS;
     public static final List<String> PLACEHOLDERS = List.of("endpoints", "host", "port", "data", "work", "prefix");
 

@@ -3,6 +3,7 @@ package io.minos.checker.internal.durability;
 import io.minos.checker.history.F;
 import io.minos.checker.internal.shape.draw.ShapedWorkload;
 import io.minos.checker.internal.workload.CompanionWorkload;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 import java.time.Duration;
@@ -10,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/**
- * Many keys that are written before the load, left cold, and read back at the end.
- *
- * @param valueBytes values are padded to this size
- * @param keysPerRange up to this many keys share a prefix, and are read back by one request
- * @param within the writing ends after this time, so a slow store gets fewer keys
- */
-public record BallastWorkload(int keys, int valueBytes, int keysPerRange, Duration within)
+/** Many keys that are written before the load, left cold, and read back at the end. */
+public record BallastWorkload(
+        @Meaning(max = BallastWorkload.KEYS_MAX, value = "The workload writes this many keys, and overwrites or"
+                + " deletes some. An existing cluster gets at most 1,000 keys of 1 KiB.") int keys,
+        @Meaning(min = 0, max = BallastWorkload.VALUE_BYTES_MAX, value = "Values are padded to this size. All values"
+                + " together may have at most 128 MiB.") int valueBytes,
+        @Meaning(min = 10, max = 10_000, value = "One final read covers up to this many keys.") int keysPerRange,
+        @Meaning("The writing stops after this time, even if keys are still missing.") Duration within)
         implements CompanionWorkload, ShapedWorkload {
     public static final String KIND = F.BALLAST;
     static final String PREFIX = KIND + "/";

@@ -1,15 +1,17 @@
 package io.minos.checker.internal.durability;
 
 import io.minos.checker.internal.workload.CompanionWorkload;
+import io.minos.checker.internal.workload.Meaning;
 
-/**
- * Clients that last for the whole run. The checks of registers, watches and leases judge them.
- *
- * @param connections whether each node has a connection that is idle from before the faults until after them
- * @param watches whether each node has a watch that never moves to another, if the workload {@code watch} runs
- * @param lease whether one lease is renewed throughout, if the workload {@code lease} runs
- */
-public record LongLivedWorkload(boolean connections, boolean watches, boolean lease) implements CompanionWorkload {
+/** Clients that last for the whole run. The checks of registers, watches and leases judge them. */
+public record LongLivedWorkload(
+        @Meaning("With `true`, each node has a connection that is idle during the faults, and is used afterwards. It"
+                + " may break, but must not answer wrongly.") boolean connections,
+        @Meaning("With `true`, and beside the workload `watch`, one further stream stays open on each node for the"
+                + " whole run.") boolean watches,
+        @Meaning("With `true`, and beside the workload `lease`, one further lease is renewed for the whole run.")
+        boolean lease)
+        implements CompanionWorkload {
     public LongLivedWorkload() {
         this(true, true, true);
     }

@@ -63,8 +63,8 @@ public final class FormatSchema {
         Map<String, Object> properties = new HashMap<>();
         section.keys().forEach(key -> properties.put(key.name, property(key)));
         List<String> required = section.keys().stream().filter(key -> key.required).map(Key::name).toList();
-        return with(Map.of("type", "object", "properties", properties, "additionalProperties", false),
-                required.isEmpty() ? Map.of() : Map.of("required", required));
+        return with(with(Map.of("type", "object", "properties", properties, "additionalProperties", false),
+                required.isEmpty() ? Map.of() : Map.of("required", required)), section.rules.apply(this));
     }
 
     private Map<String, Object> property(Key<?> key) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * A mapping with declared keys, which is read as a {@code T}. The keys are declared while the class that holds the
@@ -17,6 +18,7 @@ public final class Section<T> extends ValueType<T> {
     private final String name;
     private final Function<Mapping, T> reader;
     private final Map<String, Declaration<?>> keys = new LinkedHashMap<>();
+    Function<FormatSchema, Map<String, Object>> rules = schemas -> Map.of();
 
     /**
      * @param name names the section in the schema
@@ -66,6 +68,25 @@ public final class Section<T> extends ValueType<T> {
         ours.accessor = part.andThen(theirs.accessor);
         ours.inBrief = theirs.inBrief;
         ours.inFull = theirs.inFull;
+    }
+
+    /** Adds keywords to the schema, for a rule between keys that the reader enforces. */
+    public Section<T> rules(Function<FormatSchema, Map<String, Object>> keywords) {
+        rules = keywords;
+        return this;
+    }
+
+    /** Returns the one variant whose first key a mapping has. */
+    public static <V> Section<? extends V> byFirstKey(FileValue value, List<Section<? extends V>> variants) {
+        Section<Mapping> any = of("any");
+        variants.forEach(variant -> variant.keys().stream().filter(key -> !any.keys.containsKey(key.name))
+                .forEach(any::key));
+        JsonNode given = any.open(value).place().node();
+        List<Section<? extends V>> fitting =
+                variants.stream().filter(one -> given.has(one.keys().get(0).name)).toList();
+        if (fitting.size() == 1) return fitting.get(0);
+        throw value.wrong("must have exactly one of "
+                + variants.stream().map(one -> one.keys().get(0).name).collect(Collectors.joining(", ")));
     }
 
     public String name() {

@@ -42,7 +42,8 @@ public final class Types {
     public static final ValueType<Boolean> BOOLEAN = new ScalarType<String>("boolean", "",
             Map.of("type", List.of("boolean", "string")), text -> text, text -> text)
             .pattern("[Tt]rue|TRUE|[Ff]alse|FALSE|[Yy]es|YES|[Nn]o|NO|[Oo]n|ON|[Oo]ff|OFF")
-            .mapAt(Types::truth, String::valueOf);
+            .mapAt((text, at) -> truth(text).orElseThrow(() -> at.unknown(text, List.of("true", "false"))),
+                    String::valueOf);
     /** Maps names that the user chooses to texts. A name without a value has the text {@code null}. */
     public static final ValueType<Map<String, String>> TEXTS = new MapType<>(TEXT, Optional.of("null"));
 
@@ -116,10 +117,15 @@ public final class Types {
         return Double.parseDouble(text.substring(0, text.length() - 1));
     }
 
-    private static boolean truth(String text, FileValue place) {
+    /** Returns what {@link #BOOLEAN} makes of a text; empty if it refuses the text. */
+    public static Optional<Boolean> truth(String text) {
         String word = text.toLowerCase(Locale.ROOT);
-        if (!YES.contains(word) && !NO.contains(word)) throw place.unknown(text, List.of("true", "false"));
-        return YES.contains(word);
+        return YES.contains(word) || NO.contains(word) ? Optional.of(YES.contains(word)) : Optional.empty();
+    }
+
+    /** Returns a choice between two words, which is read as false or true. */
+    public static ValueType<Boolean> toggle(String off, String on) {
+        return choice(List.of(false, true), isOn -> isOn ? on : off);
     }
 
     public static ValueType<String> choice(String... words) {

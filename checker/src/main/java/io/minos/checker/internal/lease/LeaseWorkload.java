@@ -2,6 +2,7 @@ package io.minos.checker.internal.lease;
 
 import io.minos.checker.history.F;
 import io.minos.checker.internal.shape.draw.ShapedWorkload;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.OperationGenerator;
 import java.time.Duration;
@@ -9,13 +10,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * Leases with keys, renewed or not, revoked or left to run out.
- *
- * @param held leases in use at a time
- * @param ttlSeconds of each, as asked for; a store may grant more
- */
-public record LeaseWorkload(int share, int held, int ttlSeconds, int keysPerLease, int operationsPerLease)
+/** Leases with keys, renewed or not, revoked or left to run out. */
+public record LeaseWorkload(int share,
+        @Meaning("This many leases are in use at a time.") int held,
+        @Meaning("Clients request leases with this time to live. A store may grant more.") int ttlSeconds,
+        @Meaning("Clients attach up to this many keys to a lease.") int keysPerLease,
+        @Meaning("A lease is revoked or left to expire after at most this many operations.") int operationsPerLease)
         implements ShapedWorkload {
     public LeaseWorkload {
         WorkloadBounds.positive("share", share);

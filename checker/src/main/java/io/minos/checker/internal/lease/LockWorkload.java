@@ -2,6 +2,7 @@ package io.minos.checker.internal.lease;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.WorkloadDefinition;
@@ -11,14 +12,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Locks that are built from leases and keys, and writes that they guard.
- *
- * @param ttlSeconds of the contenders' leases
- * @param dozePercent how often a holder sleeps between its read and its write until another has written instead
- * @param strict whether what unfenced writes spoil makes the run INVALID; otherwise it is a finding
- */
-public record LockWorkload(int share, int locks, int contendersPerLock, int ttlSeconds, int dozePercent, boolean strict)
+/** Locks that are built from leases and keys, and writes that they guard. */
+public record LockWorkload(int share,
+        @Meaning("This many locks are in use at a time.") int locks,
+        @Meaning(min = 2, value = "This many contenders compete for each lock.") int contendersPerLock,
+        @Meaning("The contenders' leases have this time to live.") int ttlSeconds,
+        @Meaning(min = 0, max = 100, value = "This percentage of a lock's owners sleeps until another owner has"
+                + " written the guarded value. The sleeper's late write must fail if it is fenced, that is,"
+                + " conditional on still owning the lock.") int dozePercent,
+        @Meaning("With `true`, a late write that is not fenced and succeeds is a violation. By default it is allowed,"
+                + " because no lock with a lease can prevent it.") boolean strict)
         implements WorkloadDefinition {
     public LockWorkload {
         WorkloadBounds.positive("share", share);

@@ -2,15 +2,15 @@ package io.minos.checker.internal.liveness;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.internal.workload.CompanionWorkload;
+import io.minos.checker.internal.workload.Meaning;
 import java.time.Duration;
 
-/**
- * Makes clients of the other workloads drop their connections in the middle of a request.
- *
- * @param every the mean time from one such request to the next
- * @param releaseWithin how long a key may stay blocked after the final reads
- */
-public record VanishingWorkload(Duration every, Duration releaseWithin) implements CompanionWorkload {
+/** Makes clients of the other workloads drop their connections in the middle of a request. */
+public record VanishingWorkload(
+        @Meaning("On average this often, a client disappears in the middle of a request.") Duration every,
+        @Meaning("After the final reads, the store has this long to release what a vanished client held, such as a row"
+                + " lock.") Duration releaseWithin)
+        implements CompanionWorkload {
     public static final String KIND = "vanishing";
     /** The error of a request whose client has vanished. */
     public static final String ERROR = "client-vanished";

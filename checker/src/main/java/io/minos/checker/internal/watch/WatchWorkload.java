@@ -4,6 +4,7 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.checker.internal.revision.RevisionMonotonic;
 import io.minos.checker.internal.workload.ClientWorkload;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.Choices;
 import io.minos.checker.workload.WorkloadDefinition;
@@ -13,20 +14,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * Streams on the other workloads' keys.
- *
- * @param streams open at a time; each keeps to one node, and its first watch to one prefix
- * @param old of them, how many start again and again from revisions of the past; the others go on where they broke off
- * @param restartEvery how long a stream from the past is kept
- * @param future whether these start now and then at a revision that is yet to come
- * @param askProgress whether each stream sends progress requests: at its start, and among its drawn watches
- * @param perStream watches on each stream; all but the first are drawn, and are canceled and replaced in mid-stream
- * @param slow how many of the streams stop reading for seconds at a time
- * @param negative whether drawn watches start now and then at a negative revision
- */
-public record WatchWorkload(int streams, int old, Duration restartEvery, boolean future, boolean askProgress,
-        int perStream, int slow, boolean negative) implements ClientWorkload {
+/** Streams on the other workloads' keys. */
+public record WatchWorkload(
+        @Meaning("This many watch streams are open at a time, each at one node.") int streams,
+        @Meaning(min = 0, value = "This many of the streams start again and again from a past revision. The others"
+                + " resume where they broke off.") int old,
+        @Meaning("A stream from a past revision is restarted at this interval.") Duration restartEvery,
+        @Meaning("With `true`, some of those restarts ask for a future revision.") boolean future,
+        @Meaning("With `true`, the streams request progress notifications.") boolean askProgress,
+        @Meaning(max = 100, value = "Each stream has this many watches. All but the first are drawn at random, and are"
+                + " replaced from time to time.") int perStream,
+        @Meaning(min = 0, value = "This many of the streams stop reading for 3 s out of every 4 s.") int slow,
+        @Meaning("With `true`, some watches start at a negative revision. This needs a `perStream` of at least 2.")
+        boolean negative)
+        implements ClientWorkload {
     /** The name under which a store supports watches of anything but a whole prefix. */
     private static final String OPTIONS = "watch-options";
     private static final int PER_STREAM_MAX = 100;

@@ -34,7 +34,8 @@ import java.util.stream.Collectors;
 
 /** Kills nodes and starts them on the same data at other IP addresses, as happens to every pod. */
 public final class NewAddress implements Fault {
-    private static final Parameter<Boolean> SWAP = Parameters.flag("swap", "false");
+    private static final Parameter<Boolean> SWAP = Parameters.flag("swap", "false")
+            .means("With `true`, the targets take each other's addresses in place of unused ones.");
 
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, NewAddress::new, SWAP)
             .needs(Capability.PROCESSES, Capability.ADDRESSES, Capability.NAMES)

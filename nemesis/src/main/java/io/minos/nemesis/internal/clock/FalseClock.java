@@ -30,8 +30,10 @@ import java.util.function.Consumer;
  * the node itself shows, or else the clock functions in the memory of the process that serves.
  */
 public final class FalseClock implements Fault {
-    private static final Parameter<Duration> BY = Parameters.signedDuration("by", "5s");
-    private static final Parameter<Long> GAINING = Parameters.percent("by", "10%", -90, 900);
+    private static final Parameter<Duration> BY = Parameters.signedDuration("by", "5s")
+            .means("The wall clock jumps ahead by this much, or back if the value is negative.");
+    private static final Parameter<Long> GAINING = Parameters.percent("by", "10%", -90, 900)
+            .means("The wall clock runs faster by this much, or slower if the value is negative.");
     public static final FaultDefinition JUMP = FaultDefinition.breaking(Part.CLOCK, it -> new FalseClock(it.cluster(), it.targets(), BY.in(it.parameters()), 0), BY)
             .needs(Capability.CLOCKS).by(Mechanism.VDSO)
             .traits(FaultTrait.SKEWS_CLOCK)

@@ -34,13 +34,18 @@ import org.slf4j.LoggerFactory;
  * when this JVM ends in any way, and a host runs it by itself when the heartbeat stops.
  */
 public final class ByCommand implements Fault {
-    private static final Parameter<String> INJECT = required("inject", "the command that breaks a node", "kill -STOP {pid}");
-    private static final Parameter<String> HEAL = required("heal", "the command that undoes the fault", "kill -CONT {pid}");
-    private static final Parameter<String> EVIDENCE = new Parameter<>("evidence", "", "be a command that succeeds when the fault can be seen", given -> line("evidence", given));
-    private static final Parameter<Duration> TIMEOUT = Parameters.duration("timeout", "30s");
+    private static final Parameter<String> INJECT = required("inject", "the command that breaks a node", "kill -STOP {pid}")
+            .means("`sh` runs this command once for each target to begin the fault.");
+    private static final Parameter<String> HEAL = required("heal", "the command that undoes the fault", "kill -CONT {pid}")
+            .means("`sh` runs this command once for each target to end the fault, even if `inject` has failed.");
+    private static final Parameter<String> EVIDENCE = new Parameter<>("evidence", "", "be a command that succeeds when the fault can be seen", given -> line("evidence", given))
+            .means("This command must fail before `inject`, and succeed while the fault is in force.");
+    private static final Parameter<Duration> TIMEOUT = Parameters.duration("timeout", "30s")
+            .means("Minos kills a command that runs for longer. `inject` may run on once the evidence shows.");
     /** The container or pod of each node, from n1 on. */
     public static final Parameter<List<String>> CONTAINERS = new Parameter<>("containers", "", "be names with blanks between",
-            given -> Stream.of(given.getOrDefault("containers", "").split("[\\s,]+")).filter(name -> !name.isEmpty()).toList());
+            given -> Stream.of(given.getOrDefault("containers", "").split("[\\s,]+")).filter(name -> !name.isEmpty()).toList())
+            .means("These are the containers or pods of the nodes, in order. The target's replaces `{container}`.");
 
     public static final FaultDefinition DEFINITION =
             FaultDefinition.breaking(Part.COMMANDS, ByCommand::new,

@@ -41,8 +41,11 @@ import org.slf4j.LoggerFactory;
  * the syncs that were hit; a node that has none is not hit.
  */
 public final class BadSyncs implements Fault {
-    private static final Parameter<Integer> FACTOR = Parameters.whole("factor", "20", 2, 10_000);
-    private static final Parameter<Boolean> RESTART = Parameters.flag("restart", "false");
+    private static final Parameter<Integer> FACTOR = Parameters.whole("factor", "20", 2, 10_000)
+            .means("A sync takes this many times its usual time, which counts as at least 1 ms.");
+    private static final Parameter<Boolean> RESTART = Parameters.flag("restart", "false")
+            .means("With `true`, the heal also restarts a node that has not exited, since it may rightly refuse to"
+                    + " write.");
     public static final FaultDefinition SLOW = FaultDefinition.breaking(Part.DISK, it -> new BadSyncs(it, FACTOR.in(it.parameters())), FACTOR)
             .needs(Capability.DISKS)
             .traits(FaultTrait.STALLS).by(Mechanism.TRACER).by(Mechanism.IO_POINTS)

@@ -45,7 +45,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiskFull implements Fault {
     /** Bytes that it leaves free. */
-    private static final Parameter<Long> LEAVE = Parameters.bytes("leave", "0");
+    private static final Parameter<Long> LEAVE = Parameters.bytes("leave", "0")
+            .means("This many bytes of the file system stay free.");
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.DISK, DiskFull::fault, LEAVE, Parameters.QUOTA)
             .needs(Capability.DISKS)
             .traits(FaultTrait.FILLS_DISK).by(Mechanism.SMALL_DISKS)

@@ -51,15 +51,20 @@ import java.util.stream.Stream;
 public final class LostFiles implements Fault {
     /** Of a thousand, from the oldest on. */
     private static final int OLD_RECORDS = 600;
-    private static final Parameter<Duration> BY = Parameters.duration("by", "5s");
-    private static final Parameter<Long> BYTES = Parameters.bytes("bytes", "64");
+    private static final Parameter<Duration> BY = Parameters.duration("by", "5s")
+            .means("The copy that replaces the node's files is this old.");
+    private static final Parameter<Long> BYTES = Parameters.bytes("bytes", "64")
+            .means("The file loses this many bytes at its end.");
     private static final Parameter<Optional<Long>> REMAINS =
-            new Parameter<>("remains", "", BYTES.form(), LostFiles::remains);
+            new Parameter<>("remains", "", BYTES.form(), LostFiles::remains)
+            .means("This many bytes of the file are left. This parameter takes the place of `bytes`.");
     private static final int PATTERN_CHARACTERS_MAX = 200;
     private static final int CHOICES = 1 << 20;
     public static final Parameter<String> FILES = new Parameter<>("files", "",
-            "be a pattern below the data directory, such as snap/*.snap", LostFiles::pattern);
-    private static final Parameter<Boolean> STAYS = Parameters.flag("stays", "false");
+            "be a pattern below the data directory, such as snap/*.snap", LostFiles::pattern)
+            .means("`wipe` deletes all files that match, and the other faults damage one of them.");
+    private static final Parameter<Boolean> STAYS = Parameters.flag("stays", "false")
+            .means("With `true`, a node that still responds keeps its damaged files, and is not replaced.");
 
     public static final FaultDefinition BIT_FLIP = kind(LostFiles::flipBit, FILES, STAYS, MemberChange.LEARNER)
             .needing(HostNeed.programs("find", "od", "awk", "dd"))

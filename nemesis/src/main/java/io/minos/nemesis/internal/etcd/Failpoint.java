@@ -31,8 +31,10 @@ import java.util.regex.Pattern;
 
 /** The targets do at one place in their program what a term of gofail says: they sleep there, fail or panic. A node that ends of it is started again to heal. */
 public final class Failpoint implements Fault {
-    private static final Parameter<String> NAME = required("name", "\\*|[A-Za-z_]\\w*", "a failpoint of the store's", "raftBeforeSave");
-    private static final Parameter<String> TERM = required("term", ".+", "what happens there", "sleep(\"300ms\")");
+    private static final Parameter<String> NAME = required("name", "\\*|[A-Za-z_]\\w*", "a failpoint of the store's", "raftBeforeSave")
+            .means("The fault activates this gofail failpoint, or a random one for `*`.");
+    private static final Parameter<String> TERM = required("term", ".+", "what happens there", "sleep(\"300ms\")")
+            .means("The failpoint does this, such as `panic` or `sleep(\"300ms\")`.");
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS,
             it -> new Failpoint(it.cluster(), it.targets(), NAME.in(it.parameters()), TERM.in(it.parameters()), it.random()), NAME, TERM)
             .needs(Capability.FAILPOINTS)

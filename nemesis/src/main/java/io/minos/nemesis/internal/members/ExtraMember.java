@@ -22,7 +22,8 @@ import java.util.function.Consumer;
 
 /** An operator adds one more member, which learns and then may vote, and removes it to heal. */
 public final class ExtraMember implements Fault {
-    private static final Parameter<Boolean> PROMOTE = Parameters.flag("promote", "true");
+    private static final Parameter<Boolean> PROMOTE = Parameters.flag("promote", "true")
+            .means("With `true`, the learner is promoted to a voter before it is removed.");
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.MEMBERSHIP, ExtraMember::new, PROMOTE)
             .forOneNode()
             .needs(Capability.MEMBERS, Capability.SPARE_NODE).performs(OperatorAction.ADD_LEARNER)

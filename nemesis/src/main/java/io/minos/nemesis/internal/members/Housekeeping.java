@@ -26,7 +26,8 @@ import java.util.function.Function;
 /** What operators ask of a node's database now and then, and what is over when it has answered. There is nothing to heal. */
 public final class Housekeeping implements Fault {
     private static final int KEPT_MAX = 1_000_000;
-    private static final Parameter<Integer> KEEP = Parameters.whole("keep", "200", 0, KEPT_MAX);
+    private static final Parameter<Integer> KEEP = Parameters.whole("keep", "200", 0, KEPT_MAX)
+            .means("The compaction retains this many of the latest revisions.");
     public static final FaultDefinition COMPACT = of(it -> (operators, node) -> operators.compact(node, KEEP.in(it.parameters())), KEEP)
             .needs(Capability.OPERATORS).performs(OperatorAction.COMPACT)
             .drawn(Role.OPERATION.of(2, RANDOM).scaled("keep", 1, 500, ""))

@@ -26,7 +26,8 @@ import java.util.function.Consumer;
 /** An operator removes a member, and adds a new one in its place: at once, or to heal. */
 public final class MemberChange implements Fault {
     /** Whether the new member learns first, and votes when it has caught up. */
-    public static final Parameter<Boolean> LEARNER = Parameters.flag("learner", "false");
+    public static final Parameter<Boolean> LEARNER = Parameters.flag("learner", "false")
+            .means("With `true`, the member that replaces the node joins as a learner first.");
     public static final FaultDefinition REPLACE = FaultDefinition.breaking(Part.PROCESS, it -> new MemberChange(it, true, LEARNER.in(it.parameters())), LEARNER)
             .needs(Capability.FILES, Capability.MEMBERS).performs(OperatorAction.REMOVE_MEMBER)
             .traits(FaultTrait.ENDS_PROCESS, FaultTrait.CHANGES_MEMBERS)

@@ -26,7 +26,8 @@ import java.util.function.Consumer;
 
 /** The hosts' packet filters lose, repeat, hold back or refuse packets. What the kernels count is the evidence. */
 public final class BadPackets implements Fault {
-    private static final Parameter<Double> RATE = Parameters.rate("rate", "0.2");
+    private static final Parameter<Double> RATE = Parameters.rate("rate", "0.2")
+            .means("The fault hits this fraction of the packets.");
     public static final FaultDefinition LOSS = betweenNodes("packets-lost", "packets were dropped", (packets, it) -> {
         packets.lose(rate(it));
         return packets::hit;

@@ -33,7 +33,8 @@ import java.util.function.Consumer;
 
 /** A cut that loses nothing: what is sent on these ways waits, and arrives when they are open again. Probes that wait with it show that. */
 public final class Clog implements Fault {
-    private static final Parameter<String> DIRECTION = Parameters.oneOf("direction", "both", "both", "out", "in");
+    private static final Parameter<String> DIRECTION = Parameters.oneOf("direction", "both", "both", "out", "in")
+            .means("`out` holds only what the targets send, and `in` only what they receive.");
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Clog::new, DIRECTION, NamedWays.LINKS)
             .on((given, nodes, targets) -> DIRECTION.in(given).equals("both") ? FaultDefinition.links(given, nodes, targets)
                     : Cut.oneWay(given, nodes, targets))

@@ -43,7 +43,8 @@ import java.util.function.Consumer;
  * now; and on the connections of the nodes themselves bytes go in and none come out. Only the first of a kind sends probes.
  */
 public final class Cut implements Fault {
-    private static final Parameter<String> DIRECTION = Parameters.oneOf("direction", "out", "out", "in");
+    private static final Parameter<String> DIRECTION = Parameters.oneOf("direction", "out", "out", "in")
+            .means("`out` drops what the targets send, and `in` what they receive.");
     public static final FaultDefinition BETWEEN_SIDES = FaultDefinition.breaking(Part.LINKS, Cut::fault, NamedWays.GROUPS, NamedWays.LINKS).on(Cut::betweenSides)
             .needs(Capability.LINKS)
             .traits(FaultTrait.CUTS_LINKS).by(Mechanism.BLOCKED_LINKS)

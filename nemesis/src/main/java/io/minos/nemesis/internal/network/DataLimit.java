@@ -28,7 +28,8 @@ import java.util.function.Consumer;
 /** Closes connections between nodes after some bytes. Heartbeats get through, while snapshots and batches break off. */
 public final class DataLimit implements Fault {
 
-    private static final Parameter<Integer> BYTES = Parameters.whole("bytes", "16384", 1024, 1 << 20);
+    private static final Parameter<Integer> BYTES = Parameters.whole("bytes", "16384", 1024, 1 << 20)
+            .means("A connection is closed once it has carried this many bytes in one direction.");
     public static final FaultDefinition DEFINITION =
             FaultDefinition.straining(Part.LINKS, DataLimit::new, BYTES, NamedWays.LINKS)
                     .needs(Capability.PROXIES)

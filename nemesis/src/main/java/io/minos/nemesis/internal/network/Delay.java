@@ -36,8 +36,10 @@ import java.util.function.Predicate;
  * early as if there were no fault, so many are judged together, and more are sent as long as they speak against the fault.
  */
 public final class Delay implements Fault {
-    private static final Parameter<Duration> LATENCY = Parameters.period("latency", "100ms");
-    private static final Parameter<Duration> JITTER = new Parameter<>("jitter", "0ms", "look like 200ms or 2s, and be at most the latency", Delay::jitter);
+    private static final Parameter<Duration> LATENCY = Parameters.period("latency", "100ms")
+            .means("The traffic arrives this much later.");
+    private static final Parameter<Duration> JITTER = new Parameter<>("jitter", "0ms", "look like 200ms or 2s, and be at most the latency", Delay::jitter)
+            .means("The delay varies at random by up to this much.");
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.LINKS, Delay::fault, LATENCY, JITTER, NamedWays.LINKS)
             .needs(Capability.PROXIES)
             .traits(FaultTrait.CUTS_LINKS)
@@ -46,7 +48,8 @@ public final class Delay implements Fault {
             .says("Traffic between the targets and the other nodes arrives late, each way.");
 
     static final String FOR_EXPERIMENTS = "is not drawn, since it is meant for experiments";
-    private static final Parameter<String> DIRECTION = Parameters.oneOf("direction", "out", "out", "in", "both");
+    private static final Parameter<String> DIRECTION = Parameters.oneOf("direction", "out", "out", "in", "both")
+            .means("`out` delays the targets' responses, and `in` the clients' requests.");
     public static final FaultDefinition OF_CLIENTS =
             FaultDefinition.straining(Part.CLIENTS, Delay::fault, LATENCY, JITTER, DIRECTION)
             .on(Delay::clientWays)
@@ -54,7 +57,8 @@ public final class Delay implements Fault {
             .notDrawn(FOR_EXPERIMENTS)
             .says("Responses of the targets reach the clients late.");
 
-    private static final Parameter<Long> RATE = new Parameter<>("rate", "64KiB", "be 1KiB to 16MiB, bytes a second", Delay::rate);
+    private static final Parameter<Long> RATE = new Parameter<>("rate", "64KiB", "be 1KiB to 16MiB, bytes a second", Delay::rate)
+            .means("Each connection carries at most this much in a second.");
     public static final FaultDefinition BY_RATE = FaultDefinition.straining(Part.LINKS, Delay::byRate, RATE, NamedWays.LINKS)
             .needs(Capability.PROXIES)
             .traits(FaultTrait.CUTS_LINKS)

@@ -28,8 +28,10 @@ import java.util.function.Consumer;
 
 /** A cut that comes and goes. The first time it is looked at closely, when the links are down and when they are up again. */
 public final class Flapping implements Fault {
-    private static final Parameter<Duration> DOWN = Parameters.period("down", "500ms");
-    private static final Parameter<Duration> UP = Parameters.period("up", "500ms");
+    private static final Parameter<Duration> DOWN = Parameters.period("down", "500ms")
+            .means("The links stay cut for this long in each turn.");
+    private static final Parameter<Duration> UP = Parameters.period("up", "500ms")
+            .means("The links work for this long between two cuts.");
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Flapping::new, DOWN, UP, NamedWays.LINKS)
             .needs(Capability.LINKS)
             .traits(FaultTrait.CUTS_LINKS)

@@ -28,7 +28,8 @@ import java.util.function.Consumer;
 
 /** Connections on these ways are reset again and again, each when something is sent on it, and work in between. The first time probes are there to be reset too. */
 public final class Reset implements Fault {
-    private static final Parameter<Duration> INTERVAL = Parameters.period("interval", "1s");
+    private static final Parameter<Duration> INTERVAL = Parameters.period("interval", "1s")
+            .means("The connections are reset at this interval.");
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.LINKS, Reset::new, INTERVAL, NamedWays.LINKS)
             .needs(Capability.PROXIES)
             .traits(FaultTrait.CUTS_LINKS)

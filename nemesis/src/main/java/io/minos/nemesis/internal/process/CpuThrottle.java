@@ -24,7 +24,8 @@ import java.util.function.Consumer;
 
 /** Puts each target under a {@link CpuLimit}. */
 public final class CpuThrottle implements Fault {
-    private static final Parameter<Integer> PERCENT = Parameters.whole("percent", "5", 1, 90);
+    private static final Parameter<Integer> PERCENT = Parameters.whole("percent", "5", 1, 90)
+            .means("The node gets this percentage of one processor.");
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, it -> new CpuThrottle(it, true), PERCENT)
             .needs(Capability.PROCESSES)
             .traits(FaultTrait.STALLS).by(Mechanism.CPU_LIMIT)

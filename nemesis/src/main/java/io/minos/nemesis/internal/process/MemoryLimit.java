@@ -35,7 +35,8 @@ import java.util.function.Consumer;
 /** Puts each target into a {@link MemoryCgroup}. A node that the kernel kills there is started again to heal. */
 public final class MemoryLimit implements Fault {
 
-    private static final Parameter<Long> LEAVE = Parameters.bytes("leave", "1MiB");
+    private static final Parameter<Long> LEAVE = Parameters.bytes("leave", "1MiB")
+            .means("The node keeps the memory that it has, and may take this much more.");
 
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, MemoryLimit::new, LEAVE)
             .needs(Capability.PROCESSES)

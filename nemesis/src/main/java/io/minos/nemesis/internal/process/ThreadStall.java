@@ -37,7 +37,8 @@ import java.util.stream.Collectors;
  */
 public final class ThreadStall implements Fault {
     private static final Parameter<String> THREAD =
-            new Parameter<>("thread", "", "be the start of a thread's name", given -> given.getOrDefault("thread", ""));
+            new Parameter<>("thread", "", "be the start of a thread's name", given -> given.getOrDefault("thread", ""))
+            .means("Only a thread whose name begins with this text is stalled. Otherwise Minos prefers busy threads.");
     public static final FaultDefinition DEFINITION = FaultDefinition.breaking(Part.PROCESS, ThreadStall::new, THREAD)
             .needs(Capability.PROCESSES)
             .traits(FaultTrait.STALLS).by(Mechanism.TRACER).by(Mechanism.STRACE)

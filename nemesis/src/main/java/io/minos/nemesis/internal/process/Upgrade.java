@@ -23,8 +23,12 @@ import java.util.function.Consumer;
 public final class Upgrade implements Fault {
     private static final Parameter<String> TO = new Parameter<>("to", "", "name the program that takes over, as --target does", "STORE:/opt/new/PROGRAM",
             given -> Optional.ofNullable(given.get("to")).filter(target -> !target.isBlank())
-                    .orElseThrow(() -> new IllegalArgumentException("upgrade needs to, the program that takes over, such as STORE:/opt/new/PROGRAM")));
-    private static final Parameter<Boolean> BACK = Parameters.flag("back", "true");
+                    .orElseThrow(() -> new IllegalArgumentException("upgrade needs to, the program that takes over, such as STORE:/opt/new/PROGRAM")))
+            .means("The nodes restart with this program, or with `image:NAME:TAG` if they are containers of a Compose"
+                    + " file.");
+    private static final Parameter<Boolean> BACK = Parameters.flag("back", "true")
+            .means("With `true`, the heal restarts the nodes with their old program. With `false`, they stay"
+                    + " upgraded.");
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.PROCESS,
             it -> new Upgrade(it.cluster(), it.targets(), TO.in(it.parameters()), BACK.in(it.parameters())), TO, BACK)
             .needs(Capability.RESTARTS)

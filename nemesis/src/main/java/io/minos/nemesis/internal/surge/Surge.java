@@ -18,7 +18,8 @@ import java.util.function.Consumer;
  * what became of them.
  */
 public final class Surge implements Fault {
-    private static final Parameter<Integer> FACTOR = Parameters.whole("factor", "3", 2, 1_000);
+    private static final Parameter<Integer> FACTOR = Parameters.whole("factor", "3", 2, 1_000)
+            .means("Requests arrive this many times as fast as usual.");
     public static final FaultDefinition DEFINITION = FaultDefinition.straining(Part.CLIENTS,
                     it -> new Surge(it.cluster().get(Surges.class), it.targets(), FACTOR.in(it.parameters())), FACTOR)
             .notDrawn("needs arrivals: open-loop, in a scenario file")

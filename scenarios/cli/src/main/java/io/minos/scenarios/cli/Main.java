@@ -1,5 +1,6 @@
 package io.minos.scenarios.cli;
 
+import io.minos.checker.internal.format.Typos;
 import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.cli.internal.bench.BenchCommand;
 import io.minos.scenarios.cli.internal.check.CheckCommand;
@@ -33,7 +34,6 @@ import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.Spelling;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -194,7 +194,7 @@ public final class Main implements Runnable {
         CommandSpec command = e.getCommandLine().getCommandSpec();
         Stream<String> known = word.startsWith("-") ? command.optionsMap().keySet().stream().filter(name -> name.startsWith("--"))
                 : Stream.concat(command.subcommands().keySet().stream(), command.parent() == null ? LAUNCHER_COMMANDS.stream() : Stream.empty());
-        return Spelling.hint(word, known.toList());
+        return Typos.hint(word, known.toList());
     }
 
     private static int usage(CommandLine command, String message) {
@@ -219,7 +219,7 @@ public final class Main implements Runnable {
         return complaint + command.getCommandSpec().positionalParameters().stream()
                 .flatMap(parameter -> parameter.originalStringValues().stream()).findFirst()
                 .filter(word -> !complaint.endsWith("?)"))
-                .map(word -> Spelling.hint(word, command.getSubcommands().keySet())).orElse("")
+                .map(word -> Typos.hint(word, command.getSubcommands().keySet())).orElse("")
                 .replace("mean ", "mean " + command.getCommandSpec().qualifiedName() + " ");
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Operation;
+import io.minos.checker.internal.format.Mapping;
 import io.minos.checker.verdict.Judgement;
 import io.minos.junit.History;
 import io.minos.junit.MinosException;
@@ -33,7 +34,6 @@ import io.minos.scenarios.runner.DrivenRun;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.Progress;
 import io.minos.scenarios.runner.internal.hold.Hold;
-import io.minos.scenarios.scenario.Fields;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
@@ -125,7 +125,7 @@ final class OwnCluster implements DrivenCluster {
 
     /** Returns a scenario that states nothing about its store, so that a file which the target names counts fully. */
     private static Scenario store(ClusterPlan plan) {
-        Fields file = ScenarioFile.fields(plan.name(), "{name: test, workloads: [{kind: register}]}");
+        Mapping file = ScenarioFile.open(plan.name(), "{name: test, workloads: [{kind: register}]}", Map.of());
         Scenario plain = new Overrides(Optional.of(plan.target()), Optional.of(plan.nodes()), Optional.empty(),
                 Optional.empty(), Optional.empty(), plan.hosts().map(text -> Hosts.parse("hosts", text)))
                 .apply(ScenarioFile.scenario(file), Set.of(), file, true);

@@ -1,6 +1,7 @@
 package io.minos.junit.harness;
 
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.format.Typos;
 import io.minos.junit.Fault;
 import io.minos.junit.MinosException;
 import io.minos.nemesis.cluster.Capability;
@@ -17,7 +18,6 @@ import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.process.Pause;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.Spelling;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -105,7 +105,7 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
     static FaultKind kind(String name) {
         List<String> known = Arrays.stream(FaultKind.values()).map(FaultKind::text).toList();
         if (!known.contains(name)) {
-            throw new IllegalArgumentException("there is no fault \"" + name + "\"; there are " + String.join(", ", known) + Spelling.hint(name, known));
+            throw new IllegalArgumentException("there is no fault \"" + name + "\"; there are " + String.join(", ", known) + Typos.hint(name, known));
         }
         return FaultKind.parse(name);
     }

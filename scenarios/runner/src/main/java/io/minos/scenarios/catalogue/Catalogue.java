@@ -1,5 +1,6 @@
 package io.minos.scenarios.catalogue;
 
+import io.minos.checker.internal.format.Typos;
 import io.minos.reports.internal.Resources;
 import io.minos.scenarios.catalogue.internal.Rehearsal;
 import io.minos.scenarios.scenario.Overrides;
@@ -7,7 +8,6 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioValidator;
-import io.minos.scenarios.scenario.Spelling;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class Catalogue {
     /** @throws ScenarioException there is none of this name */
     public static Scenario scenario(String name) {
         if (!names().contains(name)) {
-            throw new ScenarioException("there is no scenario " + name + "; there are " + String.join(", ", names()) + ", or give a YAML file" + Spelling.hint(name, names()));
+            throw new ScenarioException("there is no scenario " + name + "; there are " + String.join(", ", names()) + ", or give a YAML file" + Typos.hint(name, names()));
         }
         return ScenarioFile.parse(name + SUFFIX, yaml(name));
     }
@@ -53,13 +53,13 @@ public final class Catalogue {
         return ScenarioException.located(yaml, () -> ScenarioValidator.checked(overrides.apply(
                 Rehearsal.of(written(fileOrName, overrides.set()), overrides),
                 ScenarioFile.defaults(fileOrName, yaml).keySet(),
-                ScenarioFile.withParameters(fileOrName, yaml, overrides.set()), !isFile(fileOrName)), fileOrName));
+                ScenarioFile.open(fileOrName, yaml, overrides.set()), !isFile(fileOrName)), fileOrName));
     }
 
     /** As {@link #find(String)}, with these values for those of its parameters that they name. */
     public static Scenario written(String fileOrName, Map<String, String> set) {
         return set.isEmpty() ? find(fileOrName)
-                : ScenarioFile.scenario(ScenarioFile.withParameters(fileOrName, text(fileOrName), set));
+                : ScenarioFile.scenario(ScenarioFile.open(fileOrName, text(fileOrName), set));
     }
     /** The text of what {@link #find} finds. */
     public static String text(String fileOrName) {

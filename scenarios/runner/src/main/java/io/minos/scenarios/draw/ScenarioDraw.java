@@ -15,6 +15,7 @@ import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Experiment;
 import io.minos.scenarios.scenario.KnownBugTriggers;
 import io.minos.scenarios.scenario.Scenario;
+import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Workload;
 import io.minos.scenarios.scenario.internal.Episode;
@@ -227,7 +228,7 @@ public final class ScenarioDraw {
                         .withAged(whole.aged())
                 : dice.apply("held-back").chance(Odds.RUN_KEEPS_HELD_BACK) ? whole
                 : knownBugs.isPresent() ? knownBugs.get().withoutCorruption(whole) : whole;
-        return new DrawnScenario(ScenarioText.of(scenario).toString(), scenario, Optional.of(profile.text()));
+        return new DrawnScenario(ScenarioText.full(scenario), scenario, Optional.of(profile.text()));
     }
 
     private Map<String, String> flags(RunProfile profile, Dice choice, boolean hasBallast, int slowdown) {

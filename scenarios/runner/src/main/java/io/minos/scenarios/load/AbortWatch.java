@@ -1,9 +1,9 @@
 package io.minos.scenarios.load;
 
 import io.minos.checker.internal.facts.ServiceErrors;
+import io.minos.checker.internal.format.Quantities;
 import io.minos.client.Outcome;
 import io.minos.scenarios.scenario.Abort;
-import io.minos.scenarios.scenario.YamlText;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public final class AbortWatch {
         }
         long limit = condition.withoutSuccess().toNanos();
         if (limit > 0 && nowNanos - lastSuccess.nanos() >= limit) {
-            return Optional.of("no operation had succeeded for " + YamlText.duration(condition.withoutSuccess()));
+            return Optional.of("no operation had succeeded for " + Quantities.duration(condition.withoutSuccess()));
         }
         return condition.errorsPercent() > 0 ? tooManyErrors(now) : Optional.empty();
     }
@@ -63,7 +63,7 @@ public final class AbortWatch {
         long ended = now.ok() - before.ok() + errors;
         boolean whole = now.nanos() - before.nanos() >= window;
         return whole && ended > 0 && errors * 100 >= ended * condition.errorsPercent()
-                ? Optional.of(errors * 100 / ended + "% of the operations within " + YamlText.duration(condition.errorsFor()) + " were errors")
+                ? Optional.of(errors * 100 / ended + "% of the operations within " + Quantities.duration(condition.errorsFor()) + " were errors")
                 : Optional.empty();
     }
 }

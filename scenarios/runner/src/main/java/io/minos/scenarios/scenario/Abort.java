@@ -1,5 +1,6 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.checker.internal.format.Quantities;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +29,10 @@ public record Abort(Duration withoutSuccess, int errorsPercent, Duration errorsF
     public String toString() {
         List<String> either = new ArrayList<>();
         if (!withoutSuccess.isZero()) {
-            either.add("withoutSuccess " + YamlText.duration(withoutSuccess));
+            either.add("withoutSuccess " + Quantities.duration(withoutSuccess));
         }
         if (errorsPercent > 0) {
-            either.add("errors " + errorsPercent + "% for " + YamlText.duration(errorsFor));
+            either.add("errors " + errorsPercent + "% for " + Quantities.duration(errorsFor));
         }
         return String.join(", or ", either);
     }

@@ -1,7 +1,5 @@
 package io.minos.scenarios.scenario;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.minos.checker.internal.format.FileValue;
 import io.minos.checker.internal.format.Key;
 import io.minos.checker.internal.format.Mapping;
 import io.minos.checker.internal.format.Section;
@@ -90,21 +88,15 @@ final class ClusterSection {
         return Endpoints.of(cluster.target()).isEmpty() ? Optional.of(cluster) : Optional.empty();
     }
 
-    /** Returns the cluster of a scenario file. */
-    static Scenario.Cluster read(Fields top) {
-        return SECTION.read(in(top).place());
+    static Mapping in(Mapping top) {
+        return top.open(ScenarioForm.CLUSTER);
     }
 
-    static Mapping in(Fields top) {
-        FileValue cluster = top.value().entry("cluster");
-        return SECTION.open(top.has("cluster") ? cluster : cluster.with(JsonNodeFactory.instance.objectNode()));
-    }
-
-    static Programs programs(Fields top, Path file) {
+    static Programs programs(Mapping top, Path file) {
         if (in(top).has(MAELSTROM)) {
             throw new ScenarioException(file + " names a Maelstrom program: write maelstrom:" + file);
         }
-        return Programs.read(top.text("name"), file, in(top));
+        return Programs.read(top.get(ScenarioForm.NAME), file, in(top));
     }
 
     /** Returns the keys under {@code maelstrom}, which must be there. */
@@ -215,7 +207,7 @@ final class ClusterSection {
         /** Returns nothing if the target names no scenario file, which is for its kind of store to refuse. */
         static Optional<TargetFile> of(String target) {
             return ConfiguredFile.ofTarget(target).filter(source -> isScenario(target, new File(source.file())))
-                    .map(source -> ScenarioFile.read(source, top -> of(in(top))));
+                    .map(source -> ScenarioFile.readTarget(source, top -> of(in(top))));
         }
 
         private static TargetFile of(Mapping stated) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.internal.format.FileValue;
+import io.minos.checker.internal.format.Typos;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ public final class Fields {
         }
         fields.node.fieldNames().forEachRemaining(name -> {
             if (!allowed.contains(name)) {
-                throw fields.complaint(fields.pathOf(name), "is not a field; there are " + String.join(", ", allowed) + Spelling.hint(name, allowed));
+                throw fields.complaint(fields.pathOf(name), "is not a field; there are " + String.join(", ", allowed) + Typos.hint(name, allowed));
             }
         });
         return fields;
@@ -239,7 +240,7 @@ public final class Fields {
     }
 
     public ScenarioException unknown(String name, String value, Collection<String> allowed) {
-        return complaint(pathOf(name), "cannot be \"" + value + "\"; allowed are " + String.join(", ", new TreeSet<>(allowed)) + Spelling.hint(value, allowed));
+        return complaint(pathOf(name), "cannot be \"" + value + "\"; allowed are " + String.join(", ", new TreeSet<>(allowed)) + Typos.hint(value, allowed));
     }
 
     public ScenarioException complaint(String where, String what) {

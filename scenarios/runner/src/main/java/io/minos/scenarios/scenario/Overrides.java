@@ -1,5 +1,8 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.checker.internal.format.Mapping;
+import io.minos.checker.internal.format.Quantities;
+import io.minos.checker.internal.format.Typos;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
@@ -88,7 +91,7 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
      * @param file the scenario's own, which shows what it states
      * @param builtIn whether the scenario comes with Minos
      */
-    public Scenario apply(Scenario s, Set<String> filled, Fields file, boolean builtIn) {
+    public Scenario apply(Scenario s, Set<String> filled, Mapping file, boolean builtIn) {
         return apply(s, filled, store -> ClusterSection.TargetFile.of(store)
                 .map(described -> described.complete(s.cluster(), ClusterSection.in(file), builtIn, this))
                 .orElse(s.cluster()));
@@ -152,7 +155,7 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
             if (!known.contains(name)) {
                 throw new ScenarioException(name + " is neither a parameter of " + s.name()
                         + " nor a setting of its store; " + (known.isEmpty() ? "declare it under parameters"
-                        : "there are " + String.join(", ", known) + Spelling.hint(name, known)));
+                        : "there are " + String.join(", ", known) + Typos.hint(name, known)));
             } else if (!parameters.contains(name)) {
                 flags.put(name, value);
             }
@@ -201,7 +204,7 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
     /** Reads a positive size such as {@code 512MiB}, in bytes. */
     public static long size(String option, String text) {
         try {
-            long bytes = Fields.parseSize(text);
+            long bytes = Quantities.parseSize(text);
             if (bytes > 0) return bytes;
         } catch (IllegalArgumentException e) {
             // The complaint below serves both cases.
@@ -212,7 +215,7 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
     /** As {@link #duration}, for an option that may be zero. */
     public static Duration durationOrZero(String text) {
         try {
-            return Fields.parseDuration(text.matches("\\d+(\\.\\d+)?") ? text + "s" : text);
+            return Quantities.parseDuration(text.matches("\\d+(\\.\\d+)?") ? text + "s" : text);
         } catch (IllegalArgumentException e) {
             throw new ScenarioException("\"" + text + "\" is not a duration; write 500ms, 10s or 2m");
         }

@@ -3,6 +3,11 @@ package io.minos.scenarios.scenario;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.minos.checker.internal.format.Quantities;
+import io.minos.checker.internal.format.ScalarType;
+import io.minos.checker.internal.format.Types;
+import java.util.List;
+import java.util.Map;
 
 /** Reads and writes a scenario's rate: a number of operations a second, or {@code max}. */
 public final class Rate {
@@ -11,6 +16,9 @@ public final class Rate {
     /** What a rate must be, for messages. */
     public static final String FORM = "a number such as 200, or max";
     private static final String MAX_TEXT = "max";
+    /** The type of a rate in a scenario or a suite. */
+    public static final ScalarType<Double> TYPE = Types.parsed("number or `max`", FORM, Rate::parse, Rate::text)
+            .keywords(Map.of("type", List.of("number", "string"), "minimum", 0)).pattern("max|" + Quantities.NUMBER);
 
     private Rate() {}
 
@@ -28,7 +36,7 @@ public final class Rate {
 
     /** Returns the text that {@link #parse} reads as this rate. */
     public static String text(double rate) {
-        return rate == MAX ? MAX_TEXT : YamlText.number(rate);
+        return rate == MAX ? MAX_TEXT : Quantities.number(rate);
     }
 
     /** Returns the rate as the run event has it. JSON has no infinite number. */

@@ -37,7 +37,7 @@ public final class ScenarioContent {
                     .filter(flag -> !cluster.flags().containsKey(flag.getKey()))
                     .forEach(flag -> flags.remove(flag.getKey(), flag.getValue())));
         }
-        String text = ScenarioText.of(written.with(Map.of(
+        String text = ScenarioText.full(written.with(Map.of(
                 "name", "scenario",
                 "description", "",
                 "seed", OptionalLong.empty(),
@@ -48,7 +48,7 @@ public final class ScenarioContent {
                 "age", performed.aged() ? StoreAge.AGED_IN_RUN : StoreAge.EMPTY,
                 "compactEvery", performed.compactEvery(),
                 "faults", written.faults().stream().filter(fault -> performed.faultKinds().contains(fault.kind()))
-                        .toList()))).toString();
+                        .toList())));
         return WorkloadForm.withoutPaths(text, performed.definitions());
     }
 }

@@ -1,6 +1,8 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.format.Quantities;
+import io.minos.checker.internal.format.Typos;
 import io.minos.checker.internal.service.ServiceLimit;
 import io.minos.checker.internal.service.ServiceLimits;
 import io.minos.checker.internal.state.GeneralState;
@@ -67,7 +69,7 @@ public final class ScenarioValidator {
         for (int i = 0; i < scenario.checks().size(); i++) {
             String name = scenario.checks().get(i);
             if (!checks.contains(name)) {
-                throw new ScenarioException(file, "checks[" + i + "]", "cannot be \"" + name + "\"; allowed are " + String.join(", ", checks) + Spelling.hint(name, checks));
+                throw new ScenarioException(file, "checks[" + i + "]", "cannot be \"" + name + "\"; allowed are " + String.join(", ", checks) + Typos.hint(name, checks));
             }
         }
     }
@@ -79,7 +81,7 @@ public final class ScenarioValidator {
             boolean exceeds = limit.relative() ? limit.value() > 1 : limit.value() > scenario.rate();
             if (limit.figure() == ServiceLimit.Figure.THROUGHPUT && exceeds && scenario.rate() != Rate.MAX) {
                 throw new ScenarioException(file, path + limit.figure().key(), "is " + limit.text() + ", and the clients"
-                        + " send only " + YamlText.number(scenario.rate()) + " requests a second; lower it, or raise rate");
+                        + " send only " + Quantities.number(scenario.rate()) + " requests a second; lower it, or raise rate");
             }
         }
     }
@@ -124,7 +126,7 @@ public final class ScenarioValidator {
         }
         Duration first = fault.trigger().first();
         if (fault.trigger().repetition().isEmpty() && first.compareTo(scenario.duration()) >= 0) {
-            throw new ScenarioException(file, path + ".at", "is " + YamlText.duration(first) + ", and the load ends after " + YamlText.duration(scenario.duration()));
+            throw new ScenarioException(file, path + ".at", "is " + Quantities.duration(first) + ", and the load ends after " + Quantities.duration(scenario.duration()));
         }
         boolean withLeases = scenario.definitions().stream().anyMatch(workload -> !workload.leases().isZero());
         if (fault.trigger().moment().filter(Moment.LeaseEnds.class::isInstance).isPresent() && !withLeases) {
@@ -136,7 +138,7 @@ public final class ScenarioValidator {
         if (!nodes.contains(node) && !Backends.includes(node)) { // Which backends there are is for the plan to say.
             List<String> allowed = new ArrayList<>(others);
             allowed.addAll(nodes);
-            throw new ScenarioException(file, path, "cannot name \"" + node + "\"; allowed are " + String.join(", ", allowed) + Spelling.hint(node, others));
+            throw new ScenarioException(file, path, "cannot name \"" + node + "\"; allowed are " + String.join(", ", allowed) + Typos.hint(node, others));
         }
     }
 }

@@ -1,6 +1,12 @@
 package io.minos.scenarios.scenario;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.internal.format.Key;
+import io.minos.checker.internal.format.Mapping;
+import io.minos.checker.internal.format.Quantities;
+import io.minos.checker.internal.format.Section;
+import io.minos.checker.internal.format.Types;
+import io.minos.checker.internal.format.ValueType;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
@@ -10,83 +16,97 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** Reads and writes the {@code storm} of a scenario file. Its kinds follow the scenario's other faults. */
+/** Declares the {@code storm} of a scenario file. */
 final class StormForm {
-    static final String FIELD = "storm";
-    private static final double RATE_MIN = 0.01;
-    private static final double RATE_MAX = 100;
-    private static final int WEIGHT_MAX = 1_000;
     private static final Duration TIME_MAX = Duration.ofMinutes(5);
-    private static final List<String> OF_KIND =
-            List.of("kind", "weight", "target", "for", "parameters", "inject", "heal", "evidence");
+    private static final ValueType<Duration> TIME = Types.duration(Duration.ofMillis(1), TIME_MAX)
+            .wanted("a time from 1ms to 5m");
+    private static final ValueType<List<Duration>> LENGTHS = Types.parsed("duration or range, from 1ms to 5m",
+            "a length or a range such as 10ms..2s, each end with its unit and from 1ms to 5m", StormForm::range,
+            range -> Quantities.duration(range.get(0)) + ".." + Quantities.duration(range.get(1)))
+            .keywords(Map.of("type", "string")).pattern(" *D *(\\.\\. *D *)?".replace("D", Quantities.DURATION));
+    /** A fault without a length gets one from the store's election timeout. */
+    private static final List<Duration> UNSTATED = List.of(StormTable.DEFAULTS.shortest(), Duration.ZERO);
+
+    private static final Section<FaultSpec> ENTRY =
+            new Section<>("storm-fault", StormForm::entry).rules(FaultForm::parameterRules);
+
+    static {
+        ENTRY.key(FaultForm.KIND).from(FaultSpec::kind);
+        ENTRY.key(FaultForm.TARGET).byDefault("mostly the leader").fromOptional(entry -> Optional.of(entry.target())
+                .filter(target -> !(target instanceof Target.Any && entry.kind().usualTarget() instanceof Target.Any)));
+        ENTRY.key(FaultForm.PARAMETERS).from(FaultSpec::parameters);
+    }
+
+    private static final Key<List<Duration>> OWN_LENGTHS = ENTRY.key("for", LENGTHS,
+            "Each fault of this entry lasts for a random time within this range.").orElse(UNSTATED, "the storm's `for`")
+            .from(entry -> entry.duration().isZero() ? UNSTATED : List.of(
+                    Collections.min(List.of(StormTable.trigger(entry).shortest(), entry.duration())), entry.duration()));
+    private static final Key<Integer> WEIGHT = ENTRY.key("weight", Types.integer(1, 1_000),
+            "The storm draws its entries in proportion to their weights.")
+            .orElse(1).from(entry -> StormTable.trigger(entry).weight()).always();
+
+    static {
+        FaultForm.COMMANDS.forEach(ENTRY::key);
+    }
+
+    static final Section<List<FaultSpec>> STORM = new Section<>("storm", StormForm::storm);
+    private static final Key<Double> RATE = STORM.key("rate", Types.number(0.01, 100),
+            "The storm injects at most this many faults a second, on average.").orElse(StormTable.DEFAULTS.rate())
+            .from(entries -> new StormTable(entries).settings().rate()).always();
+    private static final Key<List<Duration>> FOR = STORM.key("for", LENGTHS,
+            "Each fault lasts for a random time within this range, such as `10ms..2s`.")
+            .orElse(UNSTATED, "1 ms to four election timeouts");
+    private static final Key<Duration> ROUND = STORM.key("round", TIME,
+            "The storm injects faults for this long, and then heals them all for a calm.")
+            .orElse(StormTable.DEFAULTS.round()).from(entries -> new StormTable(entries).settings().round()).always();
+    private static final Key<Duration> CALM = STORM.key("calm", TIME,
+            "Every fourth calm lasts this long, so that the store can show that it recovers. The others take 0.3 s.")
+            .orElse(StormTable.DEFAULTS.calm()).from(entries -> new StormTable(entries).settings().calm()).always();
+    private static final Key<List<FaultSpec>> KINDS = STORM.key("kinds", Types.list(Types.either(
+            FaultForm.ANY_KIND.mapAt((kind, at) -> ENTRY.read(at.with(JsonNodeFactory.instance.objectNode()
+                    .put(FaultForm.KIND.name(), kind.text()))), FaultSpec::kind), ENTRY)).inLines(),
+            "The storm draws its faults from these entries. An entry is a kind, or a mapping with the keys below.")
+            .required().from(entries -> entries);
 
     private StormForm() {}
 
-    static List<FaultSpec> read(Fields top) {
-        if (!top.has(FIELD)) return List.of();
-        Fields storm = top.mapping(FIELD, List.of("kinds", "rate", "for", "round", "calm"));
-        List<FaultSpec> entries = storm.list("kinds", element -> entry(storm, Fields.of(element.file(), element.path(),
-                element.node().isTextual() ? JsonNodeFactory.instance.objectNode().set("kind", element.node())
-                        : element.node(), OF_KIND)));
-        if (entries.isEmpty()) throw storm.complaint(storm.pathOf("kinds"), "must list faults, such as [kill, partition]");
-        return entries;
-    }
-
-    private static FaultSpec entry(Fields storm, Fields fault) {
-        FaultKind kind = fault.oneOf("kind", fault.text("kind"), List.of(FaultKind.values()), FaultKind::text);
-        double rate = storm.number("rate", StormTable.DEFAULTS.rate());
-        int weight = fault.integer("weight", 1);
-        if (!StormTable.allows(kind)) {
-            throw fault.complaint(fault.pathOf("kind"),
-                    "cannot be " + kind.text() + ", which needs the other nodes to be well; list it under faults");
-        } else if (!(rate >= RATE_MIN && rate <= RATE_MAX)) {
-            throw storm.complaint(storm.pathOf("rate"), "must be from 0.01 to 100 faults a second");
-        } else if (weight < 1 || weight > WEIGHT_MAX) {
-            throw fault.complaint(fault.pathOf("weight"), "must be from 1 to " + WEIGHT_MAX);
+    private static List<FaultSpec> storm(Mapping storm) {
+        if (storm.find(KINDS).orElse(List.of()).isEmpty()) {
+            throw storm.wrong(KINDS, "must list faults, such as [kill, partition]");
         }
-        List<Duration> lengths = (fault.has("for") ? fault : storm)
-                .optional("for", "a length or a range such as 10ms..2s, each end with its unit and from 1ms to 5m", StormForm::range)
-                .orElse(List.of(StormTable.DEFAULTS.shortest(), Duration.ZERO));
-        var trigger = new Trigger.Storm(weight, lengths.get(0), rate, time(storm, "round", StormTable.DEFAULTS.round()),
-                time(storm, "calm", StormTable.DEFAULTS.calm()));
-        return fault.made(one -> new FaultSpec(kind, ScenarioFile.target(one), ScenarioFile.parameters(one), trigger,
-                lengths.get(1), true));
+        return storm.get(KINDS).stream().map(entry -> {
+            Trigger.Storm own = StormTable.trigger(entry);
+            List<Duration> range = entry.duration().isZero() ? storm.get(FOR) : List.of(own.shortest(), entry.duration());
+            return new FaultSpec(entry.kind(), entry.target(), entry.parameters(), new Trigger.Storm(own.weight(),
+                    range.get(0), storm.get(RATE), storm.get(ROUND), storm.get(CALM)), range.get(1), true);
+        }).toList();
     }
 
-    private static Duration time(Fields storm, String field, Duration otherwise) {
-        return storm.optional(field, "a time from 1ms to 5m", StormForm::time).orElse(otherwise);
-    }
-
-    private static Duration time(String text) {
-        Duration time = Fields.parseDuration(text.strip());
-        if (time.toMillis() < 1 || time.compareTo(TIME_MAX) > 0) throw new IllegalArgumentException(text);
-        return time;
+    /** Returns an entry that does not have the settings of its storm yet. */
+    private static FaultSpec entry(Mapping entry) {
+        FaultKind kind = entry.get(FaultForm.KIND);
+        if (!StormTable.allows(kind)) {
+            throw entry.wrong(FaultForm.KIND,
+                    "cannot be " + kind.text() + ", which needs the other nodes to be well; list it under faults");
+        }
+        List<Duration> range = entry.get(OWN_LENGTHS);
+        Trigger.Storm usual = StormTable.DEFAULTS;
+        return new FaultSpec(kind, entry.find(FaultForm.TARGET).orElseGet(kind::usualTarget),
+                FaultForm.parameters(entry, FaultForm.COMMANDS),
+                new Trigger.Storm(entry.get(WEIGHT), range.get(0), usual.rate(), usual.round(), usual.calm()),
+                range.get(1), true);
     }
 
     private static List<Duration> range(String text) {
         String[] ends = text.split("\\.\\.", 2);
-        List<Duration> range = List.of(time(ends[0]), time(ends[ends.length - 1]));
-        if (range.get(0).compareTo(range.get(1)) > 0) throw new IllegalArgumentException(text);
-        return range;
-    }
-
-    static void write(StormTable storm, YamlText text) {
-        if (storm.entries().isEmpty()) return;
-        text.heading(FIELD);
-        text.field("  rate", YamlText.number(storm.settings().rate()));
-        text.field("  round", YamlText.duration(storm.settings().round()));
-        text.field("  calm", YamlText.duration(storm.settings().calm()));
-        text.list("  kinds", storm.entries().stream().map(StormForm::written).toList());
-    }
-
-    private static Map<String, Object> written(FaultSpec entry) {
-        Map<String, Object> fields = ScenarioText.fault(entry);
-        fields.keySet().retainAll(OF_KIND);
-        if (entry.kind().usualTarget() instanceof Target.Any) fields.remove("target", "random");
-        Duration shortest = Collections.min(List.of(StormTable.trigger(entry).shortest(), entry.duration()));
-        fields.computeIfPresent("for", (field, longest) -> YamlText.duration(shortest) + ".." + longest);
-        fields.put("weight", StormTable.trigger(entry).weight());
-        return fields;
+        Duration shortest = Quantities.parseDuration(ends[0].strip());
+        Duration longest = Quantities.parseDuration(ends[ends.length - 1].strip());
+        if (shortest.toMillis() < 1 || shortest.compareTo(longest) > 0 || longest.compareTo(TIME_MAX) > 0) {
+            throw new IllegalArgumentException(text);
+        }
+        return List.of(shortest, longest);
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.scenarios.scenario;
 
+import io.minos.checker.internal.format.Typos;
 import io.minos.nemesis.process.Placeholders;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,7 +44,7 @@ public record Template(List<String> words) {
     /** Returns the complaint about a placeholder that is not among these. */
     static String unknown(String name, Collection<String> names) {
         String known = names.isEmpty() ? "it takes no names in braces" : "there are {" + String.join("}, {", names) + "}";
-        return "cannot have {" + name + "}; " + known + Spelling.hint(name, names);
+        return "cannot have {" + name + "}; " + known + Typos.hint(name, names);
     }
 
     /**

@@ -3,7 +3,15 @@ package io.minos.scenarios.scenario;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.assertion.TestTemplate;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
+import io.minos.checker.internal.format.FileValue;
+import io.minos.checker.internal.format.Key;
+import io.minos.checker.internal.format.Mapping;
+import io.minos.checker.internal.format.Section;
+import io.minos.checker.internal.format.Types;
+import io.minos.checker.internal.format.ValueType;
+import io.minos.checker.internal.format.YamlOutput;
 import io.minos.checker.internal.workload.CompanionWorkload;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.registry.CheckRegistry;
@@ -15,18 +23,32 @@ import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.workload.internal.AdapterWorkload;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** How a scenario file has a workload: its kind, then the components of its record by their names, each with a default. */
+/** Declares a workload of a scenario file: its kind, and then a key for each component of its record. */
 final class WorkloadForm {
     private static final String KIND = "kind";
+    private static final String SHARE = "The workloads divide the scenario's `rate` and `concurrency` in proportion to"
+            + " their shares.";
+    /** The lists and maps of a user's workload may hold other values than texts. */
+    private static final ValueType<Object> PLAIN = Types.parsed("text", "a text", text -> text, String::valueOf);
+    private static final ValueType<List<Object>> WORDS = Types.either(
+            Types.TEXT.map(command -> List.copyOf(Template.words(command))), Types.list(PLAIN));
+    /** Minos cannot know the parameters of a user's class before it has loaded the class. */
+    private static final ValueType<WorkloadDefinition> OF_CLASS = Types.TEXTS.<WorkloadDefinition>map(any -> {
+        throw new UnsupportedOperationException("only describes");
+    }).described("mapping", Map.of("required", List.of(KIND), "additionalProperties", true,
+            "properties", Map.of(KIND, Map.of("type", "string", "pattern", "\\."))));
+
+    static final ValueType<Workload> TYPE = Types.<WorkloadDefinition>variants(WorkloadForm::documented,
+            value -> section(defaults(value), false), workload -> section(defaults(workload), false))
+            .map(Workload::of, Workload::definition);
 
     private WorkloadForm() {}
 
@@ -39,36 +61,74 @@ final class WorkloadForm {
         return Stream.concat(all().stream().map(Workload::kind), Stream.of(TestCommandsWorkload.KIND)).toList();
     }
 
-    static Workload read(Fields.Element element) {
-        Record byDefault = (Record) anyFields(element).made(WorkloadForm::defaults);
-        List<String> allowed = Stream.concat(Stream.of(KIND), Components.of(byDefault).keySet().stream()).distinct()
-                .toList();
-        return Fields.of(element.file(), element.path(), element.node(), allowed).made(fields -> {
-            var workload =
-                    (WorkloadDefinition) Components.changed(byDefault, (name, value) -> value(fields, name, value));
-            if (workload instanceof AdapterWorkload defined) {
-                defined.flaw().ifPresent(flaw -> {
-                    throw new IllegalArgumentException(flaw);
-                });
-            } else if (workload instanceof TestCommandsWorkload commands) {
-                requireUsable(commands, fields);
-            }
-            if (workload instanceof CustomWorkload custom
-                    && custom.specification() instanceof Specification.BuiltIn named
-                    && CheckRegistry.model(named.model()).isEmpty()) {
-                throw new IllegalArgumentException("names the built-in model " + named.model() + ", and there are only "
-                        + String.join(", ", ModelSpec.names()));
-            }
-            return Workload.of(workload);
-        });
+    private static List<ValueType<WorkloadDefinition>> documented() {
+        return Stream.concat(Stream.concat(all().stream().map(Workload::definition),
+                Stream.of(TestCommandsWorkload.defaults(), AdapterWorkload.defaults()))
+                .map(workload -> section(workload, true)), Stream.of(OF_CLASS)).toList();
     }
 
-    private static void requireUsable(TestCommandsWorkload commands, Fields fields) {
+    /** @param documented whether the keys get their sentences and ranges, which are slow to load */
+    private static Section<WorkloadDefinition> section(WorkloadDefinition byDefault, boolean documented) {
+        Map<String, Key<?>> keys = new HashMap<>();
+        boolean defined = byDefault instanceof AdapterWorkload;
+        String kind = defined ? "adapter-defined" : named(byDefault.kind()).filter(byDefault.getClass()::isInstance)
+                .map(WorkloadDefinition::kind).orElse(byDefault.getClass().getName());
+        Section<WorkloadDefinition> section = new Section<>("workload-" + kind, given -> read(given, byDefault, keys));
+        keys.put(KIND, section.key(KIND, defined ? Types.TEXT : Types.choice(kind),
+                defined ? "This new name begins the workload's keys." : "This selects the workload.").required()
+                .from(workload -> defined ? workload.kind() : kind));
+        if (defined) section.rules(any -> Map.of("required", List.of(KIND, "writes")));
+        Components.of((Record) byDefault).forEach((name, value) -> keys.computeIfAbsent(name, absent -> {
+            Optional<Meaning> meaning = documented ? meaning(byDefault, name) : Optional.empty();
+            var key = section.key(name, type(value, meaning),
+                    meaning.map(Meaning::value).orElse(name.equals("share") ? SHARE : "")).orElse(value)
+                    .fromOptional(workload -> Optional.ofNullable(Components.of((Record) workload).get(name)));
+            return byDefault.omittedAtDefault().contains(name) ? key : key.inFull();
+        }));
+        return section;
+    }
+
+    private static Optional<Meaning> meaning(WorkloadDefinition workload, String name) {
+        return Stream.of(workload.getClass().getRecordComponents()).filter(part -> part.getName().equals(name))
+                .findAny().map(part -> part.getAnnotation(Meaning.class));
+    }
+
+    @SuppressWarnings("unchecked") // The type is that of the component, and so of all its values.
+    private static ValueType<Object> type(Object byDefault, Optional<Meaning> meaning) {
+        ValueType<?> type = byDefault instanceof Integer
+                ? Types.integer(meaning.map(Meaning::min).orElse(1), meaning.map(Meaning::max).orElse(Integer.MAX_VALUE))
+                        .checkedLater()
+                : byDefault instanceof Boolean ? Types.BOOLEAN : byDefault instanceof Duration ? Types.DURATION
+                : byDefault instanceof Path ? Types.parsed("path", "a path", Path::of, Path::toString)
+                : byDefault instanceof List ? WORDS : byDefault instanceof Map ? Types.TEXTS : PLAIN;
+        return (ValueType<Object>) type;
+    }
+
+    private static WorkloadDefinition read(Mapping given, WorkloadDefinition byDefault, Map<String, Key<?>> keys) {
+        var workload = (WorkloadDefinition) Components.changed((Record) byDefault, (name, old) -> {
+            Object value = given.get(Objects.requireNonNull(keys.get(name)));
+            return value instanceof Path path ? Path.of(given.file()).toAbsolutePath().resolveSibling(path).normalize()
+                    : value;
+        });
+        if (workload instanceof AdapterWorkload defined && defined.flaw().isPresent()) {
+            throw given.wrong(defined.flaw().orElseThrow());
+        } else if (workload instanceof TestCommandsWorkload commands) {
+            requireUsable(commands, given.place().entry("environment"));
+        }
+        if (workload instanceof CustomWorkload custom && custom.specification() instanceof Specification.BuiltIn named
+                && CheckRegistry.model(named.model()).isEmpty()) {
+            throw given.wrong("names the built-in model " + named.model() + ", and there are only "
+                    + String.join(", ", ModelSpec.names()));
+        }
+        return workload;
+    }
+
+    private static void requireUsable(TestCommandsWorkload commands, FileValue environment) {
         TestTemplate.read(commands.directory());
         commands.environment().forEach((name, value) ->
                 Placeholders.unknown(value, TestCommandsWorkload.PLACEHOLDERS).ifPresent(unknown -> {
-                    throw fields.complaint(fields.pathOf("environment") + "." + name, "cannot have {" + unknown
-                            + "}; the placeholders are " + String.join(", ", TestCommandsWorkload.PLACEHOLDERS));
+                    throw environment.entry(name).wrong("cannot have {" + unknown + "}; the placeholders are "
+                            + String.join(", ", TestCommandsWorkload.PLACEHOLDERS));
                 }));
     }
 
@@ -81,85 +141,45 @@ final class WorkloadForm {
     static List<Workload> inherited(Scenario scenario, String target) {
         if (!target.startsWith(Programs.TARGET)) return scenario.workloads();
         List<String> kinds = scenario.workloads().stream().map(Workload::kind).toList();
-        List<Workload> ofStore = ScenarioFile.read(ConfiguredFile.ofTarget(target).orElseThrow(),
-                top -> top.list("workloads", WorkloadForm::read));
+        List<Workload> ofStore = ScenarioFile.readTarget(ConfiguredFile.ofTarget(target).orElseThrow(),
+                top -> top.get(ScenarioForm.WORKLOADS));
         return Stream.concat(scenario.workloads().stream(), ofStore.stream()
                 .filter(own -> own.definition() instanceof CustomWorkload && !kinds.contains(own.kind()))).toList();
     }
 
-    /** The kind is the name of a class, or one that Minos knows, or one that these fields define. */
-    private static WorkloadDefinition defaults(Fields fields) {
-        String kind = fields.isText(KIND) ? fields.text(KIND, "") : "";
+    /** The kind is the name of a class, or one that Minos knows, or one that the other keys define. */
+    private static WorkloadDefinition defaults(FileValue workload) {
+        if (!workload.node().isObject()) throw workload.wrong("must be a mapping with a kind, such as {kind: register}");
+        FileValue place = workload.entry(KIND);
+        String kind = place.node().isNull() ? "" : place.node().asText();
         if (kind.contains(".")) {
             try {
                 return WorkloadRegistry.ofClass(kind);
             } catch (IllegalArgumentException e) {
-                throw fields.complaint(fields.pathOf(KIND), "cannot be used: " + e.getMessage());
+                throw place.wrong("cannot be used: " + e.getMessage());
             }
         }
         Optional<WorkloadDefinition> known = named(kind);
-        Set<String> parameters = known.map(workload -> Components.of((Record) workload).keySet()).orElse(Set.of());
+        Set<String> parameters = known.map(one -> Components.of((Record) one).keySet()).orElse(Set.of());
         return AdapterWorkload.DEFINING_FIELDS.stream()
-                .anyMatch(field -> fields.has(field) && !parameters.contains(field))
-                ? AdapterWorkload.defaults() : known.orElseThrow(() -> fields.unknown(KIND, kind, kinds()));
+                .anyMatch(field -> workload.node().has(field) && !parameters.contains(field))
+                ? AdapterWorkload.defaults() : known.orElseThrow(() -> place.unknown(kind, kinds()));
     }
 
-    /** Whatever it has: the kind is what is wrong with it. */
-    private static Fields anyFields(Fields.Element element) {
-        List<String> names = new ArrayList<>(element.node().isObject() ? List.of() : List.of("a kind, such as {kind: register}"));
-        element.node().fieldNames().forEachRemaining(names::add);
-        return Fields.of(element.file(), element.path(), element.node(), names);
+    private static WorkloadDefinition defaults(WorkloadDefinition workload) {
+        return named(workload.kind()).filter(workload.getClass()::isInstance)
+                .orElseGet(() -> workload instanceof AdapterWorkload ? AdapterWorkload.defaults()
+                        : WorkloadRegistry.ofClass(workload.getClass().getName()));
     }
 
-    private static Object value(Fields fields, String name, Object byDefault) {
-        if (byDefault instanceof Integer number) {
-            return fields.integer(name, number);
-        } else if (byDefault instanceof Boolean truth) {
-            return fields.truth(name, truth);
-        } else if (byDefault instanceof Duration duration) {
-            return fields.duration(name, duration);
-        } else if (byDefault instanceof Path path) {
-            return Path.of(fields.file()).toAbsolutePath().resolveSibling(fields.text(name, path.toString()))
-                    .normalize();
-        } else if (!fields.has(name)) {
-            return byDefault;
-        } else if (byDefault instanceof List) {
-            // A command is usually written as one text.
-            return fields.isText(name) ? Template.words(fields.text(name)) : fields.list(name, Fields.Element::text);
-        }
-        return byDefault instanceof Map ? fields.texts(name) : fields.text(name);
-    }
-
-    /** Returns the kind, and the fields that differ from their defaults. */
-    static Map<String, Object> withoutDefaults(Workload workload) {
-        return written(workload.definition(), name -> true);
-    }
-
-    /** What {@link #read} reads. */
     static Map<String, Object> written(Workload workload) {
-        return written(workload.definition(), workload.definition().omittedAtDefault()::contains);
-    }
-
-    private static Map<String, Object> written(WorkloadDefinition workload, Predicate<String> omittedAtDefault) {
-        Optional<WorkloadDefinition> known = named(workload.kind()).filter(workload.getClass()::isInstance);
-        String kind = known.isPresent() ? workload.kind() : workload.getClass().getName();
-        Map<String, Object> defaults = Components.of((Record) known.orElseGet(
-                () -> workload instanceof AdapterWorkload ? AdapterWorkload.defaults()
-                        : WorkloadRegistry.ofClass(kind)));
-        Map<String, Object> fields = new LinkedHashMap<>(Map.of(KIND, kind));
-        Components.of((Record) workload).forEach((name, value) -> {
-            if (!omittedAtDefault.test(name) || !value.equals(defaults.get(name))) {
-                fields.put(name, value instanceof Duration duration ? YamlText.duration(duration)
-                        : value instanceof List || value instanceof Map ? value : value.toString());
-            }
-        });
-        return fields;
+        return section(defaults(workload.definition()), false).write(workload.definition(), false);
     }
 
     /** Returns the text of a scenario without its workloads' paths, which differ from one checkout to another. */
     static String withoutPaths(String text, List<WorkloadDefinition> workloads) {
         return workloads.stream().flatMap(workload -> Components.of((Record) workload).values().stream())
-                .filter(Path.class::isInstance).map(path -> YamlText.quoted(path.toString()))
+                .filter(Path.class::isInstance).map(path -> YamlOutput.quoted(path.toString()))
                 .reduce(text, (shorter, path) -> shorter.replace(path, "path"));
     }
 

@@ -3,6 +3,7 @@ package io.minos.scenarios.shrink;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.logs.Clue;
 import io.minos.checker.internal.logs.DatedEntry;
@@ -33,7 +34,6 @@ import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -129,7 +129,7 @@ final class IssueDraft {
         add(bug != null ? duplicate(bug)
                 : "It matches none of the known bugs that Minos has on record; the tracker has not been searched.");
         context.exhaustedLimit().ifPresent(limit -> add("Shrinking ran out of its time limit of "
-                + YamlText.duration(limit)
+                + Quantities.duration(limit)
                 + (result.finished() ? ", so the repeat rate rests on few runs." : ", so a smaller scenario may do.")));
     }
 
@@ -218,7 +218,7 @@ final class IssueDraft {
                         : "up to " + Rate.text(scenario.rate()) + " requests a second in all")
                 + (run.fact("protocol").isEmpty() ? "" : ", over " + DraftText.prose(run.fact("protocol")))
                 + (scenario.compactEvery().isZero()
-                        ? "" : "; a compaction every " + YamlText.duration(scenario.compactEvery())));
+                        ? "" : "; a compaction every " + Quantities.duration(scenario.compactEvery())));
         add("## Version and setup", items.stream().map("- "::concat).collect(Collectors.joining("\n")));
         if (!run.fact("images").isEmpty()) {
             add("The nodes ran in containers, from " + DraftText.prose(run.fact("images")) + ". **Attach the Compose"

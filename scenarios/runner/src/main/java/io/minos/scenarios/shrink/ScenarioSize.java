@@ -1,12 +1,12 @@
 package io.minos.scenarios.shrink;
 
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.format.Quantities;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.Connections;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
-import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.StormTable;
 import java.time.Duration;
@@ -89,7 +89,7 @@ public record ScenarioSize(long faults, long loadMillis, int nodes, int workload
         String storm = "a storm of " + Quantity.of(stormKinds, "kind");
         return String.join(", ", repeat > 1 ? Quantity.of(faults / repeat, "fault") + " repeated " + repeat + " times"
                         : (stormKinds == 0 ? timed : faults == 0 ? storm : timed + " and " + storm) + ", "
-                                + YamlText.number(loadMillis / 1e3) + " s",
+                                + Quantities.number(loadMillis / 1e3) + " s",
                 Quantity.of(nodes, "node"), Quantity.of(workloads, "workload"), Quantity.of(clients, "client"),
                 Quantity.of(settings, "setting"));
     }

@@ -34,7 +34,7 @@ public record Suite(String name, List<SuiteRun> runs, Map<String, RepeatRate> re
     /** The same for suites that run the same, whatever their files are called: SHA-256 of all scenarios with their targets and seeds. */
     String identity() {
         return Sha256.ofText(runs.stream()
-                .map(run -> ScenarioText.of(run.scenario()) + "with seed " + run.seed() + "\n")
+                .map(run -> ScenarioText.full(run.scenario()) + "with seed " + run.seed() + "\n")
                 .collect(Collectors.joining()));
     }
 

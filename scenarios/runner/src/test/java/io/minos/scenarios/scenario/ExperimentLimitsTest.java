@@ -36,8 +36,8 @@ class ExperimentLimitsTest {
             {throughput: 2s}             | limits.throughput must be a rate such as 100/s
             {throughput: 101/s}          | limits.throughput is 101/s, and the clients send only 100 requests a second
             {after: {throughput: 2x}}    | limits.after.throughput is 2x, and the clients send only
-            {after: {p99: , errors: 5%}} | limits.after.p99 is empty
-            {writesAgain: , errors: 5%}  | limits.writesAgain must be
+            {after: {p99: , errors: 5%}} | limits.after.p99 has no value
+            {writesAgain: , errors: 5%}  | limits.writesAgain has no value
             {after: {within: 1m, p50: 2x}} | limits.after.within leaves no load to judge
             {after: {within: 3s}}        | limits.after must bound something
             {after: {writesAgain: 3s}}   | limits.after.writesAgain is not a field

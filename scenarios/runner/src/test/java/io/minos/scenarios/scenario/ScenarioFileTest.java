@@ -3,6 +3,7 @@ package io.minos.scenarios.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minos.checker.internal.format.Typos;
 import io.minos.checker.verdict.Measure;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -23,8 +24,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ScenarioFileTest {
-    private static final String TOP =
-            "name, description, cluster, workloads, faults, duration, rate, concurrency, timeout, compactEvery, checks, avoidKnownBugs, promises, limits, arrivals, retry, aged, heal, leaks, sweep, swept, sweepAt, shapes, episodes, storm, hypothesis, abort, blastRadius, seed, repeat, repeatRate, parameters, simulation";
+    private static final String TOP = "name, description, cluster, workloads, duration, rate, concurrency, timeout,"
+            + " arrivals, retry, compactEvery, checks, avoidKnownBugs, aged, heal, sweep, swept, sweepAt, leaks,"
+            + " shapes, promises, limits, hypothesis, abort, blastRadius, seed, episodes, faults, storm, repeat,"
+            + " repeatRate, parameters, simulation";
     private static final String SMALL = "name: small\nworkloads: [{kind: register}]\n";
 
     @Test
@@ -188,7 +191,7 @@ class ScenarioFileTest {
     @ParameterizedTest
     @CsvSource({"leadr, leader", "Leader, leader", "ladeer, leader", "linearizable, linearizable-register", "locks, lock", "x, ''", "zebra, ''"})
     void a_slip_is_told_with_what_was_meant(String given, String meant) {
-        assertThat(Spelling.meant(given, List.of("all", "leader", "lock", "linearizable-register", "linearizable-txn")).orElse("")).isEqualTo(meant);
+        assertThat(Typos.meant(given, List.of("all", "leader", "lock", "linearizable-register", "linearizable-txn")).orElse("")).isEqualTo(meant);
     }
 
     @ParameterizedTest

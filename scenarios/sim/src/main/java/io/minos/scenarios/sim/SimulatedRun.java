@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.internal.events.ExitFacts;
+import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.internal.revision.Compactions;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.node.raft.Membership;
@@ -18,7 +19,6 @@ import io.minos.scenarios.etcd.internal.kubernetes.Informers;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.Workload;
-import io.minos.scenarios.scenario.YamlText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,7 +112,7 @@ public final class SimulatedRun {
             Duration duration = attempt.scenario().duration();
             if (!duration.equals(scenario.scenario().duration())) {
                 events.accept("# A check lacks evidence, so the seed starts again with a load of "
-                        + YamlText.duration(duration) + ".");
+                        + Quantities.duration(duration) + ".");
             }
             SimulatedRun run = new SimulatedRun(attempt, seed);
             run.cluster.log().tee(events);

@@ -1,5 +1,6 @@
 package io.minos.scenarios.sim;
 
+import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.node.sim.WorldOptions;
@@ -10,7 +11,6 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Workload;
-import io.minos.scenarios.scenario.YamlText;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -119,9 +119,9 @@ public record SimulatedScenario(Scenario scenario, WorldOptions world, Duration 
     }
 
     private String load() {
-        String text = "duration=" + YamlText.duration(scenario.duration()) + " rate=" + YamlText.number(scenario.rate()) + " concurrency=" + scenario.concurrency()
-                + " timeout=" + YamlText.duration(scenario.timeout()) + " compactEvery=" + YamlText.duration(scenario.compactEvery()) + " leases=" + leases + " users=" + users
-                + " askProgressEvery=" + YamlText.duration(askProgressEvery) + " settleWithin=" + YamlText.duration(settleWithin)
+        String text = "duration=" + Quantities.duration(scenario.duration()) + " rate=" + Quantities.number(scenario.rate()) + " concurrency=" + scenario.concurrency()
+                + " timeout=" + Quantities.duration(scenario.timeout()) + " compactEvery=" + Quantities.duration(scenario.compactEvery()) + " leases=" + leases + " users=" + users
+                + " askProgressEvery=" + Quantities.duration(askProgressEvery) + " settleWithin=" + Quantities.duration(settleWithin)
                 + (extensionsMax == 0 ? "" : " extensionsMax=" + extensionsMax);
         return operationsMax == WITHOUT_END ? text : text + " operationsMax=" + operationsMax;
     }

@@ -5,6 +5,9 @@ import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.format.FileValue;
+import io.minos.checker.internal.format.Mapping;
+import io.minos.checker.internal.format.Quantities;
+import io.minos.checker.internal.format.YamlOutput;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.nemesis.fault.FaultKind;
@@ -12,15 +15,14 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.node.sim.WorldOptions;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.plan.Plan;
-import io.minos.scenarios.scenario.Fields;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
-import io.minos.scenarios.scenario.YamlText;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,62 +48,62 @@ public final class SimulatedScenarioFile {
         SimulatedScenario changed = find(fileOrName).with(overrides);
         String yaml = Catalogue.text(fileOrName);
         return ScenarioException.located(yaml, () -> {
-            requireFaultsThatCanHit(ScenarioFile.fields(fileOrName, yaml), changed.scenario());
+            requireFaultsThatCanHit(ScenarioFile.open(fileOrName, yaml, Map.of()), changed.scenario());
             return changed;
         });
     }
 
     /** @param file how complaints name it */
     public static SimulatedScenario parse(String file, String yaml) {
-        return ScenarioException.located(yaml, () -> simulated(file, ScenarioFile.fields(file, yaml)));
+        return ScenarioException.located(yaml, () -> simulated(file, ScenarioFile.open(file, yaml, Map.of())));
     }
 
-    private static SimulatedScenario simulated(String file, Fields top) {
+    private static SimulatedScenario simulated(String file, Mapping top) {
         Scenario scenario = ScenarioFile.scenario(top);
         requireSimulable(file, scenario);
         requireChecks(top, scenario.checks());
         for (int i = 0; i < scenario.faults().size(); i++) {
             refuseGroupForOne(top, "faults[" + i + "].target", scenario.faults().get(i), scenario.cluster().nodes());
         }
-        WorldOptions base = top.made(fields -> EtcdFlags.world(scenario.cluster()));
-        FileValue section = top.value().entry(ScenarioFile.SIMULATION);
+        WorldOptions base = top.place().checked(() -> EtcdFlags.world(scenario.cluster()));
+        FileValue section = ScenarioFile.simulationSection(top);
         return SimulationSection.read(SimulationSection.SECTION.open(
-                top.has(ScenarioFile.SIMULATION) ? section : section.with(JsonNodeFactory.instance.objectNode())), scenario, base);
+                section.node().isMissingNode() ? section.with(JsonNodeFactory.instance.objectNode()) : section), scenario, base);
     }
 
     /** A file that also serves real runs may name checks that only those have, but not only such checks. */
-    private static void requireChecks(Fields top, List<String> checks) {
+    private static void requireChecks(Mapping top, List<String> checks) {
         for (int i = 0; i < checks.size(); i++) {
             if (!CheckRegistry.names().contains(checks.get(i))) {
-                throw top.unknown("checks[" + i + "]", checks.get(i), CheckRegistry.names());
+                throw top.place().entry("checks").element(i).unknown(checks.get(i), CheckRegistry.names());
             }
         }
         if (!checks.isEmpty() && checks.stream().noneMatch(CheckSelection.simulated()::contains)) {
-            throw top.complaint("checks", "names no check that the simulator has; it has " + String.join(", ", CheckSelection.simulated()));
+            throw new ScenarioException(top.file(), "checks", "names no check that the simulator has; it has " + String.join(", ", CheckSelection.simulated()));
         }
     }
 
     /** The files that the simulator writes are exempt: a drawn or shrunk schedule may keep a fault that hits nothing. */
-    private static void requireFaultsThatCanHit(Fields top, Scenario scenario) {
+    private static void requireFaultsThatCanHit(Mapping top, Scenario scenario) {
         boolean grows = scenario.faultKinds().stream()
                 .anyMatch(kind -> kind.definition().has(FaultTrait.CHANGES_MEMBERS, FaultTrait.DAMAGES_FILES));
-        for (int i = 0; i < scenario.faults().size() && !top.has(ScenarioFile.SIMULATION); i++) {
+        for (int i = 0; i < scenario.faults().size() && ScenarioFile.simulationSection(top).node().isMissingNode(); i++) {
             FaultSpec fault = scenario.faults().get(i);
             if (fault.trigger().repetition().isEmpty() && fault.trigger().first().compareTo(scenario.duration()) >= 0) {
-                throw top.complaint("faults[" + i + "].at", "is " + YamlText.duration(fault.trigger().first()) + ", and the load ends after " + YamlText.duration(scenario.duration()));
+                throw new ScenarioException(top.file(), "faults[" + i + "].at", "is " + Quantities.duration(fault.trigger().first()) + ", and the load ends after " + Quantities.duration(scenario.duration()));
             }
             Optional<String> absent = Stream.concat(fault.namedNodes().stream(), fault.target().named())
                     .filter(node -> Integer.parseInt(node.substring(1)) > scenario.cluster().nodes()).findFirst();
             if (absent.isPresent() && !grows) {
-                throw top.complaint("faults[" + i + "]", "cannot name " + absent.get() + ": the cluster has " + Quantity.of(scenario.cluster().nodes(), "node"));
+                throw new ScenarioException(top.file(), "faults[" + i + "]", "cannot name " + absent.get() + ": the cluster has " + Quantity.of(scenario.cluster().nodes(), "node"));
             }
         }
     }
 
-    private static void refuseGroupForOne(Fields top, String path, FaultSpec fault, int nodes) {
+    private static void refuseGroupForOne(Mapping top, String path, FaultSpec fault, int nodes) {
         if (fault.target().choices().anyMatch(choice -> choice.group().isPresent() && choice.nodesMax(nodes) > 1)
                 && SimulatedKinds.of(fault.kind()).aim().isForOne()) {
-            throw top.complaint(path, "must be one node, because the simulator gives " + fault.kind().text()
+            throw new ScenarioException(top.file(), path, "must be one node, because the simulator gives " + fault.kind().text()
                     + " to one node at a time");
         }
     }
@@ -131,8 +133,7 @@ public final class SimulatedScenarioFile {
 
     /** As a file that reads back equal. */
     public static String write(SimulatedScenario simulated) {
-        YamlText text = ScenarioText.of(simulated.scenario());
-        text.block(ScenarioFile.SIMULATION, SimulationSection.SECTION.write(SimulationSection.of(simulated), false));
-        return text.toString();
+        return ScenarioText.full(simulated.scenario()) + YamlOutput.lines(Map.of(ScenarioFile.SIMULATION,
+                SimulationSection.SECTION.inLines().write(SimulationSection.of(simulated), false)));
     }
 }

@@ -2,6 +2,7 @@ package io.minos.checker.internal.etcd.election;
 
 import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.RequiredGuarantee;
@@ -9,7 +10,11 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** One election of etcd's election service. Each candidate that waits occupies a client. */
-public record ElectionWorkload(int share, int candidates, int ttlSeconds) implements ServiceWorkload {
+public record ElectionWorkload(int share,
+        @Meaning("This many candidates campaign. Each occupies one of the scenario's clients while it waits, so raise"
+                + " `concurrency` with them.") int candidates,
+        @Meaning("The candidates' leases have this time to live.") int ttlSeconds)
+        implements ServiceWorkload {
     public ElectionWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.positive("candidates", candidates);

@@ -2,6 +2,7 @@ package io.minos.checker.internal.etcd.election;
 
 import io.minos.checker.history.ElectionAction;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.RequiredGuarantee;
@@ -9,7 +10,11 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** One lock of etcd's lock service. Each contender that waits occupies a client. */
-public record LockServiceWorkload(int share, int contenders, int ttlSeconds) implements ServiceWorkload {
+public record LockServiceWorkload(int share,
+        @Meaning("This many contenders compete. Each occupies one of the scenario's clients while it waits, so raise"
+                + " `concurrency` with them.") int contenders,
+        @Meaning("The contenders' leases have this time to live.") int ttlSeconds)
+        implements ServiceWorkload {
     public LockServiceWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.positive("contenders", contenders);

@@ -5,6 +5,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.StoredValues;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.internal.workload.objects.ObjectWorkload;
 import io.minos.checker.workload.OperationGenerator;
@@ -16,12 +17,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Transfers between accounts, and reads of all balances.
- *
- * @param balance of each new account
- */
-public record BankWorkload(int share, int accounts, int balance, int maxTransfer, int operationsPerBank)
+/** Transfers between accounts, and reads of all balances. */
+public record BankWorkload(int share,
+        @Meaning(min = 2, max = 64, value = "A bank has this many accounts.") int accounts,
+        @Meaning("Each account starts with this balance.") int balance,
+        @Meaning("A transfer moves at most this amount.") int maxTransfer,
+        @Meaning("A new bank replaces a bank after this many operations.") int operationsPerBank)
         implements ObjectWorkload {
     public BankWorkload {
         WorkloadBounds.positive("share", share);

@@ -4,6 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.StoredValues;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.internal.workload.objects.ObjectWorkload;
 import io.minos.checker.workload.OperationGenerator;
@@ -12,7 +13,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Additions to a counter, and reads of it. */
-public record CounterWorkload(int share, int operationsPerCounter) implements ObjectWorkload {
+public record CounterWorkload(int share,
+        @Meaning("A new counter replaces a counter after this many operations.") int operationsPerCounter)
+        implements ObjectWorkload {
     public CounterWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.positive("operationsPerCounter", operationsPerCounter);

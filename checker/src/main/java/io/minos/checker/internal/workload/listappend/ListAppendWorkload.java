@@ -4,6 +4,7 @@ import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.ObjectAction;
 import io.minos.checker.history.StoredValues;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.internal.workload.objects.ObjectWorkload;
 import io.minos.checker.workload.OperationGenerator;
@@ -17,7 +18,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Elle's list-append transactions. */
-public record ListAppendWorkload(int share, int keysPerGroup, int maxTxnLength, int transactionsPerGroup)
+public record ListAppendWorkload(int share,
+        @Meaning("The transactions share a group of this many lists.") int keysPerGroup,
+        @Meaning(max = 64, value = "A transaction has at most this many reads and appends.") int maxTxnLength,
+        @Meaning("A new group replaces a group after this many transactions.") int transactionsPerGroup)
         implements ObjectWorkload {
     public ListAppendWorkload {
         WorkloadBounds.positive("share", share);

@@ -3,6 +3,7 @@ package io.minos.checker.internal.workload.longfork;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.F;
 import io.minos.checker.internal.shape.draw.ShapedWorkload;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.RequiredGuarantee;
@@ -12,7 +13,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Keys that are written once, and read in groups. */
-public record LongForkWorkload(int share, int keysPerGroup) implements ShapedWorkload {
+public record LongForkWorkload(int share,
+        @Meaning(min = 2, max = 64, value = "One read covers a group of this many keys.") int keysPerGroup)
+        implements ShapedWorkload {
     public LongForkWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.txnKeys("keysPerGroup", keysPerGroup, 2);

@@ -1,6 +1,7 @@
 package io.minos.checker.internal.workload.predicate;
 
 import io.minos.checker.history.F;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.WorkloadDefinition;
@@ -9,7 +10,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Transactions that insert rows and select them by a condition, which show phantoms and Adya's G2. */
-public record PredicateWorkload(int share, int maxTxnLength, int transactionsPerGroup) implements WorkloadDefinition {
+public record PredicateWorkload(int share,
+        @Meaning(max = 8, value = "A transaction has at most this many statements.") int maxTxnLength,
+        @Meaning(min = 2, max = 100, value = "A new group of rows replaces a group after this many transactions.")
+        int transactionsPerGroup)
+        implements WorkloadDefinition {
     public PredicateWorkload {
         WorkloadBounds.positive("share", share);
         // The check's work grows with the square of a group's statements.

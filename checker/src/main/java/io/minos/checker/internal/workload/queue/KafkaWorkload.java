@@ -3,13 +3,18 @@ package io.minos.checker.internal.workload.queue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.internal.shape.draw.ShapedWorkload;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.Generators;
 import io.minos.checker.workload.OperationGenerator;
 import java.util.Optional;
 
 /** Appends distinct messages to logs and polls them, and reads every log from its start on every node after the load. */
-public record KafkaWorkload(int share, int logs, int operationsPerLog) implements ModelWorkload, ShapedWorkload {
+public record KafkaWorkload(int share,
+        @Meaning(max = 1_000, value = "This many logs are in use at a time.") int logs,
+        @Meaning(min = 2, max = 10_000, value = "A new log replaces a log after this many operations.")
+        int operationsPerLog)
+        implements ModelWorkload, ShapedWorkload {
     record Send(long message) {}
 
     @CustomAction.ReadOnly

@@ -1,9 +1,14 @@
 package io.minos.checker.internal.workload.queue;
 
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 
 /** Queues that deliver every value at least once, in any order. */
-public record TotalQueueWorkload(int share, int queues, int operationsPerQueue) implements QueueWorkload {
+public record TotalQueueWorkload(int share,
+        @Meaning(max = 1_000, value = "This many queues are in use at a time.") int queues,
+        @Meaning(min = 2, max = 10_000, value = "A new queue replaces a queue after this many operations.")
+        int operationsPerQueue)
+        implements QueueWorkload {
     public TotalQueueWorkload {
         WorkloadBounds.within("queues", queues, 1, 1_000);
         WorkloadBounds.within("operationsPerQueue", operationsPerQueue, 2, 10_000);

@@ -2,6 +2,7 @@ package io.minos.checker.internal.workload.register;
 
 import io.minos.checker.history.F;
 import io.minos.checker.internal.workload.ClientWorkload;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 import java.util.List;
@@ -14,10 +15,10 @@ import java.util.Set;
  * gets stale values if it answers on its own authority.
  *
  * One read in four is serializable: the node's own state.
- *
- * @param rate reads a second at each node
  */
-public record ReadersWorkload(int rate) implements ClientWorkload {
+public record ReadersWorkload(
+        @Meaning("The reader at each node sends this many reads a second.") int rate)
+        implements ClientWorkload {
     public ReadersWorkload {
         WorkloadBounds.positive("rate", rate);
     }

@@ -2,6 +2,7 @@ package io.minos.checker.internal.workload.register;
 
 import io.minos.checker.history.F;
 import io.minos.checker.internal.shape.draw.ShapedWorkload;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.WorkloadDefinition;
@@ -9,13 +10,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * Reads, writes, compare-and-sets and deletes of single keys.
- *
- * @param valueBytes to which values are padded; 0: they are as short as can be
- * @param lastingKeys how many further keys live for the whole run
- */
-public record RegisterWorkload(int share, int keys, int operationsPerKey, int valueBytes, int lastingKeys)
+/** Reads, writes, compare-and-sets and deletes of single keys. */
+public record RegisterWorkload(int share,
+        @Meaning("This many keys are in use at a time.") int keys,
+        @Meaning("A new key replaces a key after this many operations.") int operationsPerKey,
+        @Meaning(min = 0, max = 16_384, value = "Values are padded to this size. With 0, they are as short as"
+                + " possible.") int valueBytes,
+        @Meaning(min = 0, value = "This many further keys are never replaced, and so get requests throughout the run.")
+        int lastingKeys)
         implements ShapedWorkload {
     /** The history has each value several times over. */
     private static final int VALUE_BYTES_MAX = 16 << 10;

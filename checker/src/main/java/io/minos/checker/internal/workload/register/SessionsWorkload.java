@@ -2,17 +2,18 @@ package io.minos.checker.internal.workload.register;
 
 import io.minos.checker.history.F;
 import io.minos.checker.internal.workload.ClientWorkload;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import java.util.List;
 
 /**
  * Clients that go from node to node with every operation. Each writes a key of its own, reads it elsewhere, and reads
  * it at revisions that it has observed and around the last compaction.
- *
- * @param clients besides those of the load
- * @param rate operations a second of each
  */
-public record SessionsWorkload(int clients, int rate) implements ClientWorkload {
+public record SessionsWorkload(
+        @Meaning("This many clients run in addition to those of `concurrency`.") int clients,
+        @Meaning("Each of these clients sends this many operations a second.") int rate)
+        implements ClientWorkload {
     public SessionsWorkload {
         WorkloadBounds.positive("clients", clients);
         WorkloadBounds.positive("rate", rate);

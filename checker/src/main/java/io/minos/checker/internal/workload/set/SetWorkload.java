@@ -2,6 +2,7 @@ package io.minos.checker.internal.workload.set;
 
 import io.minos.checker.history.F;
 import io.minos.checker.internal.shape.draw.ShapedWorkload;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.OperationGenerator;
 import io.minos.checker.workload.RequiredGuarantee;
@@ -10,7 +11,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Additions to sets, and reads of their elements. */
-public record SetWorkload(int share, int elementsPerSet) implements ShapedWorkload {
+public record SetWorkload(int share,
+        @Meaning("A new set replaces a set after this many additions.") int elementsPerSet)
+        implements ShapedWorkload {
     public SetWorkload {
         WorkloadBounds.positive("share", share);
         WorkloadBounds.positive("elementsPerSet", elementsPerSet);

@@ -2,6 +2,7 @@ package io.minos.checker.txn.internal.check;
 
 import io.minos.checker.history.F;
 import io.minos.checker.internal.shape.draw.ShapedWorkload;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.Choices;
 import io.minos.checker.workload.OperationGenerator;
@@ -10,7 +11,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Transactions of reads, writes and deletes. */
-public record TxnWorkload(int share, int groups, int keysPerGroup, int transactionsPerGroup)
+public record TxnWorkload(int share,
+        @Meaning("This many groups of keys are in use at a time. A transaction keeps to one group.") int groups,
+        @Meaning("Each group has this many keys.") int keysPerGroup,
+        @Meaning("A new group replaces a group after this many transactions.") int transactionsPerGroup)
         implements ShapedWorkload {
     public TxnWorkload {
         WorkloadBounds.positive("share", share);

@@ -8,6 +8,7 @@ import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.assertion.CommandRole;
 import io.minos.checker.internal.assertion.TestCommandsCheck;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
+import io.minos.checker.internal.format.Quantities;
 import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.Waits;
@@ -19,7 +20,6 @@ import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.TiedProcess;
 import io.minos.scenarios.scenario.Passwords;
-import io.minos.scenarios.scenario.YamlText;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -146,7 +146,7 @@ public final class CommandLauncher implements AutoCloseable {
         if (status.isEmpty()) {
             killed = true;
             end = recorder.recordError(process, null, Event.Type.INFO, action.f(), action, "timeout", "was killed "
-                    + (closed.isDone() ? "when the run ended" : "after " + YamlText.duration(workload.timeout())));
+                    + (closed.isDone() ? "when the run ended" : "after " + Quantities.duration(workload.timeout())));
         } else if (status.get() != 0) {
             end = recorder.recordError(process, null, Event.Type.INFO, action.f(), action,
                     TestCommandsCheck.NONZERO_EXIT, "exited with status " + status.get()

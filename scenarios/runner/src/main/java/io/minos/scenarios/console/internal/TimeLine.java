@@ -1,5 +1,6 @@
 package io.minos.scenarios.console.internal;
 
+import io.minos.checker.internal.format.Quantities;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
@@ -13,7 +14,6 @@ import io.minos.scenarios.scenario.Rate;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Workload;
-import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.scenario.internal.StormTable;
 import java.io.PrintWriter;
 import java.util.Comparator;
@@ -37,7 +37,7 @@ public final class TimeLine {
         String nodes = Endpoints.of(scenario.cluster().target()).map(urls -> "the nodes at " + urls)
                 .orElseGet(() -> scenario.cluster().nodes() + " " + scenario.cluster().target() + " nodes");
         String rate = scenario.rate() == Rate.MAX ? "send requests as fast as the store answers"
-                : "ask for " + YamlText.number(scenario.rate()) + " operations a second";
+                : "ask for " + Quantities.number(scenario.rate()) + " operations a second";
         if (scenario.openLoop()) {
             rate += " in an open loop" + (scenario.retry().attempts() == 1 ? ""
                     : ", with up to " + scenario.retry().attempts() + " attempts each");
@@ -49,7 +49,7 @@ public final class TimeLine {
         ScenarioText.episodes(scenario).lines().forEach(text -> line(out, "", text));
         if (!scenario.episodes().isEmpty()) line(out, "0s", "the episodes are over");
         faults(out, scenario);
-        line(out, YamlText.duration(scenario.duration()), "the load ends; faults are healed, everything is read back and checked");
+        line(out, Quantities.duration(scenario.duration()), "the load ends; faults are healed, everything is read back and checked");
         experiment(out, scenario);
         List<String> checks = scenario.checks();
         out.println("  checks: " + (checks.isEmpty() ? "all that apply to the history" : String.join(", ", checks)));
@@ -91,7 +91,7 @@ public final class TimeLine {
 
     private static String when(FaultSpec fault) {
         if (fault.isOfStorm()) return "storm";
-        return fault.trigger() instanceof Trigger.Operations operations ? operations.count() + " ops" : YamlText.duration(fault.trigger().first());
+        return fault.trigger() instanceof Trigger.Operations operations ? operations.count() + " ops" : Quantities.duration(fault.trigger().first());
     }
 
     private static String what(FaultSpec fault) {
@@ -99,13 +99,13 @@ public final class TimeLine {
         COMMANDS.forEach(others::remove);
         String parameters = others.isEmpty() ? "" : " " + others;
         String moment = fault.trigger().moment().map(awaited -> ", once " + awaited.words()).orElse("");
-        String again = fault.trigger().repetition().map(every -> ", every " + YamlText.duration(every.period())).orElse("");
-        String lasts = fault.duration().isZero() ? " until the load ends" : " for " + YamlText.duration(fault.duration());
+        String again = fault.trigger().repetition().map(every -> ", every " + Quantities.duration(every.period())).orElse("");
+        String lasts = fault.duration().isZero() ? " until the load ends" : " for " + Quantities.duration(fault.duration());
         if (fault.trigger() instanceof Trigger.Storm storm) {
             lasts = (fault.target() instanceof Target.Any ? " (mostly the leader)" : "") + " for "
-                    + (storm.shortest().equals(fault.duration()) ? "" : YamlText.duration(storm.shortest()) + " to ")
-                    + YamlText.duration(StormTable.fitted(fault, StormTable.USUAL_ELECTION).duration());
-            again = ", with weight " + storm.weight() + " among at most " + YamlText.number(storm.rate()) + " a second";
+                    + (storm.shortest().equals(fault.duration()) ? "" : Quantities.duration(storm.shortest()) + " to ")
+                    + Quantities.duration(StormTable.fitted(fault, StormTable.USUAL_ELECTION).duration());
+            again = ", with weight " + storm.weight() + " among at most " + Quantities.number(storm.rate()) + " a second";
         }
         return fault.kind().text() + " of " + target(fault.target()) + parameters + lasts + moment + again;
     }

@@ -1,7 +1,8 @@
 package io.minos.scenarios.container.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minos.scenarios.scenario.Spelling;
+import io.minos.checker.internal.format.Typos;
+import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,7 +63,7 @@ record ComposeModel(ComposeSection section, JsonNode root, Map<String, ComposeSe
     private static void requireAmong(Collection<String> known, Collection<String> named, ComposeSection section) {
         named.stream().filter(name -> !known.contains(name)).findFirst().ifPresent(name -> {
             throw section.refusal("cluster.compose names " + name + ", and the active services and replicas are "
-                    + String.join(", ", known) + Spelling.hint(name, known));
+                    + String.join(", ", known) + Typos.hint(name, known));
         });
     }
 

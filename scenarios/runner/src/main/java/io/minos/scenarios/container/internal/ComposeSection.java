@@ -45,7 +45,8 @@ public record ComposeSection(List<Path> files, List<String> nodes, List<String> 
     /** Returns the section of a scenario file, if it has one. */
     public static Optional<ComposeSection> in(ConfiguredFile source) {
         Path directory = source.path().toAbsolutePath().getParent();
-        return ScenarioFile.read(source, top -> ScenarioFile.composeSection(top).map(found -> read(found, directory)));
+        return ScenarioFile.readTarget(source,
+                top -> ScenarioFile.composeSection(top).map(found -> read(found, directory)));
     }
 
     /** Returns a section that names nothing but the file. */

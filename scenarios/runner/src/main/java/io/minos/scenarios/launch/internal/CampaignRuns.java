@@ -1,6 +1,7 @@
 package io.minos.scenarios.launch.internal;
 
 import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.format.Quantities;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.scenarios.console.internal.Interruption;
@@ -11,7 +12,6 @@ import io.minos.scenarios.scenario.Abort;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignState;
 import io.minos.scenarios.suite.Shard;
@@ -37,7 +37,7 @@ public final class CampaignRuns {
         Map<Map<String, String>, RunPlanner> planners = new HashMap<>();
         return run -> planners.computeIfAbsent(run.set(), set -> new RunPlanner(environment, set))
                 .plan(run.source(), run.scenario()).run().with(run.seed(), new RunRequest(environment).set(run.set())
-                .target(run.target()).timeLimit(YamlText.duration(run.scenario().duration()))
+                .target(run.target()).timeLimit(Quantities.duration(run.scenario().duration()))
                 .rate(run.scenario().rate()).command(run.source(), run.seed()));
     }
 

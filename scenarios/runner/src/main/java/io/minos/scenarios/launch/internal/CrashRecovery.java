@@ -1,6 +1,7 @@
 package io.minos.scenarios.launch.internal;
 
 import io.minos.checker.history.Event;
+import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.cluster.Capabilities;
@@ -23,7 +24,6 @@ import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.YamlText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +83,7 @@ public record CrashRecovery(RunEnvironment environment, Path run, PrintWriter te
             cluster.launchAll();
             boolean recovered = awaitRecovery(cluster, names, nodes);
             if (!time.isZero() && !cluster.runningNodes().isEmpty()) {
-                terminal.println("The nodes run for " + YamlText.duration(time) + ", or until you press Ctrl-C.");
+                terminal.println("The nodes run for " + Quantities.duration(time) + ", or until you press Ctrl-C.");
                 Deadline.await(time, () -> cluster.runningNodes().isEmpty());
             }
             cluster.killAll();

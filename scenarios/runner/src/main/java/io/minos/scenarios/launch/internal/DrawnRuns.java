@@ -156,7 +156,7 @@ public final class DrawnRuns implements HuntRunner {
         }
         Scenario subject = subject(environment, file, targets, overrides.setting(set), avoidKnownBugs);
         List<Integer> nodeCounts = source(file, targets)
-                .map(source -> ScenarioFile.nodeCounts(ScenarioFile.withParameters(source, Catalogue.text(source), set),
+                .map(source -> ScenarioFile.nodeCounts(ScenarioFile.open(source, Catalogue.text(source), set),
                         subject.cluster().target()))
                 .orElse(List.of());
         return new DrawnRuns(environment, subject, nodeCounts, others, set, failFast);
@@ -208,7 +208,7 @@ public final class DrawnRuns implements HuntRunner {
         }
         Map<String, String> parts = new LinkedHashMap<>();
         parts.put("the target, scenario file or options",
-                ScenarioText.of(subject) + (nodeCounts.size() > 1 ? nodeCounts.toString() : ""));
+                ScenarioText.full(subject) + (nodeCounts.size() > 1 ? nodeCounts.toString() : ""));
         parts.put("the other versions", otherVersions.toString());
         parts.put("the planted bug", environment.mutant().orElse(""));
         parts.put("the store's build", Sha256.ofFiles(files).orElse(""));

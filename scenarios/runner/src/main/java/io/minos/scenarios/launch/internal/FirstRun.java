@@ -93,7 +93,7 @@ final class FirstRun {
     }
 
     DrawnScenario drawn() {
-        return new DrawnScenario(ScenarioText.of(scenario).toString(), scenario,
+        return new DrawnScenario(ScenarioText.full(scenario), scenario,
                 Optional.of(scenario.hasStorm() ? "storm" : "contention"));
     }
 

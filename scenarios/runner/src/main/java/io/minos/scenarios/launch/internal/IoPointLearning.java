@@ -81,7 +81,7 @@ public final class IoPointLearning {
             throws IOException {
         StoreProgram program = environment.program(scenario.cluster().target());
         FileTrees.delete(run); // of an attempt that was interrupted
-        Path file = Files.writeString(Destination.empty(run).resolve("scenario.yaml"), ScenarioText.of(scenario).toString());
+        Path file = Files.writeString(Destination.empty(run).resolve("scenario.yaml"), ScenarioText.full(scenario));
         String again = environment.line("run", file.toString()).with("--classpath", ClassPath.option(() -> scenario))
                 .toString();
         new PlannedRun(environment, Plan.of(scenario, program, false), 1, SEED, again, program, Optional.empty(), false,

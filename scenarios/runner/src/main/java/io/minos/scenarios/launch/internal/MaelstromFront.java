@@ -1,5 +1,6 @@
 package io.minos.scenarios.launch.internal;
 
+import io.minos.checker.internal.format.Typos;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
 import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
@@ -9,7 +10,6 @@ import io.minos.scenarios.maelstrom.workload.WorkloadOptions;
 import io.minos.scenarios.maelstrom.workload.Workloads;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.Spelling;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public record MaelstromFront(MaelstromProgram program, int concurrency, double r
             double availability) {
         if (!Workloads.names().contains(name)) {
             throw new ScenarioException("there is no workload " + name + "; there are "
-                    + String.join(", ", Workloads.names()) + Spelling.hint(name, Workloads.names()));
+                    + String.join(", ", Workloads.names()) + Typos.hint(name, Workloads.names()));
         }
         return new MaelstromProgram.Test(name, () -> Workloads.named(name, options).orElseThrow(), consistency,
                 availability);

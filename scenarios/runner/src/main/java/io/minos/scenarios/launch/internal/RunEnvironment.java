@@ -1,5 +1,6 @@
 package io.minos.scenarios.launch.internal;
 
+import io.minos.checker.internal.format.Typos;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.console.internal.RunLine;
@@ -8,7 +9,6 @@ import io.minos.scenarios.runner.internal.hold.HoldOption;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.Spelling;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
 import java.io.Closeable;
@@ -76,7 +76,7 @@ public interface RunEnvironment {
                     + "describes, write program:" + target);
         } else if (!ScenarioFile.isTarget(target)) {
             throw new ScenarioException(parameter("--target") + " cannot be \"" + target + "\"; allowed are "
-                    + String.join(", ", Stores.targets()) + Spelling.hint(target, Stores.targets()));
+                    + String.join(", ", Stores.targets()) + Typos.hint(target, Stores.targets()));
         }
     }
 

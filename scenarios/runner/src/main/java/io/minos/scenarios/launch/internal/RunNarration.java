@@ -1,6 +1,7 @@
 package io.minos.scenarios.launch.internal;
 
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.baseline.internal.BaselineReports;
 import io.minos.scenarios.console.internal.Conclusion;
@@ -9,7 +10,6 @@ import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.scenario.YamlText;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +23,7 @@ record RunNarration(RunEnvironment environment, Options options, PrintWriter ter
         Screen.heading(terminal, String.format(Locale.ROOT, "seed %d, scenario %s, %s, %sload %s s", options.seed(), scenario.name(),
                 Quantity.of(scenario.cluster().nodes(), store + " node"),
                 scenario.episodes().isEmpty() ? "" : Quantity.of(scenario.episodes().size(), "episode") + ", then ",
-                YamlText.number(scenario.duration().toMillis() / 1e3)));
+                Quantities.number(scenario.duration().toMillis() / 1e3)));
         remarks.forEach(remark -> Screen.remark(terminal, remark));
     }
 

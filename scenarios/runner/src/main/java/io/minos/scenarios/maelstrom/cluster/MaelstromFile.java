@@ -1,6 +1,8 @@
 package io.minos.scenarios.maelstrom.cluster;
 
 import io.minos.checker.internal.format.Mapping;
+import io.minos.checker.internal.format.Quantities;
+import io.minos.checker.internal.format.YamlOutput;
 import io.minos.scenarios.maelstrom.network.Weather;
 import io.minos.scenarios.maelstrom.workload.Topology;
 import io.minos.scenarios.maelstrom.workload.WorkloadOptions;
@@ -11,11 +13,11 @@ import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.Template;
-import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.scenario.internal.MaelstromSection;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,11 +43,11 @@ public final class MaelstromFile {
             throw new ScenarioException("there is no scenario file " + file + "; --target maelstrom: takes one with"
                     + " cluster.maelstrom, or a command if a Maelstrom workload stands in place of the scenario");
         }
-        return ScenarioFile.read(source, top -> {
+        return ScenarioFile.readTarget(source, top -> {
             Mapping fields = ScenarioFile.maelstromSection(top);
             MaelstromSection stated = MaelstromSection.SECTION.read(fields.place());
             List<String> command = fields.at(MaelstromSection.COMMAND).checked(() -> Template.words(stated.command()));
-            return fields.place().checked(() -> new MaelstromProgram(top.text("name"), command,
+            return fields.place().checked(() -> new MaelstromProgram(ScenarioFile.name(top), command,
                     file.toAbsolutePath().normalize().getParent(), MaelstromProgram.numbered(1, cluster.nodes()),
                     new Weather(stated.latency(), stated.loss(), stated.duplication()), stated.recovery(), test(stated)));
         });
@@ -68,15 +70,16 @@ public final class MaelstromFile {
         Map<String, Object> section = MaelstromSection.SECTION.write(new MaelstromSection(command, test.name(), neighbours,
                 test.name().startsWith("txn-") ? test.consistency() : List.of(), test.availability(), network.latency(),
                 network.loss(), network.duplication(), program.recovery()), false);
-        YamlText text = new YamlText();
-        text.field("name", scenario.name());
-        text.block("cluster", new TreeMap<>(Map.of("nodes", scenario.cluster().nodes(), "maelstrom", section)));
-        text.field("duration", YamlText.duration(scenario.duration()));
-        text.field("rate", Rate.text(scenario.rate()));
-        text.field("concurrency", scenario.concurrency());
-        text.field("timeout", YamlText.duration(scenario.timeout()));
-        text.field("seed", seed);
-        return text + ScenarioText.faults(scenario.faults());
+        Map<String, Object> top = new LinkedHashMap<>();
+        top.put("name", scenario.name());
+        top.put("cluster", new YamlOutput.InLines(
+                new TreeMap<>(Map.of("nodes", scenario.cluster().nodes(), "maelstrom", section))));
+        top.put("duration", Quantities.duration(scenario.duration()));
+        top.put("rate", Rate.text(scenario.rate()));
+        top.put("concurrency", scenario.concurrency());
+        top.put("timeout", Quantities.duration(scenario.timeout()));
+        top.put("seed", seed);
+        return YamlOutput.lines(top) + ScenarioText.faults(scenario.faults());
     }
 
     private static MaelstromProgram.Test test(MaelstromSection stated) {

@@ -1,11 +1,11 @@
 package io.minos.scenarios.runner.internal;
 
+import io.minos.checker.internal.format.YamlOutput;
 import io.minos.reports.Reports;
 import io.minos.scenarios.scenario.Components;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioText;
-import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.scenario.internal.StoreAge;
 import java.io.File;
@@ -82,7 +82,7 @@ public final class ScenarioCopy {
         Path file = directory.resolve(FILE);
         if (Files.exists(file)) {
             Reports.replace(file, Files.readString(file)
-                    .replaceFirst("(?m)^" + StoreAge.FIELD + ": .*$", StoreAge.FIELD + ": " + YamlText.quoted(value)));
+                    .replaceFirst("(?m)^" + StoreAge.FIELD + ": .*$", StoreAge.FIELD + ": " + YamlOutput.quoted(value)));
         }
     }
 
@@ -94,7 +94,7 @@ public final class ScenarioCopy {
     }
 
     public static String text(Scenario scenario) {
-        return ScenarioText.withoutDefaults(scenario).toString();
+        return ScenarioText.brief(scenario);
     }
 
     /** Returns the scenario with this seed, and with a target that does not depend on the working directory. */

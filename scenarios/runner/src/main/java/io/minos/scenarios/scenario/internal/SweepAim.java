@@ -24,9 +24,6 @@ public record SweepAim(String point, CrashState state, boolean allNodes, boolean
     /** The field of a scenario. */
     public static final String FIELD = "sweepAt";
     public static final String IN_RECOVERY = "inRecovery";
-    public static final List<String> FIELDS =
-            List.of("point", "state", "allNodes", "setUpSynced", "unsynced", IN_RECOVERY);
-    public static final List<String> FIELDS_IN_RECOVERY = List.of("point", "state", "allNodes", "unsynced");
 
     /** Describes a single crash. */
     public SweepAim(String point, CrashState state, boolean allNodes, boolean setUpSynced, List<String> unsynced) {
@@ -62,7 +59,7 @@ public record SweepAim(String point, CrashState state, boolean allNodes, boolean
         fields.put("setUpSynced", setUpSynced);
         if (!unsynced.isEmpty()) fields.put("unsynced", unsynced);
         inRecovery.map(SweepAim::written).ifPresent(second -> {
-            second.keySet().retainAll(FIELDS_IN_RECOVERY);
+            second.keySet().removeAll(List.of("setUpSynced", IN_RECOVERY));
             fields.put(IN_RECOVERY, second);
         });
         return fields;

@@ -5,13 +5,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.format.YamlOutput;
 import io.minos.reports.FileProblem;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.scenario.internal.StoreAge;
 import io.minos.scenarios.shrink.RepeatRate;
@@ -24,10 +24,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -94,15 +92,13 @@ public final class RegressionFile {
         int repeat = choices.repeat().orElseGet(() -> Repeats.needed(rate));
         List<String> odds = Stream.concat(Stream.of(Repeats.assurance(rate, repeat)),
                 Repeats.shortfall(rate, repeat).stream()).toList();
-        var head = new YamlText();
-        head.field("name", name);
-        head.field("description", "regression test for " + finding);
-        odds.forEach(head::comment);
-        head.field("repeat", repeat);
-        head.mapping(ScenarioFile.REPEAT_RATE, new TreeMap<>(Map.of("failed", rate.failed(), "runs", rate.runs())));
+        String head = "name: " + YamlOutput.quoted(name) + "\ndescription: "
+                + YamlOutput.quoted("regression test for " + finding) + "\n# " + String.join("\n# ", odds)
+                + "\nrepeat: " + repeat + "\n" + ScenarioFile.REPEAT_RATE + ": {failed: " + rate.failed() + ", runs: "
+                + rate.runs() + "}\n";
         Path file = directory.resolve(name + ".yaml");
         String body = portableText(directory.toAbsolutePath().normalize(), choices.target());
-        String named = StoreAge.FIELD + ": " + YamlText.quoted(ScenarioCopy.STATE);
+        String named = StoreAge.FIELD + ": " + YamlOutput.quoted(ScenarioCopy.STATE);
         boolean hasState = body.contains(named);
         body = body.replace(named, StoreAge.FIELD + ": " + name + ".zip");
         Scenario scenario = ScenarioFile.parse(file.toString(), head + body);
@@ -159,11 +155,11 @@ public final class RegressionFile {
     }
 
     private String replaced(String text, String field, String before, String after) {
-        if (!text.contains(field + YamlText.quoted(before))) {
+        if (!text.contains(field + YamlOutput.quoted(before))) {
             throw new ScenarioException(shrunk.resolve(ScenarioCopy.FILE)
                     + " is not as Minos wrote it; undo the change, and edit the regression instead");
         }
-        return text.replace(field + YamlText.quoted(before), field + YamlText.quoted(after));
+        return text.replace(field + YamlOutput.quoted(before), field + YamlOutput.quoted(after));
     }
 
     private static void create(Path file, String text) {

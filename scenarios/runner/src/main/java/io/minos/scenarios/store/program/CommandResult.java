@@ -1,10 +1,10 @@
 package io.minos.scenarios.store.program;
 
+import io.minos.checker.internal.format.Quantities;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Template;
-import io.minos.scenarios.scenario.YamlText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ record CommandResult(String field, Duration limit, Question.Ended ended) {
     /** Returns what went wrong, as a sentence without a full stop; empty if the command succeeded. */
     Optional<String> failure() {
         if (ended.status().isEmpty()) {
-            return Optional.of("the command " + field + " did not end within " + YamlText.duration(limit)
+            return Optional.of("the command " + field + " did not end within " + Quantities.duration(limit)
                     + " (raise cluster.timeouts." + section(field) + " if it needs longer)" + output());
         }
         int status = ended.status().getAsInt();

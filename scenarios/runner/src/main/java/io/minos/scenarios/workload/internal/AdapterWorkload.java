@@ -3,6 +3,7 @@ package io.minos.scenarios.workload.internal;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.internal.ArgumentDraw;
 import io.minos.checker.internal.discovery.WorkloadRegistry;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Anomaly;
@@ -22,17 +23,23 @@ import java.util.stream.Stream;
 /**
  * A workload that a scenario file defines. Minos chooses each operation and its key, and the adapter draws its
  * arguments. It has no constructor without arguments, so that no history can make Minos create one and run its program.
- *
- * @param writes the names of the operations that may change an object; a name that is listed twice is twice as likely
- * @param reads those of the operations that change nothing
- * @param finals those that are sent to each key on each node after the load; empty: the reads are repeated
- * @param drain those that are then repeated until they find nothing
- * @param model the name of a built-in model, or the words of a command
- * @param keys 0 if the store has a single object
- * @param directory where the model or the checker runs
  */
-public record AdapterWorkload(String kind, int share, List<String> writes, List<String> reads, List<String> finals,
-        List<String> drain, List<String> model, List<String> checker, int keys, int operationsPerKey, Path directory)
+public record AdapterWorkload(String kind, int share,
+        @Meaning("These operations may change an object. A name that is listed twice is drawn twice as often.")
+        List<String> writes,
+        @Meaning("These operations change nothing.") List<String> reads,
+        @Meaning("After the load, each key gets these operations on each node. Without them, it gets the `reads`.")
+        List<String> finals,
+        @Meaning("These operations are repeated after the `finals`, until they find nothing.") List<String> drain,
+        @Meaning("This [built-in model](models.md), or this command, says which results are correct. It excludes"
+                + " `checker`.") List<String> model,
+        @Meaning("This command reads the whole history and prints its violations. It excludes `model`.")
+        List<String> checker,
+        @Meaning(min = 0, max = 1_000, value = "This many keys are in use at a time. 0 means that the store is a"
+                + " single object.") int keys,
+        @Meaning("A new key replaces a key after this many operations.") int operationsPerKey,
+        @Meaning("The model or the checker runs in this directory, which is relative to the scenario's file.")
+        Path directory)
         implements CustomWorkload {
     /** A workload of a file with one of these fields defines its kind. */
     public static final List<String> DEFINING_FIELDS = List.of("writes", "reads", "model", "checker");

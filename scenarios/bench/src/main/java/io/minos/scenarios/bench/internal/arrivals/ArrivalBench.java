@@ -1,12 +1,12 @@
 package io.minos.scenarios.bench.internal.arrivals;
 
+import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.internal.plan.ArrivalAccount;
 import io.minos.scenarios.bench.Rounds;
 import io.minos.scenarios.runner.DriverSession;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.YamlText;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -48,8 +48,8 @@ public record ArrivalBench(int rate, int open, Duration duration, Duration warmU
     public void run(Consumer<String> out) throws IOException, InterruptedException {
         Duration delay = Duration.ofSeconds(open).dividedBy(rate);
         out.accept(String.format(Locale.ROOT, "%,d arrivals a second against a store that does nothing; %s for each"
-                + " load, after %s of warm-up; heap limit %,.0f MB", rate, YamlText.duration(duration),
-                YamlText.duration(warmUp), Runtime.getRuntime().maxMemory() / BYTES_PER_MB));
+                + " load, after %s of warm-up; heap limit %,.0f MB", rate, Quantities.duration(duration),
+                Quantities.duration(warmUp), Runtime.getRuntime().maxMemory() / BYTES_PER_MB));
         out.accept("clients       response    sent/s  open max  late p99  late max   ms/op  heap MB  resident MB");
         List<String> shortfalls = new ArrayList<>();
         for (NullCluster store : List.of(new NullCluster(Duration.ZERO, false), new NullCluster(delay, false),

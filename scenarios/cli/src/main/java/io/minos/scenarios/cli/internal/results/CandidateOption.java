@@ -80,7 +80,7 @@ record CandidateOption(List<CandidateBuild> builds, List<CandidatePattern> names
     private static CandidateBuild ofTarget(String target, String text) {
         if (target.startsWith(Scenario.Cluster.MAELSTROM)) {
             Scenario scenario =
-                    ScenarioFile.read(ConfiguredFile.ofTarget(target).orElseThrow(), ScenarioFile::scenario);
+                    ScenarioFile.readTarget(ConfiguredFile.ofTarget(target).orElseThrow(), ScenarioFile::scenario);
             return TargetBuilds.of(Subcommand.ENVIRONMENT, new Overrides(Optional.of(target), Optional.empty(),
                     Optional.empty(), Optional.empty(), Optional.empty()).apply(scenario).cluster());
         } else if (!Stores.isTarget(target)) {

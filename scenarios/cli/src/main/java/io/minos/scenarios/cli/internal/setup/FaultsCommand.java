@@ -1,5 +1,6 @@
 package io.minos.scenarios.cli.internal.setup;
 
+import io.minos.checker.internal.format.Typos;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Parameter;
 import io.minos.reports.internal.Resources;
@@ -15,7 +16,6 @@ import io.minos.scenarios.plan.Place;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioText;
-import io.minos.scenarios.scenario.Spelling;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -158,7 +158,7 @@ public final class FaultsCommand extends Subcommand {
     private static FaultKind kind(String name) {
         List<String> names = Stream.of(FaultKind.values()).map(FaultKind::text).toList();
         if (!names.contains(name)) {
-            throw new ScenarioException("there is no fault " + name + "; there are " + String.join(", ", names) + Spelling.hint(name, names));
+            throw new ScenarioException("there is no fault " + name + "; there are " + String.join(", ", names) + Typos.hint(name, names));
         }
         return FaultKind.parse(name);
     }

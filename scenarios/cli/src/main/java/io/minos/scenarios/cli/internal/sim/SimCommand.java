@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli.internal.sim;
 
 import io.minos.checker.history.Quantity;
+import io.minos.checker.internal.format.Quantities;
 import io.minos.reports.internal.summary.CommandSummary;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.console.internal.Interruption;
@@ -10,7 +11,6 @@ import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
-import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.sim.Played;
 import io.minos.scenarios.sim.SimulatedRun;
 import io.minos.scenarios.sim.SimulatedScenario;
@@ -121,7 +121,7 @@ public final class SimCommand extends Subcommand {
         }
         Duration load = played.scenario().scenario().duration();
         if (!load.equals(scenario.scenario().duration())) {
-            terminal.println("extended   to duration=" + YamlText.duration(load) + ", because a check lacked evidence");
+            terminal.println("extended   to duration=" + Quantities.duration(load) + ", because a check lacked evidence");
         }
         terminal.println();
         terminal.println(SimulationText.result(played, System.nanoTime() - start));

@@ -1,12 +1,12 @@
 package io.minos.scenarios.cli.internal.sim;
 
+import io.minos.checker.internal.format.Quantities;
 import io.minos.scenarios.cli.internal.RateConverter;
 import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
-import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.sim.SimulatedScenario;
 import io.minos.scenarios.sim.SimulatedScenarioFile;
 import io.minos.scenarios.sim.Swarm;
@@ -84,8 +84,8 @@ public final class SimulationOptions {
 
     /** The command line that plays the same with this seed. */
     public String command(String verb, long seed) {
-        return new RunLine(verb, scenario).with("--seconds-simulated", seconds == null ? null : YamlText.number(seconds)).with("--nodes", nodes)
-                .with("--rate", rate == null ? null : YamlText.number(rate))
+        return new RunLine(verb, scenario).with("--seconds-simulated", seconds == null ? null : Quantities.number(seconds)).with("--nodes", nodes)
+                .with("--rate", rate == null ? null : Quantities.number(rate))
                 .with("--workload", workloads.isEmpty() ? null : String.join(",", workloads)).with("--seed", seed).toString();
     }
 }

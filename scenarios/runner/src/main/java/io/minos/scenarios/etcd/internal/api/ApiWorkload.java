@@ -1,6 +1,7 @@
 package io.minos.scenarios.etcd.internal.api;
 
 import io.minos.checker.history.ApiCall;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.etcd.internal.WireWorkload;
@@ -9,14 +10,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * Any request that etcd's schema allows, on a few keys that live for the whole run.
- *
- * @param largeValues whether values near etcd's limit of 1.5 MiB are written
- * @param revisionsInWrites whether a transaction that writes may also read at a revision
- * @param putAndDelete whether a transaction may put and delete one key in a way that etcd fails to refuse
- */
-public record ApiWorkload(int share, int keys, boolean largeValues, boolean revisionsInWrites, boolean putAndDelete)
+/** Any request that etcd's schema allows, on a few keys that live for the whole run. */
+public record ApiWorkload(int share,
+        @Meaning(max = 64, value = "The requests use this many keys, which last for the whole run.") int keys,
+        @Meaning("With `true`, some values are just below etcd's limit of 1.5 MiB.") boolean largeValues,
+        @Meaning("With `true`, a transaction that writes may also read at a revision.") boolean revisionsInWrites,
+        @Meaning("With `true`, a transaction may put and delete one key, which the API forbids. This can crash every"
+                + " etcd member.") boolean putAndDelete)
         implements WireWorkload {
     public ApiWorkload {
         WorkloadBounds.positive("share", share);

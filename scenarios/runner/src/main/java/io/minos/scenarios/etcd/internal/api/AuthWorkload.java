@@ -2,6 +2,7 @@ package io.minos.scenarios.etcd.internal.api;
 
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.AuthCall;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.scenarios.etcd.internal.WireWorkload;
 import io.minos.scenarios.generator.Generator;
@@ -10,13 +11,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Turns authentication on. Users work on a few keys while an administrator changes their rights.
- *
- * @param changePercent how many of its requests change a user or a role, unless a change is under way
- * @param rangesInWrites whether a transaction that writes may also have ranges at its top level
- */
-public record AuthWorkload(int share, int users, int roles, int keys, int changePercent, boolean rangesInWrites)
+/** Turns authentication on. Users work on a few keys while an administrator changes their rights. */
+public record AuthWorkload(int share,
+        @Meaning("This many users send requests.") int users,
+        @Meaning("The users get their permissions from this many roles.") int roles,
+        @Meaning(max = 64, value = "The requests use this many keys.") int keys,
+        @Meaning(max = 50, value = "This percentage of the requests changes a user or a role.") int changePercent,
+        @Meaning("With `true`, a transaction that writes may also read ranges.") boolean rangesInWrites)
         implements WireWorkload {
     public AuthWorkload {
         WorkloadBounds.positive("share", share);

@@ -2,6 +2,7 @@ package io.minos.scenarios.etcd.internal.kubernetes;
 
 import io.minos.checker.history.ApiCall;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.client.operation.KubernetesRequests;
@@ -10,14 +11,12 @@ import io.minos.scenarios.generator.Generator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * The traffic of kube-apiserver.
- *
- * @param objects the number of names that pods have, and events
- * @param informers how many clients list a resource and then watch it
- * @param operationsPerCompaction of this workload, between two compactions; 0: it does not compact
- */
-public record KubernetesWorkload(int share, int objects, int informers, int operationsPerCompaction)
+/** The traffic of kube-apiserver. */
+public record KubernetesWorkload(int share,
+        @Meaning(max = 1_000, value = "Pods and events each have this many different names.") int objects,
+        @Meaning(min = 0, max = 100, value = "This many clients list a resource and then watch it.") int informers,
+        @Meaning(min = 0, value = "The workload compacts after this many of its operations, at least 10. With 0, it"
+                + " never compacts.") int operationsPerCompaction)
         implements WireWorkload {
     public KubernetesWorkload {
         WorkloadBounds.positive("share", share);

@@ -2,6 +2,7 @@ package io.minos.scenarios.etcd.internal.maintenance;
 
 import io.minos.checker.history.F;
 import io.minos.checker.history.MaintenanceAction;
+import io.minos.checker.internal.workload.Meaning;
 import io.minos.checker.internal.workload.WorkloadBounds;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.etcd.internal.WireWorkload;
@@ -11,13 +12,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Hashes, the status, alarms and members, requested during the load.
- *
- * @param changeMembers whether members are updated, and a learner that never starts is added and removed
- * @param updateLearners whether that learner's URL is changed too
- */
-public record MaintenanceWorkload(int share, boolean changeMembers, boolean updateLearners)
+/** Hashes, the status, alarms and members, requested during the load. */
+public record MaintenanceWorkload(int share,
+        @Meaning("With `true`, the workload updates members, and adds and removes a learner that never starts.")
+        boolean changeMembers,
+        @Meaning("With `true`, the workload also changes that learner's URL.") boolean updateLearners)
         implements WireWorkload {
     public MaintenanceWorkload {
         WorkloadBounds.positive("share", share);

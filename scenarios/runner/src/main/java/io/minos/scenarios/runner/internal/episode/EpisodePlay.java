@@ -1,5 +1,6 @@
 package io.minos.scenarios.runner.internal.episode;
 
+import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.internal.state.GeneralState;
 import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.nemesis.cluster.Capability;
@@ -11,7 +12,6 @@ import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.runner.internal.schedule.ScheduledFault;
 import io.minos.scenarios.runner.internal.schedule.Sensor;
 import io.minos.scenarios.runner.internal.schedule.StateSensors;
-import io.minos.scenarios.scenario.YamlText;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
 import java.time.Duration;
@@ -202,7 +202,7 @@ public final class EpisodePlay {
             };
             perform(cause, Optional.of(shown));
             require(scheduler.until(step.within(), POLL_MILLIS, shown),
-                    "no sign of " + step.state() + " came within " + YamlText.duration(step.within()));
+                    "no sign of " + step.state() + " came within " + Quantities.duration(step.within()));
         }
         node = signs.get(before).node();
         state = step.state();
