@@ -27,7 +27,8 @@ final class ClusterSection {
     /** More than any run writes; a file system in memory takes no more than what is written. */
     private static final long DISK_BYTES = 1L << 30;
     private static final int USUAL_NODES = 3;
-    static final Scenario.Cluster DEFAULT = new Scenario.Cluster(Stores.DEFAULT_TARGET, USUAL_NODES, Map.of(), DISK_BYTES);
+    static final Scenario.Cluster DEFAULT =
+            new Scenario.Cluster(Stores.DEFAULT_TARGET, USUAL_NODES, Map.of(), DISK_BYTES);
 
     static final Section<Scenario.Cluster> SECTION = new Section<>("cluster", ClusterSection::cluster);
     static final Key<String> TARGET = SECTION.key("target", Types.TEXT, "This names the store: a"
@@ -36,16 +37,16 @@ final class ClusterSection {
     private static final Key<String> NODES = SECTION.key("nodes", Types.TEXT.pattern("\\+?\\d+(\\.\\.\\d+)?")
             .described("integer or range", Map.of("minimum", 1, "maximum", Scenario.Cluster.MAELSTROM_NODES_MAX)),
             "The cluster has this many nodes, from 1 to " + Scenario.NODES_MAX + ", named `n1`, `n2` and so on. From a"
-            + " range such as `3..5`, a hunt draws any size, and a run takes the smallest.")
+            + " range such as `3..5`, a hunt draws sizes, and a single run takes the smallest.")
             .byDefault(USUAL_NODES + ", or one for each host, or 1 if `embedded`");
     static final Key<Map<String, String>> FLAGS = SECTION.key("flags", Types.TEXTS, "These settings, without leading"
             + " dashes, are passed to the store. Each [built-in store](../stores.md) says what it does with them. Your"
             + " own store takes the [settings of its profile](profile.md#settings).").orElse(Map.of());
     private static final Key<Long> DISK = SECTION.key("disk", Types.SIZE, "Each node keeps its data on a file system of"
             + " this size, which is in memory where the machine allows it.").orElse(DISK_BYTES, "`1GiB`");
-    static final Key<Hosts> HOSTS = SECTION.key("hosts", Hosts.TYPE, "With [`namespaces`](#namespaces), each node gets a"
-            + " network of its own on this machine. A mapping such as `{n1: ssh a, n2: ssh b}` runs the nodes on"
-            + " [other hosts](#other-hosts).").byDefault("this machine's loopback").needsValue();
+    static final Key<Hosts> HOSTS = SECTION.key("hosts", Hosts.TYPE, "With `namespaces`, each node gets a network of"
+            + " its own on this machine. A mapping such as `{n1: ssh a, n2: ssh b}` runs the nodes on"
+            + " [other hosts](#hosts).").byDefault("this machine's loopback").needsValue();
     private static final Key<Integer> GATEWAY = SECTION.key(Connections.GATEWAY, Connections.SHARE, "This share of the"
             + " clients uses etcd's JSON gateway in place of gRPC. Only etcd and the reference node have a gateway.")
             .byDefault("`0%`, unless the store serves only the gateway");
@@ -129,7 +130,8 @@ final class ClusterSection {
     }
 
     private static Connections connections(Mapping cluster) {
-        return new Connections(cluster.find(GATEWAY).map(OptionalInt::of).orElse(OptionalInt.empty()), cluster.get(TLS));
+        return new Connections(cluster.find(GATEWAY).map(OptionalInt::of).orElse(OptionalInt.empty()),
+                cluster.get(TLS));
     }
 
     private static Scenario.Cluster inContainers(Mapping cluster) {
@@ -137,10 +139,12 @@ final class ClusterSection {
         Stream.of(TARGET, NODES, HOSTS, TLS, ProgramKeys.START, ProgramKeys.JOIN, ProgramKeys.ROLES,
                 ClusterTrait.EMBEDDED.key(), ProgramKeys.PORTS, ProgramKeys.FILES).filter(cluster::has).findFirst()
                 .ifPresent(key -> {
-                    throw cluster.wrong(key, "does not apply to containers, which cluster.compose and its file describe");
+                    throw cluster.wrong(key,
+                            "does not apply to containers, which cluster.compose and its file describe");
                 });
         if (compose.has(ComposeKeys.CLIENT)) {
-            allowOnly(cluster, List.of(COMPOSE, DISK, FLAGS, ProgramKeys.VERSION, ClusterTrait.STATELESS.key(), GATEWAY),
+            allowOnly(cluster,
+                    List.of(COMPOSE, DISK, FLAGS, ProgramKeys.VERSION, ClusterTrait.STATELESS.key(), GATEWAY),
                     "is for an adapter, and cluster.compose.client names other clients");
         } else if (!cluster.has(ProgramKeys.ADAPTER)) {
             throw compose.wrong(ComposeKeys.CLIENT,
@@ -179,7 +183,8 @@ final class ClusterSection {
         String urls = cluster.get(ATTACH);
         String client = Programs.areIn(cluster) ? described(cluster) : cluster.find(TARGET).orElse("");
         boolean isPlugIn = AttachableStore.of(urls).isPresent();
-        allowOnly(cluster, isPlugIn || !Endpoints.isUsersStore(client) ? List.of(ATTACH, HOSTS, isPlugIn ? FLAGS : GATEWAY)
+        allowOnly(cluster, isPlugIn || !Endpoints.isUsersStore(client)
+                ? List.of(ATTACH, HOSTS, isPlugIn ? FLAGS : GATEWAY)
                 : List.of(ATTACH, HOSTS, TARGET, FLAGS, ProgramKeys.NAME, ProgramKeys.ADAPTER, ProgramKeys.TEARDOWN,
                         ProgramKeys.SPEAKS, ProgramKeys.READY, ProgramKeys.LEADER, ProgramKeys.LEADERS,
                         ProgramKeys.LEADER_ONLY, ClusterTrait.CLIENT_ROUTING.key(), ProgramKeys.VERSION,

@@ -209,7 +209,8 @@ public record Programs(String name, Path directory, Template start, Template ada
                 : required(cluster, embedded ? ADAPTER : START, ofStart);
         var programs = new Programs(cluster.find(ProgramKeys.NAME).orElse(name), directory, start,
                 embedded ? start : required(cluster, ADAPTER, ofAdapter), template(cluster, ProgramKeys.READY, names),
-                template(cluster, LEADER, names), speeches(cluster), layout, template(cluster, ProgramKeys.SETUP, names),
+                template(cluster, LEADER, names), speeches(cluster), layout,
+                template(cluster, ProgramKeys.SETUP, names),
                 template(cluster, ProgramKeys.VERSION, List.of()), cluster.get(ProgramKeys.TIMEOUTS),
                 cluster.get(ProgramKeys.LEADER_ONLY), cluster.get(ProgramKeys.NO_STACK_TRACES), profile, commands,
                 operators.get(ProgramKeys.STARTS_BEFORE_ADDING), cluster.get(ProgramKeys.ACCEPTS), traits);

@@ -7,6 +7,7 @@ import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.format.FileValue;
 import io.minos.checker.internal.format.Mapping;
 import io.minos.checker.internal.format.Quantities;
+import io.minos.checker.internal.format.Section;
 import io.minos.checker.internal.format.YamlOutput;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.registry.CheckSelection;
@@ -32,6 +33,11 @@ import java.util.stream.Stream;
  */
 public final class SimulatedScenarioFile {
     private SimulatedScenarioFile() {}
+
+    /** Returns all keys of a scenario file, including those of the section {@code simulation}. */
+    public static Section<?> format() {
+        return ScenarioFile.format(SimulationSection.SECTION);
+    }
 
     /** @throws ScenarioException one line, if it is no scenario, or one that cannot be simulated */
     public static SimulatedScenario read(Path file) {

@@ -26,8 +26,8 @@ record SimulationSection(Map<String, Object> network, Map<String, Object> disk, 
         long operationsMax, int extensionsMax) {
     private static final WorldOptions QUIET = WorldOptions.quiet(1);
     private static final ValueType<Long> NANOS = Types.DURATION.map(Duration::toNanos, Duration::ofNanos);
-    private static final ValueType<Integer> BYTES = Types.SIZE.check(bytes -> bytes <= Integer.MAX_VALUE, "is too large")
-            .map(Long::intValue, Integer::longValue);
+    private static final ValueType<Integer> BYTES = Types.SIZE
+            .check(bytes -> bytes <= Integer.MAX_VALUE, "is too large").map(Long::intValue, Integer::longValue);
     private static final ValueType<Double> FRACTION = Types.number(0, 1);
     private static final ValueType<Integer> COUNT = Types.integer(0, Integer.MAX_VALUE).checkedLater();
 
@@ -53,9 +53,10 @@ record SimulationSection(Map<String, Object> network, Map<String, Object> disk, 
             .option("electionTicks", Types.INTEGER, "A follower may start an election after this many ticks without a"
                     + " message from its leader. It must be more than `heartbeatTicks`.")
             .atLeast(1, "electionSpreadTicks", Types.INTEGER,
-                    "A follower waits a random number of further ticks below this one, so that elections do not collide.")
+                    "A follower adds a random wait of fewer ticks than this, so that elections do not collide.")
             .atLeast(1, "heartbeatTicks", Types.INTEGER, "The leader sends a heartbeat after this many ticks.")
-            .atLeast(1, "requestTimeout", NANOS, "A node gives up a request after this time, and leaves it indeterminate.")
+            .atLeast(1, "requestTimeout", NANOS,
+                    "A node gives up a request after this time, and its outcome is then indeterminate.")
             .option("quotaBytes", Types.LONG,
                     "A node refuses writes once its data exceeds this many bytes. A negative number means no quota.")
             .atLeast(1, "snapshotCount", Types.LONG, "A node takes a snapshot after it has applied this many entries.")
@@ -82,11 +83,11 @@ record SimulationSection(Map<String, Object> network, Map<String, Object> disk, 
     private static final Key<Map<String, Object>> OF_NODE = SECTION.key("node", NODE.section,
             "These keys are settings of the reference node. They override what `cluster.flags` set.")
             .orElse(Map.of()).from(SimulationSection::node);
-    private static final Key<Duration> SETTLE_WITHIN = SECTION.key("settleWithin", Types.DURATION, "After the faults, the"
-            + " healed majority has this long to elect a leader, commit, deliver every watch event and converge.")
+    private static final Key<Duration> SETTLE_WITHIN = SECTION.key("settleWithin", Types.DURATION, "After the faults,"
+            + " the healed majority has this long to elect a leader, commit, deliver every watch event and converge.")
             .orElse(Duration.ofSeconds(60)).from(SimulationSection::settleWithin).always();
-    private static final Key<Integer> LEASES = SECTION.key("leases", COUNT, "This many further clients each hold a lease"
-            + " with keys attached to it.").orElse(0).from(SimulationSection::leases).always();
+    private static final Key<Integer> LEASES = SECTION.key("leases", COUNT, "This many further clients each hold a"
+            + " lease with keys attached to it.").orElse(0).from(SimulationSection::leases).always();
     private static final Key<Integer> USERS = SECTION.key("users", COUNT, "This many further clients log in as users"
             + " whose permissions change during the run. With 0, only the workload `auth` turns authentication on.")
             .orElse(0).from(SimulationSection::users).always();
@@ -183,7 +184,8 @@ record SimulationSection(Map<String, Object> network, Map<String, Object> disk, 
         }
 
         private String keyOf(String component) {
-            return section.keys().stream().map(Key::name).filter(key -> names(component, key)).findFirst().orElseThrow();
+            return section.keys().stream().map(Key::name).filter(key -> names(component, key)).findFirst()
+                    .orElseThrow();
         }
 
         Map<String, Object> values(Record part) {

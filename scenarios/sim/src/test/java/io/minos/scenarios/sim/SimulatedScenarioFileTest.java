@@ -3,6 +3,8 @@ package io.minos.scenarios.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.verdict.Measure;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -102,7 +105,11 @@ class SimulatedScenarioFileTest {
     @Test
     void the_readme_says_what_is_left_out() throws IOException {
         String readme = Files.readString(Path.of("../../docs/reference/simulator.md"));
-        String section = readme.substring(readme.indexOf("\nsimulation:") + 1, readme.indexOf("```", readme.indexOf("\nsimulation:")));
+        ObjectNode defaults = JsonNodeFactory.instance.objectNode();
+        Pattern.compile("(?m)^\\| `(?:(\\w+)\\.)?(\\w+)` \\|[^|]+\\| `(?!cluster)([^`]+)` \\|").matcher(readme).results()
+                .forEach(row -> (row.group(1) == null ? defaults : defaults.withObjectProperty(row.group(1))).put(row.group(2), row.group(3)));
+        assertThat(defaults.fieldNames()).toIterable().contains("network", "disk", "clocks", "node", "settleWithin", "leases");
+        String section = "simulation: " + defaults;
         SimulatedScenario said = SimulatedScenarioFile.parse("simulator.md", SMALL + section);
         SimulatedScenario leftOut = SimulatedScenarioFile.parse("f.yaml", SMALL);
 

@@ -78,7 +78,8 @@ public record ComposeSection(List<Path> files, List<String> nodes, List<String> 
                     "must have {host}:{port} as its only address, so that it leads to the run's own containers");
         }
         List<Path> paths = files.stream().map(file -> directory.resolve(file).normalize()).toList();
-        var section = new ComposeSection(compose.at(ComposeKeys.FILE).node().isArray() ? paths : withOverride(paths.get(0)),
+        boolean isExact = compose.at(ComposeKeys.FILE).node().isArray();
+        var section = new ComposeSection(isExact ? paths : withOverride(paths.get(0)),
                 compose.get(ComposeKeys.NODES), compose.get(ComposeKeys.BACKENDS), client, ports,
                 compose.get(ComposeKeys.USER), compose.get(ComposeKeys.PASSWORD_VARIABLE),
                 compose.get(ComposeKeys.VARIABLES), compose.get(ComposeKeys.PROFILES), compose.get(ComposeKeys.WITHOUT),

@@ -49,7 +49,8 @@ public final class MaelstromFile {
             List<String> command = fields.at(MaelstromSection.COMMAND).checked(() -> Template.words(stated.command()));
             return fields.place().checked(() -> new MaelstromProgram(ScenarioFile.name(top), command,
                     file.toAbsolutePath().normalize().getParent(), MaelstromProgram.numbered(1, cluster.nodes()),
-                    new Weather(stated.latency(), stated.loss(), stated.duplication()), stated.recovery(), test(stated)));
+                    new Weather(stated.latency(), stated.loss(), stated.duplication()), stated.recovery(),
+                    test(stated)));
         });
     }
 
@@ -61,15 +62,16 @@ public final class MaelstromFile {
      */
     public static String text(Scenario scenario, MaelstromProgram program, @Nullable Object topology, long seed) {
         MaelstromProgram.Test test = program.test();
-        String command = Stream.concat(Stream.of("env", "-C", program.directory().toString()), program.command().stream())
+        String command = Stream.concat(Stream.of("env", "-C", program.directory().toString()),
+                        program.command().stream())
                 .map(word -> word.matches("[\\w./=:-]+") ? word : "'" + word.replace("'", "'\"'\"'") + "'")
                 .collect(Collectors.joining(" "));
         Optional<String> neighbours = topology == null || !test.name().equals(Workloads.BROADCAST) ? Optional.empty()
                 : Optional.of(topology.toString().toLowerCase(Locale.ROOT));
         Weather network = program.network();
-        Map<String, Object> section = MaelstromSection.SECTION.write(new MaelstromSection(command, test.name(), neighbours,
-                test.name().startsWith("txn-") ? test.consistency() : List.of(), test.availability(), network.latency(),
-                network.loss(), network.duplication(), program.recovery()), false);
+        Map<String, Object> section = MaelstromSection.SECTION.write(new MaelstromSection(command, test.name(),
+                neighbours, test.name().startsWith("txn-") ? test.consistency() : List.of(), test.availability(),
+                network.latency(), network.loss(), network.duplication(), program.recovery()), false);
         Map<String, Object> top = new LinkedHashMap<>();
         top.put("name", scenario.name());
         top.put("cluster", new YamlOutput.InLines(
@@ -85,7 +87,7 @@ public final class MaelstromFile {
     private static MaelstromProgram.Test test(MaelstromSection stated) {
         WorkloadOptions options = WorkloadOptions.DEFAULT
                 .with(Topology.valueOf(stated.topology().orElseThrow().toUpperCase(Locale.ROOT)));
-        return new MaelstromProgram.Test(stated.workload(), () -> Workloads.named(stated.workload(), options).orElseThrow(),
-                stated.consistency(), stated.availability());
+        return new MaelstromProgram.Test(stated.workload(),
+                () -> Workloads.named(stated.workload(), options).orElseThrow(), stated.consistency(), stated.availability());
     }
 }

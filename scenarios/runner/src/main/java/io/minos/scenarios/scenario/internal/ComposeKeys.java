@@ -13,17 +13,18 @@ public final class ComposeKeys {
     public static final Key<List<String>> FILE = SECTION.key("file",
             Types.oneOrList(Types.TEXT.described("path", Map.of())), "This is the Compose file, to which Minos adds"
             + " `compose.override.yaml` as Compose does. A list names exactly the files to merge.").required();
-    public static final Key<List<String>> NODES = SECTION.key("nodes", Types.list(Types.TEXT), "Clients connect to these"
-            + " services, which faults and reports call `n1`, `n2` and so on. Name the replicas of a service `api` as"
-            + " `api-1` and `api-2`.").orElse(List.of(), "required");
+    public static final Key<List<String>> NODES = SECTION.key("nodes", Types.list(Types.TEXT), "Clients connect to"
+            + " these services, which faults and reports call `n1`, `n2` and so on. Name the replicas of a service"
+            + " `api` as `api-1` and `api-2`.").orElse(List.of(), "required");
     public static final Key<List<String>> BACKENDS = list("backends",
             "These services get faults but no clients. Faults and reports call them `b1`, `b2` and so on, up to `b9`.");
     public static final Key<String> CLIENT = SECTION.key("client", Types.TEXT, "This selects the"
             + " [clients](compose.md#clients): a built-in store's name, a JDBC URL or a Java class.")
             .orElse("", "`cluster.adapter`");
     public static final Key<List<Integer>> PORT = SECTION.key("port",
-            Types.oneOrList(Types.integer(1, 0xffff).checkedLater()), "The nodes listen for clients on this port inside"
-            + " their containers. A list has one port for each node.")
+            Types.oneOrList(Types.integer(1, 0xffff).checkedLater().described("integer", Map.of())),
+            "The nodes listen for clients on this port inside their containers. A list has one port for each"
+            + " node.")
             .orElse(List.of(), "the service's only port, or the store's usual one").needsValue();
     public static final Key<String> USER = SECTION.key("user", Types.TEXT,
             "Clients log in to a database as this user, if `client` is a JDBC URL.").orElse("");

@@ -38,7 +38,7 @@ public record MaelstromSection(String command, String workload, Optional<String>
             "The transactions of a `txn-` workload must satisfy these consistency models, such as `read-committed`.")
             .orElse(List.of(), "`[strict-serializable]`").from(MaelstromSection::consistency);
     private static final Key<Double> AVAILABILITY = SECTION.key("availability",
-            Types.number(0, 1).checkedLater().check(share -> share >= 0 && share <= 1, "must be a fraction from 0 to 1"),
+            Types.number(0, 1).wanted("a fraction from 0 to 1"),
             "At least this fraction of the requests must succeed.")
             .orElse(0.0).from(MaelstromSection::availability).always();
     private static final Key<Duration> LATENCY = SECTION.key("latency", Types.DURATION,
@@ -58,9 +58,8 @@ public record MaelstromSection(String command, String workload, Optional<String>
         String command = fields.get(COMMAND);
         String workload = fields.get(WORKLOAD);
         for (Key<?> key : List.of(TOPOLOGY, MODELS)) {
-            if (fields.has(key) && !(key.equals(TOPOLOGY) ? workload.equals("broadcast") : workload.startsWith("txn-"))) {
-                throw fields.wrong(key, "does not apply to the workload " + workload);
-            }
+            boolean applies = key.equals(TOPOLOGY) ? workload.equals("broadcast") : workload.startsWith("txn-");
+            if (fields.has(key) && !applies) throw fields.wrong(key, "does not apply to the workload " + workload);
         }
         return new MaelstromSection(command, workload, Optional.of(fields.get(TOPOLOGY)), fields.get(MODELS),
                 fields.get(AVAILABILITY), fields.get(LATENCY), fields.get(LOSS), fields.get(DUPLICATION),

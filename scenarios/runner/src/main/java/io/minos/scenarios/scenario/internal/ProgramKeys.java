@@ -23,11 +23,12 @@ public final class ProgramKeys {
     private static final List<String> SPEECHES = Stream.concat(Stream.of("lin-kv", "txn-rw-register", "g-set",
             "txn-list-append", "delete", "bank", "counter", "watch", "lease", "lock"), WITHOUT_KEYS.stream()).toList();
     /** The complaint lists the usual groups first, which that of a choice would not. */
-    private static final ValueType<String> SPEECH = Types.TEXT.keywords(Map.of("enum", SPEECHES)).mapAt((word, place) -> {
-        if (SPEECHES.contains(word)) return word;
-        throw place.wrong("cannot be \"" + word + "\"; allowed are " + String.join(", ", SPEECHES)
-                + Typos.hint(word, SPEECHES));
-    }, word -> word);
+    private static final ValueType<String> SPEECH = Types.TEXT.keywords(Map.of("enum", SPEECHES))
+            .mapAt((word, place) -> {
+                if (SPEECHES.contains(word)) return word;
+                throw place.wrong("cannot be \"" + word + "\"; allowed are " + String.join(", ", SPEECHES)
+                        + Typos.hint(word, SPEECHES));
+            }, word -> word).described("`" + String.join("`, `", SPEECHES) + "`", Map.of());
     public static final Map<String, Duration> USUAL_TIMEOUTS = Map.of("setup", Duration.ofSeconds(60),
             "operators", Duration.ofSeconds(15), "ready", Duration.ofSeconds(5), "leader", Duration.ofSeconds(3),
             "version", Duration.ofSeconds(10));
@@ -126,10 +127,12 @@ public final class ProgramKeys {
     public static final Key<String> SEPARATOR = LIST.key("separator", Types.TEXT, "This text joins the entries into"
             + " one argument. Without it, each word of each entry is an argument of its own.");
 
-    private static final Key<PlacedText> RUN = PROVED.key("run", COMMAND, "This command performs the action.").required();
+    private static final Key<PlacedText> RUN = PROVED.key("run", COMMAND, "This command performs the action.")
+            .required();
     private static final Key<PlacedText> EVIDENCE = PROVED.key("evidence", COMMAND, "The output of this command must"
             + " change with the action, but not with the load. Without it, Minos trusts the exit status of `run`.");
-    private static final ValueType<ActionCommands> PLAIN = COMMAND.map(run -> new ActionCommands(run, Optional.empty()));
+    private static final ValueType<ActionCommands> PLAIN =
+            COMMAND.map(run -> new ActionCommands(run, Optional.empty()));
     private static final Map<OperatorAction, Key<ActionCommands>> ACTIONS = Stream.of(OperatorAction.values())
             .collect(Collectors.toUnmodifiableMap(action -> action, ProgramKeys::declare));
     public static final Key<PlacedText> MEMBERS = OPERATOR.key("members", COMMAND, "This command prints the name or"
@@ -169,10 +172,10 @@ public final class ProgramKeys {
             case ADD_MEMBER -> "adds the node as a voting member. Omit it only if a joining node adds itself.";
             case ADD_LEARNER -> "adds the node as a member that does not vote.";
             case REMOVE_MEMBER -> "removes the node from the members.";
-            case PROMOTE -> "makes a learner a voter. In a store without `add-learner`, it makes a standby the primary.";
+            case PROMOTE -> "makes a learner a voter. Without `add-learner`, it makes a standby the primary.";
             case TRANSFER_LEADER -> "makes the node the leader while the old leader is still running.";
             case SNAPSHOT -> "makes the node take a snapshot.";
-            case COMPACT -> "makes the node discard old history, of which the fault wants to keep `{keep}`.";
+            case COMPACT -> "makes the node discard its history, except for the latest `{keep}` revisions.";
             case DEFRAGMENT -> "makes the node rewrite its files to free unused space.";
             case EXPIRE -> "makes data expire that no workload uses.";
             case DROP_REPLICA -> "takes the node's copy of the data away. The node keeps running, and stays a member.";
