@@ -66,6 +66,9 @@ public final class BallastCheck implements Check {
         if (AgedStore.isPlanned(history) && history.notes(F.AGED).isEmpty()) {
             ruling.doubt("the store was to be aged, and did not serve its old keys before the load");
         }
+        history.notes(F.AGED).stream().flatMap(note -> note.value().optional(AgedStore.STATE_UNUSED).stream())
+                .forEach(why -> ruling.doubt("the run did not start from the kept state that its scenario names,"
+                        + " because " + why.asText() + "; to age a new store instead, write 'aged: true'"));
         if (unread > 0) ruling.doubt("no final read covers " + Quantity.of(unread, "key") + " written before the load");
         ruling.fact("keys", byKey.size());
         ruling.proved();

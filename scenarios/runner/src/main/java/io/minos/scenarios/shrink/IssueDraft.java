@@ -201,7 +201,10 @@ final class IssueDraft {
                         ? "" : ", SHA-256 " + DraftText.code(run.fact(Provenance.SHA256))));
         new Provenance(run.judgement().run()).upgradedTo()
                 .forEach(version -> items.add("Upgraded during the run to: " + DraftText.prose(version)));
-        items.add("Cluster: " + Quantity.of(scenario.cluster().nodes(), "node") + ", started without data, "
+        items.add("Cluster: " + Quantity.of(scenario.cluster().nodes(), "node")
+                + (scenario.age().state().isPresent() ? ", started on the files of an aged store, "
+                        : scenario.aged() ? ", aged by overwrites, deletes and restarts before the load, "
+                        : ", started without data, ")
                 + (scenario.cluster().hosts().filter(hosts -> !hosts.areNamespaces()).isPresent()
                         ? "on a host each" : "on one machine")
                 + (run.fact("network").contains("Toxiproxy") ? "; all connections pass through TCP proxies" : "")

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -142,6 +143,26 @@ class AgedStoresTest {
         assertThat(age("second").path("from").asText()).isEqualTo("this-run");
         assertThat(directory.resolve("second/scenario.yaml")).content().contains("aged: true");
         assertThat(FileTrees.entries(directory.resolve("aged"))).containsExactly(directory.resolve("aged/unmovable.txt"));
+    }
+
+    @Test
+    void runs_that_name_one_state_take_turns_and_one_that_cannot_use_it_does_not_pass() throws Exception {
+        store("segments-by-name", true, "");
+        states = Optional.of(new StateCollection(directory));
+        run("first", "aged: true\n");
+        states = Optional.empty();
+        String named = "aged: ../aged/1.zip\n";
+
+        var beside = new FutureTask<>(() -> run("beside", named));
+        new Thread(beside).start();
+        assertThat(run("second", named).verdict()).as(printed).isEqualTo(Verdict.VALID);
+        assertThat(beside.get().verdict()).as(printed).isEqualTo(Verdict.VALID);
+        assertThat(List.of(age("second"), age("beside"))).allMatch(age -> age.path("from").asText().equals("kept-state"));
+
+        Path store = directory.resolve("store.yaml");
+        Files.writeString(store, Files.readString(store).replace("name: store", "name: other"));
+        assertThat(run("other", named).verdict()).as(printed).isEqualTo(Verdict.UNKNOWN);
+        assertThat(printed).contains("did not start from the kept state", "this store is named other");
     }
 
     @Test

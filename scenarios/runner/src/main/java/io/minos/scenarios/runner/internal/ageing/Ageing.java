@@ -7,6 +7,7 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.facts.AgedStore;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.verdict.Judgement;
@@ -265,6 +266,9 @@ public final class Ageing {
         ObjectNode figures = keys.figures().put("restarts", life.restarts()).put("generation", life.generation())
                 .put("from", isCopy ? "kept-state" : "this-run");
         life.faults().forEach(figures.putArray("earlierFaults")::add);
+        if (!isCopy && scenario.age().state().isPresent()) {
+            start.ifPresent(origin -> figures.put(AgedStore.STATE_UNUSED, origin.whyUnused()));
+        }
         nodes.directories().values().stream().mapToLong(Ageing::fileBytes).max()
                 .ifPresent(bytes -> figures.put("bytesOnDisk", bytes));
         history.record(Event.RUNNER, null, Event.Type.INFO, F.AGED, figures, null, null);

@@ -18,8 +18,13 @@ import io.minos.scenarios.store.internal.RunKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -29,6 +34,10 @@ import org.slf4j.LoggerFactory;
  * collection, or nothing. The thread that opens it must create the cluster.
  */
 public final class StartingState implements AutoCloseable {
+    /** A state's nodes need its addresses again, so the runs of this process that name one state take turns. */
+    private static final Map<String, Semaphore> TURNS_BY_ADDRESSES = new ConcurrentHashMap<>();
+    private static final Duration TURN_WITHIN = Duration.ofMinutes(10);
+
     private final Scenario scenario;
     private final ClusterSpec spec;
     private final Path run;
@@ -40,6 +49,7 @@ public final class StartingState implements AutoCloseable {
     private int fatalValueBytes = Integer.MAX_VALUE;
     private Optional<String> leased = Optional.empty();
     private @Nullable PortLedger ledger;
+    private @Nullable Semaphore turn;
 
     /** Ends the setup of a run for a cause that says nothing against the store, so that the run begins again. */
     public static final class Refused extends RuntimeException {
@@ -85,7 +95,12 @@ public final class StartingState implements AutoCloseable {
             Optional<StateCollection> collection, Optional<Refused> earlier) throws InterruptedException {
         var start = new StartingState(scenario, spec, run, collection);
         earlier.ifPresent(refused -> start.fatalValueBytes = refused.fatalValueBytes);
-        if (earlier.isEmpty()) start.choose();
+        if (earlier.isEmpty()) {
+            start.choose();
+            start.awaitTurn();
+        } else if (scenario.age().state().isPresent()) {
+            start.whyUnused = "the nodes did not serve a copy of it";
+        }
         start.state.ifPresent(chosen -> start.ledger = new PortLedger(chosen.description().ports()));
         return start;
     }
@@ -103,6 +118,13 @@ public final class StartingState implements AutoCloseable {
         }
     }
 
+    private void awaitTurn() throws InterruptedException {
+        if (state.isEmpty()) return;
+        Semaphore next = TURNS_BY_ADDRESSES.computeIfAbsent(state.get().description().addresses(),
+                any -> new Semaphore(1, true));
+        if (next.tryAcquire(TURN_WITHIN.toNanos(), TimeUnit.NANOSECONDS)) turn = next;
+    }
+
     private KeptState read(Path file) {
         try {
             return KeptState.read(file);
@@ -115,8 +137,11 @@ public final class StartingState implements AutoCloseable {
 
     private Optional<String> whyUnfit(KeptState kept) {
         KeptState.Layout its = kept.description().layout();
-        if (!its.store().equals(layout.store()) || !its.nodes().equals(layout.nodes())) {
-            return Optional.of("it is of " + its.store() + " with " + String.join(" and ", its.nodes()));
+        if (!its.store().equals(layout.store())) {
+            return Optional.of("it is of the store " + its.store() + ", and this store is named " + layout.store());
+        } else if (!its.nodes().equals(layout.nodes())) {
+            return Optional.of("its cluster had " + String.join(" and ", its.nodes()) + ", and this one has "
+                    + String.join(" and ", layout.nodes()));
         } else if (!its.network().equals(layout.network())) {
             return Optional.of("its nodes had other addresses (" + its.network() + ")");
         } else if (its.diskBytes() > layout.diskBytes()) {
@@ -256,6 +281,8 @@ public final class StartingState implements AutoCloseable {
     private void release() {
         collection.ifPresent(kept -> leased.ifPresent(kept::release));
         leased = Optional.empty();
+        if (turn != null) turn.release();
+        turn = null;
     }
 
     /** Call it once the cluster is closed. It may be called again. */
