@@ -23,7 +23,9 @@ import java.util.OptionalDouble;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** Performs the steps of a {@link StormSchedule} on a cluster, and reads its signs. It decides nothing. For one lane. */
+/**
+ * Performs the steps of a {@link StormSchedule} on a cluster, and reads its signs. It decides nothing. For one lane.
+ */
 final class StormPlay {
     /**
      * How a round has ended.
@@ -132,7 +134,8 @@ final class StormPlay {
         boolean isHealed = fault.isHealed();
         boolean isInjected = fault.isInjected();
         List<String> targets = fault.targets();
-        return new StormSigns.Progress(targets, targets.stream().filter(fault::isOutageOf).toList(), isInjected, isHealed,
+        return new StormSigns.Progress(targets, targets.stream().filter(fault::isOutageOf).toList(), isInjected,
+                isHealed,
                 fault.restart());
     }
 }

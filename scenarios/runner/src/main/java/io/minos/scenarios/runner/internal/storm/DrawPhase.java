@@ -78,7 +78,8 @@ sealed interface DrawPhase extends StormPhase {
             var dice = new SplittableRandom(seed);
             boolean isBrief = manner != Manner.ALONE && turn.setup().table().isBrief(fault)
                     && !fault.facts().has(FaultTrait.ENDS_PROCESS);
-            Optional<StormFault> begun = new StormTargets(turn).asDrawn(fault, isBrief, dice.split()).flatMap(turn::inject);
+            Optional<StormFault> begun = new StormTargets(turn).asDrawn(fault, isBrief, dice.split())
+                    .flatMap(turn::inject);
             // A fault that has no target even while no other is in force is dropped.
             if (begun.isEmpty() && (!turn.faults().inForce().isEmpty() || turn.signs().awaitsSteadyState())) {
                 return turn.isRoundOver() ? RoundPhase.end(turn) : this;

@@ -24,7 +24,9 @@ final class FaultRoles {
         return isOpen(fault) && role(fault) == DrawRule.Role.OUTAGE && !takesTime(fault);
     }
 
-    /** Returns whether its injection waits for the store, so that it can neither follow a sign nor hold up the storm. */
+    /**
+     * Returns whether its injection waits for the store, so that it can neither follow a sign nor hold up the storm.
+     */
     static boolean takesTime(FaultSpec fault) {
         return fault.stopsAtOnce() || needsRunningNode(fault) || role(fault) == DrawRule.Role.OPERATION;
     }

@@ -56,7 +56,8 @@ record LeaderSeries(StormTable outages, int wanted, int count, List<String> hit,
         public StormPhase advance(StormTurn turn) {
             var dice = new SplittableRandom(seed);
             Optional<String> successor = turn.leaders().stream().filter(node -> !node.equals(leader)).findFirst();
-            if (successor.isEmpty()) return turn.faults().isHealed(outage) || turn.isRoundOver() ? series.end(turn, dice) : this;
+            if (successor.isEmpty()) return turn.faults().isHealed(outage) || turn.isRoundOver()
+                    ? series.end(turn, dice) : this;
             LeaderSeries next = series.releaseMessages(turn, successor.get());
             if (Odds.SERIES_HITS_AT_ONCE.draw(dice)) return next.hit(turn, successor.get(), dice);
             long reignNanos = Math.round((turn.nanos() - beganNanos) * Math.pow(dice.nextDouble(), 1.5));
@@ -119,7 +120,8 @@ record LeaderSeries(StormTable outages, int wanted, int count, List<String> hit,
 
     /** Holds the leader's requests to one peer, or that peer's replies, at most until the node leads again. */
     private LeaderSeries holdMessages(StormTurn turn, String leader, RandomGenerator dice) {
-        List<String> ends = StormTargets.shuffled(turn.setup().tierOf(leader), List.of(leader), dice).stream().limit(2).toList();
+        List<String> ends = StormTargets.shuffled(turn.setup().tierOf(leader), List.of(leader), dice).stream().limit(2)
+                .toList();
         String link = String.join("-", StormTargets.shuffled(ends, List.of(), dice));
         Optional<FaultSpec> clog = turn.setup().outages().entries().stream()
                 .filter(fault -> ends.size() == 2 && fault.kind() == FaultKind.CLOG && !cutsBothWays(fault)).findFirst()

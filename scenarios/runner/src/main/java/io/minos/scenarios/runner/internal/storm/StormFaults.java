@@ -40,7 +40,8 @@ record StormFaults(List<StormFault> inForce, int injections, List<FaultKind> pro
             seconds += progress.restart().toSeconds();
             progress.away().forEach(node -> recent.add(new Return(node, signs.nanos())));
         }
-        return new StormFaults(List.copyOf(open), injections, procedures, lastHit, List.copyOf(recent), seconds, leaders);
+        return new StormFaults(List.copyOf(open), injections, procedures, lastHit, List.copyOf(recent), seconds,
+                leaders);
     }
 
     StormFaults plus(StormFault fault) {

@@ -19,7 +19,8 @@ record StormPace(long endNanos, boolean keepsOutage, long dueNanos, long owedNan
     private static final int IN_A_ROW = 3;
 
     StormPace beginRound(long nanos, Duration length, boolean endsWithOutage) {
-        return new StormPace(nanos + length.toNanos(), endsWithOutage, nanos + owedNanos, 0, Long.MIN_VALUE, stalledNanos);
+        return new StormPace(nanos + length.toNanos(), endsWithOutage, nanos + owedNanos, 0, Long.MIN_VALUE,
+                stalledNanos);
     }
 
     StormPace endRound(long nanos) {

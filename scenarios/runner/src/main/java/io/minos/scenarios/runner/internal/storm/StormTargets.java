@@ -36,12 +36,15 @@ final class StormTargets {
     Optional<FaultSpec> atAny(FaultSpec fault, List<String> candidates, RandomGenerator dice) {
         if (candidates.isEmpty() || isUnderWay(fault)) return Optional.empty();
         boolean isCareful = FaultRoles.role(fault) == DrawRule.Role.PROCEDURE;
-        return shuffled(candidates, Odds.FAULT_AT_LEADER.draw(dice) ? turn.faults().leaders() : List.of(), dice).stream()
+        return shuffled(candidates, Odds.FAULT_AT_LEADER.draw(dice) ? turn.faults().leaders() : List.of(), dice)
+                .stream()
                 .filter(node -> (!isCareful || leavesMajority(node)) && isFree(fault, node, true))
                 .findFirst().map(node -> aimed(fault, List.of(node), dice));
     }
 
-    /** Aims the fault as its entry in the table says, if those nodes can have it. A brief one need not leave a majority. */
+    /**
+     * Aims the fault as its entry in the table says, if those nodes can have it. A brief one need not leave a majority.
+     */
     Optional<FaultSpec> asDrawn(FaultSpec fault, boolean isBrief, RandomGenerator dice) {
         boolean mayBeReckless = setup.mayLoseMajority() && FaultRoles.role(fault) != DrawRule.Role.PROCEDURE;
         boolean several = (fault.facts().has(FaultTrait.LOSES_UNSYNCED_DATA) ? Odds.POWER_CUT_AT_SEVERAL
@@ -51,7 +54,8 @@ final class StormTargets {
         if (isUnderWay(fault)) return Optional.empty();
         boolean stacks = Odds.FAULT_STACKED.draw(dice);
         List<String> free = nodes.stream()
-                .filter(node -> (reckless || !isOutage || leavesMajority(node)) && isFree(fault, node, stacks)).toList();
+                .filter(node -> (reckless || !isOutage || leavesMajority(node)) && isFree(fault, node, stacks))
+                .toList();
         List<String> hit = free.isEmpty() ? free : targets(fault, free, several, dice);
         return hit.isEmpty() || !free.containsAll(hit) ? Optional.empty() : Optional.of(aimed(fault, hit, dice));
     }

@@ -74,7 +74,9 @@ record WaitingFault(FaultSpec fault, Cue cue, long endNanos, boolean insists, lo
         watchOneOf(turn.setup().states(), dice).ifPresent(watch -> add(turn, fault, new InState(watch), false, dice));
     }
 
-    /** Lets a fault wait for a node in one of its states, for a node that is away, or for a node that has just returned. */
+    /**
+     * Lets a fault wait for a node in one of its states, for a node that is away, or for a node that has just returned.
+     */
     static void awaitAnyCondition(StormTurn turn, FaultSpec fault, RandomGenerator dice) {
         Cue cue = switch (dice.nextInt(4)) {
             case 0 -> NodeCue.AWAY;

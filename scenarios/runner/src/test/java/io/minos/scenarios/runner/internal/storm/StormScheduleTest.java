@@ -27,7 +27,8 @@ class StormScheduleTest {
 
     /** Plays three rounds for each seed. Every other cluster logs its elections. */
     private static Stream<VirtualStorm> storms(String table, boolean mayLoseMajority, Consumer<VirtualStorm> prepare) {
-        List<StormSetup> setups = Stream.of(true, false).map(logs -> VirtualStorm.setup(table, mayLoseMajority, logs)).toList();
+        List<StormSetup> setups = Stream.of(true, false).map(logs -> VirtualStorm.setup(table, mayLoseMajority, logs))
+                .toList();
         return IntStream.range(0, SEEDS).mapToObj(seed -> {
             var storm = new VirtualStorm(setups.get(seed % 2), seed, -seed);
             prepare.accept(storm);
@@ -54,14 +55,16 @@ class StormScheduleTest {
         }
         assertThat(new VirtualStorm(setup, 1, 1).round(ROUND, true).round(ROUND, true).calls.equals(calls)).isTrue();
         assertThat(new VirtualStorm(setup, 2, 1).round(ROUND, true).lives.get(0).spec)
-                .isNotEqualTo(calls.stream().flatMap(call -> call.steps(StormStep.Inject.class)).findFirst().orElseThrow().fault());
+                .isNotEqualTo(calls.stream().flatMap(call -> call.steps(StormStep.Inject.class)).findFirst()
+                        .orElseThrow().fault());
     }
 
     @Test
     void the_seed_decides_the_draws_and_the_signs_decide_only_their_timing() {
         StormSetup setup = VirtualStorm.setup("{rate: 20, for: 1ms..600ms, kinds: [kill, pause]}", false, true);
         List<List<VirtualStorm.Life>> runs = LongStream.of(1, 2)
-                .mapToObj(world -> new VirtualStorm(setup, 7, world).round(ROUND.multipliedBy(3), false).lives.subList(0, 30)).toList();
+                .mapToObj(world -> new VirtualStorm(setup, 7, world).round(ROUND.multipliedBy(3), false)
+                        .lives.subList(0, 30)).toList();
 
         assertThat(runs.get(0).stream().map(life -> life.spec.kind() + " " + life.spec.duration()))
                 .isEqualTo(runs.get(1).stream().map(life -> life.spec.kind() + " " + life.spec.duration()).toList());
@@ -73,7 +76,8 @@ class StormScheduleTest {
         List<StormStep.BeginCalm> calms = new ArrayList<>();
         storms(MIXED).forEach(storm -> {
             List<StormStep.BeginCalm> own = storm.steps(StormStep.BeginCalm.class).toList();
-            assertThat(storm.inForceAtCalms).isEqualTo(own.stream().map(calm -> calm.kept().stream().toList()).toList());
+            assertThat(storm.inForceAtCalms)
+                    .isEqualTo(own.stream().map(calm -> calm.kept().stream().toList()).toList());
             assertThat(own.get(1).kept()).isEmpty();
             own.forEach(calm -> calm.kept().ifPresent(kept -> assertThat(storm.lives.get(kept).targets).hasSize(1)
                     .doesNotContain(calm.stale())));
@@ -87,7 +91,8 @@ class StormScheduleTest {
 
     @Test
     void an_existing_cluster_never_has_more_than_a_minority_under_faults() {
-        LongStream mostHit = storms("{rate: 50, for: 1ms..600ms, kinds: [kill, pause, partition, reset]}", false, storm -> {})
+        LongStream mostHit =
+                storms("{rate: 50, for: 1ms..600ms, kinds: [kill, pause, partition, reset]}", false, storm -> {})
                 .mapToLong(storm -> storm.lives.stream().mapToLong(next -> storm.lives.stream()
                         .filter(life -> life.isInForceAt(next.begunNanos)).flatMap(life -> life.targets.stream())
                         .distinct().count()).max().orElseThrow());
@@ -119,7 +124,8 @@ class StormScheduleTest {
     @Test
     void a_question_comes_alone_and_changes_nothing() {
         assertThat(calls(storms(MIXED), call -> call.steps(StormStep.Question.class).findAny().isPresent()))
-                .isNotEmpty().allMatch(call -> call.result().steps().size() == 1 && call.result().state().equals(call.before()));
+                .isNotEmpty().allMatch(call -> call.result().steps().size() == 1 && call.result().state()
+                        .equals(call.before()));
     }
 
     @Test
@@ -145,7 +151,8 @@ class StormScheduleTest {
             assertThat(last.signs().nanos() - storm.stopNanos).isBetween(0L, 10 * MILLI);
             assertThat(storm.calls).noneMatch(call -> call.signs().isStopped()
                     && call.steps(StormStep.Inject.class).findAny().isPresent());
-            assertThat(storm.lives).allMatch(life -> life.healNanos <= Math.max(last.signs().nanos(), life.injectedNanos));
+            assertThat(storm.lives)
+                    .allMatch(life -> life.healNanos <= Math.max(last.signs().nanos(), life.injectedNanos));
             assertThat(storm.inForceAtCalms).containsExactly(List.of());
             assertThat(storm.load).isEqualTo(1);
             phases.add(last.before().phase().getClass().getSimpleName());
@@ -156,7 +163,8 @@ class StormScheduleTest {
     @Test
     void a_burst_heals_its_outage_with_the_signs_that_show_its_writes() {
         assertThat(calls(storms(PAUSES), call -> call.before().part() == StormState.Part.BURST && call.before().burst()
-                .filter(burst -> burst.ofLeader().isEmpty() && !call.before().faults().isHealed(burst.outage())).isPresent()))
+                .filter(burst -> burst.ofLeader().isEmpty() && !call.before().faults().isHealed(burst.outage()))
+                .isPresent()))
                 .anyMatch(call -> call.result().state().burst().isEmpty()).allMatch(call -> {
                     WriteBurst burst = call.before().burst().orElseThrow();
                     return call.result().steps().equals(call.signs().writes() < burst.endWrites() ? List.of()
@@ -170,11 +178,13 @@ class StormScheduleTest {
         List<VirtualStorm.Call> ends = calls(storms("{rate: 1, for: 1ms..1s, kinds: [pause]}", true,
                 storm -> storm.logsState = logsState), call -> call.before().part() == StormState.Part.BURST
                 && call.before().burst().isPresent() && call.result().state().burst().isEmpty()).toList();
-        List<VirtualStorm.Call> hits = ends.stream().filter(call -> call.steps(StormStep.Inject.class).findAny().isPresent()).toList();
+        List<VirtualStorm.Call> hits = ends.stream()
+                .filter(call -> call.steps(StormStep.Inject.class).findAny().isPresent()).toList();
 
         assertThat(ends).hasSizeGreaterThan(30);
         assertThat((double) hits.size() / ends.size()).isBetween(least, most);
-        assertThat(hits).allMatch(call -> !call.signs().sightings().isEmpty() && call.steps(StormStep.Inject.class).allMatch(
+        assertThat(hits)
+                .allMatch(call -> !call.signs().sightings().isEmpty() && call.steps(StormStep.Inject.class).allMatch(
                 inject -> inject.fault().target().named().toList().equals(call.result().state().faults().leaders())));
     }
 

@@ -85,8 +85,10 @@ final class VirtualStorm {
     }
 
     static StormSetup setup(String storm, boolean mayLoseMajority, boolean seesElections) {
-        var table = new StormTable(ScenarioFile.parse("s", "name: s\nworkloads: [{kind: set}]\nstorm: " + storm).faults());
-        return new StormSetup(table, NODES, List.of(), mayLoseMajority, seesElections, List.of("saving"), List.of("saving"));
+        var table =
+                new StormTable(ScenarioFile.parse("s", "name: s\nworkloads: [{kind: set}]\nstorm: " + storm).faults());
+        return new StormSetup(table, NODES, List.of(), mayLoseMajority, seesElections, List.of("saving"),
+                List.of("saving"));
     }
 
     <T extends StormStep> Stream<T> steps(Class<T> type) {
