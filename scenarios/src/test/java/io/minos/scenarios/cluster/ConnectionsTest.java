@@ -44,7 +44,7 @@ class ConnectionsTest {
 
         assertThat(read.cluster().connections().gatewayPercent()).isEqualTo(OptionalInt.of(25));
         assertThat(read.cluster().connections().tls()).isTrue();
-        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.of(read).toString())).isEqualTo(read);
+        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.full(read))).isEqualTo(read);
     }
 
     @ParameterizedTest

@@ -91,6 +91,6 @@ class ExamplesTest {
     void a_scenario_is_fit_for_real_nodes_and_is_read_as_it_is_written(String file) {
         Scenario scenario = RealRun.checked(ScenarioFile.read(EXAMPLES.resolve(file)), file);
 
-        assertThat(ScenarioFile.parse(file, ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+        assertThat(ScenarioFile.parse(file, ScenarioText.full(scenario))).isEqualTo(scenario);
     }
 }

@@ -39,7 +39,7 @@ class AttachedTest {
     void hosts_are_written_down_with_the_urls() {
         Scenario scenario = on("{n1: ssh a, n2: ssh b}");
 
-        assertThat(ScenarioFile.parse("again.yaml", ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+        assertThat(ScenarioFile.parse("again.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
     }
 
     @ParameterizedTest
@@ -55,7 +55,7 @@ class AttachedTest {
         Attached attached = Attached.of(scenario).orElseThrow();
 
         assertThat(scenario.cluster().nodes()).isEqualTo(2);
-        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
         assertThat(attached.endpoints()).hasToString("http://10.0.0.1:2379,https://etcd-2:2379");
         assertThat(attached.leftOut()).containsExactly("kill");
         assertThat(attached.scenario().faults()).extracting(FaultSpec::kind).containsExactly(FaultKind.COMMAND);

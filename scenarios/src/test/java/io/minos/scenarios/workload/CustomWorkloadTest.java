@@ -96,7 +96,7 @@ public class CustomWorkloadTest {
         Scenario here = ScenarioFile.parse("here/own.yaml", yaml);
         Scenario there = ScenarioFile.parse("there/own.yaml", yaml);
 
-        assertThat(ScenarioFile.parse("run/scenario.yaml", ScenarioText.of(here).toString())).isEqualTo(here)
+        assertThat(ScenarioFile.parse("run/scenario.yaml", ScenarioText.full(here))).isEqualTo(here)
                 .isNotEqualTo(there);
         assertThat(ScenarioContent.of(here, here)).isEqualTo(ScenarioContent.of(there, there));
     }

@@ -104,7 +104,7 @@ class OwnWorkloadTest {
         Scenario scenario = ScenarioFile.parse("test", "name: tickets\nworkloads: [{kind: ticket, dispensers: 5}]");
 
         assertThat(scenario.definitions()).containsExactly(new TicketWorkload(2, 5));
-        assertThat(ScenarioFile.parse("again", ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+        assertThat(ScenarioFile.parse("again", ScenarioText.full(scenario))).isEqualTo(scenario);
     }
 
     @Test

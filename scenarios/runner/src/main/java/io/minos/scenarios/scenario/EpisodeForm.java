@@ -112,7 +112,7 @@ final class EpisodeForm {
             step -> STEP_FORMS.get(STEP_CLASSES.indexOf(step.getClass())))).inLines()
             .check(steps -> !steps.isEmpty() && steps.size() <= STEPS_MAX, "must list 1 to " + STEPS_MAX + " steps"),
             "Minos takes these steps in order, at most 100. Each has exactly one of the keys `kind`, `heal`, `await`,"
-            + " `wait`, `writes`, `padding` and `load`, and may have the keys that follow that one here.")
+            + " `wait`, `writes`, `padding` and `load`, which says what kind of step it is.")
             .required().from(Episode::steps);
 
     private EpisodeForm() {}

@@ -58,13 +58,14 @@ final class ExperimentForm {
     /** These keys stand at the top level of a scenario. */
     static final Section<Experiment> SECTION = new Section<>("experiment", top -> read(top, ServiceLimits.NONE));
     private static final Key<String> HYPOTHESIS = SECTION.key("hypothesis", Types.TEXT, "This sentence says what a"
-            + " [chaos experiment](../experiments.md) expects. Reports show it, and only `limits` and `checks` test it.")
-            .orElse("").from(Experiment::hypothesis);
+            + " [chaos experiment](../experiments.md) expects. Reports show it, but Minos does not test it:"
+            + " `limits` and `checks` decide the verdict.").orElse("").from(Experiment::hypothesis);
     private static final Key<Abort> ABORT = SECTION.key("abort", CONDITIONS,
             "As soon as one of these conditions holds, Minos heals all faults and stops the load.")
             .orElse(Abort.NEVER, "none").from(Experiment::abort);
     private static final Key<Integer> BLAST_RADIUS = SECTION.key("blastRadius", RADIUS, "This bounds the harm of the"
-            + " faults. Minos then also injects no fault while [another member is down](attach.md#members-that-are-down).")
+            + " faults. Minos then also injects no fault while"
+            + " [another member is down](attach.md#members-that-are-down).")
             .orElse(Integer.MAX_VALUE, "none").from(Experiment::nodesMax);
 
     private ExperimentForm() {}
@@ -87,8 +88,8 @@ final class ExperimentForm {
         return switch (figure) {
             case ERRORS -> "At most this share of the requests may fail or time out, as in `5%`. `2x` means twice the"
                     + " share before the first fault.";
-            case THROUGHPUT -> "At least this many requests must succeed, as in `100/s`. `80%` means that share of the"
-                    + " throughput before the first fault.";
+            case THROUGHPUT -> "At least this many requests must succeed each second, as in `100/s`. `80%` means that"
+                    + " share of the throughput before the first fault.";
             default -> figure.key().substring(1).replace("999", "99.9") + "% of the requests must take at most this"
                     + " long, as in `200ms`. `2x` means twice as long as before the first fault.";
         };

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 final class FaultForm {
     static final ValueType<FaultKind> ANY_KIND = Types.choice(List.of(FaultKind.values()), FaultKind::text)
             .described("[kind of fault](faults.md#kinds)", Map.of());
-    static final ValueType<Target> ONE_TARGET = Types.TEXT.mapAt((text, at) -> Target.parse(text), ScenarioText::target);
+    static final ValueType<Target> ONE_TARGET =
+            Types.TEXT.mapAt((text, at) -> Target.parse(text), ScenarioText::target);
     static final ValueType<Target> TARGETS = Types.either(ONE_TARGET, target -> !(target instanceof Target.OneOf),
             Types.list(ONE_TARGET).mapAt((all, at) -> new Target.OneOf(all), one -> ((Target.OneOf) one).targets()));
 
@@ -60,17 +61,17 @@ final class FaultForm {
     private static final Key<Boolean> OPTIONAL = FAULT.key("optional", Types.BOOLEAN, "With `true`, the run can be"
             + " VALID even if this fault finds no target, its trigger never comes, or it has no visible effect.")
             .orElse(false).from(FaultSpec::optional);
-    static final List<Key<String>> COMMANDS = Stream.of("inject", "heal", "evidence").<Key<String>>map(name -> FAULT.key(
-            name, Types.TEXT, "This is short for `parameters." + name + "` of a [`command`](faults.md#commands)."))
-            .toList();
+    static final List<Key<String>> COMMANDS = Stream.of("inject", "heal", "evidence")
+            .<Key<String>>map(name -> FAULT.key(name, Types.TEXT,
+                    "This is short for `parameters." + name + "` of a [`command`](faults.md#commands).")).toList();
 
     /** These keys stand at the top level of a scenario. */
     static final Section<List<FaultSpec>> SCHEDULE = new Section<>("schedule", FaultForm::schedule);
     private static final Key<List<FaultSpec>> FAULTS = SCHEDULE.key("faults", Types.list(FAULT).inLines(),
-            "Minos injects these [faults](scenario.md#faults) during the load, each at its own time.").orElse(List.of())
+            "Minos injects these [faults](faults.md#keys-of-a-fault) during the load, each at its own time.").orElse(List.of())
             .from(all -> all.stream().filter(fault -> !fault.isOfStorm()).toList());
     private static final Key<List<FaultSpec>> STORM = SCHEDULE.key("storm", Types.lazy(() -> StormForm.STORM).inLines(),
-            "A [storm](scenario.md#storms) injects random faults in quick succession, after those of `faults`.")
+            "A [storm](faults.md#fields-of-a-storm) injects random faults in quick succession, after those of `faults`.")
             .orElse(List.of()).from(all -> new StormTable(all).entries());
 
     private FaultForm() {}
@@ -122,9 +123,8 @@ final class FaultForm {
     static Section<Mapping> parametersOf(FaultKind kind) {
         Section<Mapping> section = Section.of("parameters-of-" + kind.text());
         for (Parameter<?> parameter : kind.parameters()) {
-            String form = parameter.form().replaceFirst("^(be|look) ", "");
-            section.key(parameter.name(), Types.TEXT.described(form, Map.of()), parameter.meaning())
-                    .orElse(parameter.otherwise());
+            section.key(parameter.name(), Types.TEXT.described("must " + parameter.form(), Map.of()),
+                    parameter.meaning()).orElse(parameter.otherwise());
         }
         return section;
     }

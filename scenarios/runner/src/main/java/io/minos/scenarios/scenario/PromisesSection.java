@@ -38,7 +38,8 @@ final class PromisesSection {
                     .from(all -> all.stream().filter(one -> one.kind().equals(kind)).map(Damage::files).toList()))
             .toList();
 
-    private static final Section<Guarantees.Replicas> AT_REPLICAS = new Section<>("replicas", PromisesSection::replicas);
+    private static final Section<Guarantees.Replicas> AT_REPLICAS =
+            new Section<>("replicas", PromisesSection::replicas);
     private static final Key<ConsistencyModel> REPLICA_ISOLATION = AT_REPLICAS.key("isolation", ISOLATION_LEVEL,
             "Transactions that read at a replica must have this isolation level.")
             .orElse(ConsistencyModel.READ_COMMITTED).from(Guarantees.Replicas::isolation).always();
@@ -65,7 +66,8 @@ final class PromisesSection {
     private static final Key<List<String>> EXCEPT = SECTION.key("except", KINDS,
             "The guarantees hold under all faults but these.").orElse(List.of())
             .from(own -> own.faults().except() ? own.faults().kinds() : List.of());
-    private static final Key<Duration> SETTLE = SECTION.key("settle", Types.duration(Duration.ZERO, Duration.ofHours(1)),
+    private static final Key<Duration> SETTLE = SECTION.key("settle",
+            Types.duration(Duration.ZERO, Duration.ofHours(1)),
             "After the last write or heal, the nodes may take this long to catch up with each other.")
             .orElse(Guarantees.UNSTATED.settle()).from(Guarantees::settle).always();
     private static final Key<List<Damage>> DETECTS = SECTION.key("detects", DAMAGE, "A node must notice this damage to"
@@ -75,7 +77,7 @@ final class PromisesSection {
             + " `memory-limit` only if this list or the store's profile says that the store survives them.")
             .orElse(List.of()).from(Guarantees::survives);
     private static final Key<Guarantees.Replicas> REPLICAS = SECTION.key("replicas", AT_REPLICAS,
-            "Clients also [read at replicas](sql.md#replicas), where only these weaker guarantees apply.")
+            "The [reads that replicas serve](sql.md#replicas) are held only to these weaker guarantees.")
             .fromOptional(Guarantees::replicas);
 
     private PromisesSection() {}

@@ -83,14 +83,16 @@ public final class ScenarioFile {
         return FileValue.top(file, tree, ScenarioException::new);
     }
 
-    /** The whole of a file, not read further yet. */
+    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
+    @Deprecated
     public static Fields fields(String file, String yaml) {
         return withParameters(file, yaml, Map.of());
     }
 
-    /** Returns the whole of a file with its parameters filled in. Values for other names are ignored. */
+    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
+    @Deprecated
     public static Fields withParameters(String file, String yaml, Map<String, String> set) {
-        return Fields.of(open(file, yaml, set).place());
+        return new Fields(open(file, yaml, set).place());
     }
 
     /** Returns the top level of a scenario with its parameters filled in. Values for other names are ignored. */
@@ -176,9 +178,10 @@ public final class ScenarioFile {
         return unfilled(file, yaml, top -> new TreeMap<>(top.get(ScenarioForm.PARAMETERS)));
     }
 
-    /** Returns what the reader makes of the file that a target names. */
+    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
+    @Deprecated
     public static <T> T read(ConfiguredFile source, Function<Fields, T> reader) {
-        return readTarget(source, top -> reader.apply(Fields.of(top.place())));
+        return readTarget(source, top -> reader.apply(new Fields(top.place())));
     }
 
     /** Returns what the reader makes of the top level of the file that a target names. */
@@ -197,7 +200,8 @@ public final class ScenarioFile {
             throw placed;
         }
     }
-    /** @param allowed every field that there may be */
+    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
+    @Deprecated
     public static Fields fields(String file, String yaml, List<String> allowed) {
         return Fields.of(file, "", tree(file, yaml), allowed);
     }
@@ -212,6 +216,8 @@ public final class ScenarioFile {
         return YamlTree.line(yaml, path).orElse(1);
     }
 
+    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
+    @Deprecated
     public static Scenario scenario(Fields fields) {
         return ScenarioForm.TOP.read(fields.value());
     }
@@ -245,6 +251,8 @@ public final class ScenarioFile {
         return ClusterSection.nodeRange(ClusterSection.in(top), scenario(top).cluster().nodes());
     }
 
+    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
+    @Deprecated
     public static List<Integer> nodeCounts(Fields top) {
         return nodeCounts(ScenarioForm.TOP.open(top.value()));
     }
@@ -265,13 +273,15 @@ public final class ScenarioFile {
         return ClusterSection.maelstrom(ClusterSection.in(top));
     }
 
-    /** Returns the same section for a caller that reads its fields by their names. */
+    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
+    @Deprecated
     public static Fields maelstromSection(Fields top, List<String> allowed) {
-        return Fields.of(ClusterSection.in(ScenarioForm.TOP.open(top.value())).place())
+        return new Fields(ClusterSection.in(ScenarioForm.TOP.open(top.value())).place())
                 .mapping("maelstrom", allowed);
     }
 
-    /** How long a store may be away, by as many measures as a file has. */
+    /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
+    @Deprecated
     public static Map<Measure, Duration> limits(Fields fields) {
         Map<Measure, Duration> limits = new EnumMap<>(Measure.class);
         for (Measure measure : Measure.values()) {

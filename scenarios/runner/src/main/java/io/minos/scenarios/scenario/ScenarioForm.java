@@ -79,7 +79,8 @@ final class ScenarioForm {
 
     static final Section<Scenario> TOP = new Section<>("scenario", ScenarioForm::read);
     static final Key<String> NAME = TOP.key("name", Types.TEXT.pattern("[A-Za-z0-9-]{1,200}"), "Reports and the run's"
-            + " directory use this name, which consists of letters, digits and dashes.").required().from(Scenario::name);
+            + " directory use this name, which consists of letters, digits and dashes.")
+            .required().from(Scenario::name);
     private static final Key<String> DESCRIPTION = TOP.key("description", Types.TEXT,
             "This line tells a reader what the scenario is for.").orElse("").from(Scenario::description).inFull();
     static final Key<Scenario.Cluster> CLUSTER = TOP.key("cluster", ClusterSection.TYPE,
@@ -157,10 +158,11 @@ final class ScenarioForm {
     }
 
     private static final Key<Long> SEED = TOP.key("seed", Types.LONG, "All of Minos's random choices follow from this"
-            + " number. The timing of real processes still differs from run to run.").byDefault("a new one for each run")
+            + " number. The timing of real processes still differs from run to run.")
+            .byDefault("a new one for each run")
             .fromOptional(scenario -> scenario.seed().stream().boxed().findAny());
     static final Key<List<Episode>> EPISODES = TOP.key("episodes", Types.list(EpisodeForm.EPISODE.inLines()).inLines(),
-            "Minos plays these [sequences of steps](scenario.md#episodes) one after the other, under load, before it"
+            "Minos plays these [sequences of steps](faults.md#steps-of-an-episode) one after the other, under load, before it"
             + " injects `faults`.").orElse(List.of()).from(Scenario::episodes);
 
     static {
@@ -173,15 +175,15 @@ final class ScenarioForm {
             "`minos run` runs the scenario this many times, and so does a suite that has it among its `regressions`.")
             .orElse(1);
     static final Key<Mapping> REPEAT_RATE = TOP.key(ScenarioFile.REPEAT_RATE, RATE_OF_FAILURE, "This records how often"
-            + " a [regression scenario](../shrink.md#keep-it-as-a-test) failed before the fix, so that Minos can say how"
-            + " likely passing runs are to have missed the bug. `minos shrink` and `minos regression` write it.");
+            + " a [regression scenario](../shrink.md#keep-it-as-a-test) failed before the fix, so that Minos can say"
+            + " how likely passing runs are to have missed the bug. `minos shrink` and `minos regression` write it.");
     static final Key<Map<String, String>> PARAMETERS = TOP.key(ScenarioParameters.FIELD,
             Types.TEXTS.mapAt(ScenarioForm::withDefaults, values -> values), "Each entry declares a"
             + " [parameter](scenario.md#parameters) with its default. Its value replaces `{NAME}` in the other keys.")
             .orElse(Map.of());
     static final Key<Map<String, String>> SIMULATION = TOP.key(ScenarioFile.SIMULATION,
             Types.TEXTS.described("mapping", Map.of("additionalProperties", true)),
-            "Only `minos sim` reads this section, which describes the simulated network, disks and clocks.");
+            "Only `minos sim` reads [this section](simulator.md), which describes the simulated network and disks.");
 
     private ScenarioForm() {}
 
@@ -193,10 +195,9 @@ final class ScenarioForm {
         boolean onlyEpisodes = top.has(EPISODES) && FaultForm.SCHEDULE.keys().stream().noneMatch(top::has);
         ExperimentForm.Limits limits = top.get(LIMITS);
         return new Scenario(top.get(NAME), top.get(DESCRIPTION), top.get(CLUSTER), top.get(WORKLOADS),
-                FaultForm.schedule(top),
-                top.find(DURATION).orElse(onlyEpisodes ? AFTER_EPISODES : DEFAULT_DURATION), top.get(RATE),
-                top.get(CONCURRENCY), top.get(TIMEOUT), top.get(COMPACT_EVERY), top.get(CHECKS), limits.outages(),
-                top.find(SEED).map(OptionalLong::of).orElse(OptionalLong.empty()),
+                FaultForm.schedule(top), top.find(DURATION).orElse(onlyEpisodes ? AFTER_EPISODES : DEFAULT_DURATION),
+                top.get(RATE), top.get(CONCURRENCY), top.get(TIMEOUT), top.get(COMPACT_EVERY), top.get(CHECKS),
+                limits.outages(), top.find(SEED).map(OptionalLong::of).orElse(OptionalLong.empty()),
                 ExperimentForm.read(top, limits.service()), top.get(PROMISES), top.get(AVOID_KNOWN_BUGS),
                 top.get(MAJORITY_FIRST), top.get(LEAKS), top.get(SWEEP), top.find(SHAPES), top.get(SWEPT),
                 top.get(EPISODES), top.find(SWEEP_AT), top.get(OPEN_LOOP), top.get(RETRY), top.get(AGED));

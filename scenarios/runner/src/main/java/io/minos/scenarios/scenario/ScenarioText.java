@@ -20,12 +20,14 @@ public final class ScenarioText {
         return YamlOutput.lines(ScenarioForm.TOP.write(scenario, true));
     }
 
-    /** As {@link #full}, for a caller that adds sections. */
+    /** @deprecated use {@link #full} */
+    @Deprecated
     public static YamlText of(Scenario s) {
         return new YamlText(full(s));
     }
 
-    /** As {@link #brief}, for a caller that adds sections. */
+    /** @deprecated use {@link #brief} */
+    @Deprecated
     public static YamlText withoutDefaults(Scenario s) {
         return new YamlText(brief(s));
     }

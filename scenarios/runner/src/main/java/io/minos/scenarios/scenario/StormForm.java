@@ -42,8 +42,8 @@ final class StormForm {
 
     private static final Key<List<Duration>> OWN_LENGTHS = ENTRY.key("for", LENGTHS,
             "Each fault of this entry lasts for a random time within this range.").orElse(UNSTATED, "the storm's `for`")
-            .from(entry -> entry.duration().isZero() ? UNSTATED : List.of(
-                    Collections.min(List.of(StormTable.trigger(entry).shortest(), entry.duration())), entry.duration()));
+            .from(entry -> entry.duration().isZero() ? UNSTATED : List.of(Collections.min(
+                    List.of(StormTable.trigger(entry).shortest(), entry.duration())), entry.duration()));
     private static final Key<Integer> WEIGHT = ENTRY.key("weight", Types.integer(1, 1_000),
             "The storm draws its entries in proportion to their weights.")
             .orElse(1).from(entry -> StormTable.trigger(entry).weight()).always();
@@ -67,7 +67,8 @@ final class StormForm {
             .orElse(StormTable.DEFAULTS.calm()).from(entries -> new StormTable(entries).settings().calm()).always();
     private static final Key<List<FaultSpec>> KINDS = STORM.key("kinds", Types.list(Types.either(
             FaultForm.ANY_KIND.mapAt((kind, at) -> ENTRY.read(at.with(JsonNodeFactory.instance.objectNode()
-                    .put(FaultForm.KIND.name(), kind.text()))), FaultSpec::kind), ENTRY)).inLines(),
+                    .put(FaultForm.KIND.name(), kind.text()))), FaultSpec::kind), ENTRY)).inLines()
+            .described("list of kinds or mappings", Map.of()),
             "The storm draws its faults from these entries. An entry is a kind, or a mapping with the keys below.")
             .required().from(entries -> entries);
 
@@ -79,7 +80,8 @@ final class StormForm {
         }
         return storm.get(KINDS).stream().map(entry -> {
             Trigger.Storm own = StormTable.trigger(entry);
-            List<Duration> range = entry.duration().isZero() ? storm.get(FOR) : List.of(own.shortest(), entry.duration());
+            List<Duration> range =
+                    entry.duration().isZero() ? storm.get(FOR) : List.of(own.shortest(), entry.duration());
             return new FaultSpec(entry.kind(), entry.target(), entry.parameters(), new Trigger.Storm(own.weight(),
                     range.get(0), storm.get(RATE), storm.get(ROUND), storm.get(CALM)), range.get(1), true);
         }).toList();

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 final class TriggerForm {
     private static final ValueType<Moment.Work> WORK = Types.choice(List.of(Moment.Work.values()), Moment.Work::text);
     private static final ValueType<Boolean> ONLY_TRUE = Types.BOOLEAN
-            .check(given -> given, "can only be true; a fault without when does not wait").described("`true`", Map.of());
+            .check(given -> given, "can only be true; a fault without when does not wait")
+            .described("`true`", Map.of());
 
     static final Section<Moment> WHEN = new Section<>("when", TriggerForm::read);
     private static final Key<Duration> LEADER_ELECTED = trigger("leaderElected", Types.DURATION,
@@ -43,7 +44,8 @@ final class TriggerForm {
     private static final List<Key<?>> TRIGGERS = WHEN.keys();
     private static final Key<Duration> DELAY = WHEN.key("delay",
             Types.duration(Duration.ZERO, Duration.ofSeconds(2)).checkedLater(),
-            "The fault comes this long after the event that `during`, `after` or `logLine` names.").orElse(Duration.ZERO)
+            "The fault comes this long after the event that `during`, `after` or `logLine` names.")
+            .orElse(Duration.ZERO)
             .from(moment -> moment instanceof Moment.OnEvent event ? event.delay() : Duration.ZERO);
 
     private TriggerForm() {}

@@ -75,13 +75,14 @@ final class WorkloadForm {
                 .map(WorkloadDefinition::kind).orElse(byDefault.getClass().getName());
         Section<WorkloadDefinition> section = new Section<>("workload-" + kind, given -> read(given, byDefault, keys));
         keys.put(KIND, section.key(KIND, defined ? Types.TEXT : Types.choice(kind),
-                defined ? "This new name begins the workload's keys." : "This selects the workload.").required()
+                defined ? "The workload gets this name, which no other workload may have." : "This selects the workload.").required()
                 .from(workload -> defined ? workload.kind() : kind));
         if (defined) section.rules(any -> Map.of("required", List.of(KIND, "writes")));
         Components.of((Record) byDefault).forEach((name, value) -> keys.computeIfAbsent(name, absent -> {
             Optional<Meaning> meaning = documented ? meaning(byDefault, name) : Optional.empty();
             var key = section.key(name, type(value, meaning),
-                    meaning.map(Meaning::value).orElse(name.equals("share") ? SHARE : "")).orElse(value)
+                    meaning.map(Meaning::value).orElse(name.equals("share") ? SHARE : ""))
+                    .orElse(value, value.equals(Path.of("")) ? "the scenario's directory" : "")
                     .fromOptional(workload -> Optional.ofNullable(Components.of((Record) workload).get(name)));
             return byDefault.omittedAtDefault().contains(name) ? key : key.inFull();
         }));
@@ -96,8 +97,8 @@ final class WorkloadForm {
     @SuppressWarnings("unchecked") // The type is that of the component, and so of all its values.
     private static ValueType<Object> type(Object byDefault, Optional<Meaning> meaning) {
         ValueType<?> type = byDefault instanceof Integer
-                ? Types.integer(meaning.map(Meaning::min).orElse(1), meaning.map(Meaning::max).orElse(Integer.MAX_VALUE))
-                        .checkedLater()
+                ? Types.integer(meaning.map(Meaning::min).orElse(1),
+                        meaning.map(Meaning::max).orElse(Integer.MAX_VALUE)).checkedLater()
                 : byDefault instanceof Boolean ? Types.BOOLEAN : byDefault instanceof Duration ? Types.DURATION
                 : byDefault instanceof Path ? Types.parsed("path", "a path", Path::of, Path::toString)
                 : byDefault instanceof List ? WORDS : byDefault instanceof Map ? Types.TEXTS : PLAIN;
@@ -149,7 +150,9 @@ final class WorkloadForm {
 
     /** The kind is the name of a class, or one that Minos knows, or one that the other keys define. */
     private static WorkloadDefinition defaults(FileValue workload) {
-        if (!workload.node().isObject()) throw workload.wrong("must be a mapping with a kind, such as {kind: register}");
+        if (!workload.node().isObject()) {
+            throw workload.wrong("must be a mapping with a kind, such as {kind: register}");
+        }
         FileValue place = workload.entry(KIND);
         String kind = place.node().isNull() ? "" : place.node().asText();
         if (kind.contains(".")) {

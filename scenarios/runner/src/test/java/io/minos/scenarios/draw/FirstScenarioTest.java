@@ -30,7 +30,7 @@ class FirstScenarioTest {
         assertThat(first.episodes().get(0).steps().subList(0, 2)).hasAtLeastOneElementOfType(EpisodeStep.Inject.class);
         assertThat(first.hasStorm()).isTrue();
         assertThat(draw.first(List.of(), false).hasStorm()).isFalse();
-        assertThat(ScenarioFile.parse("first.yaml", ScenarioText.of(first).toString())).isEqualTo(first);
+        assertThat(ScenarioFile.parse("first.yaml", ScenarioText.full(first))).isEqualTo(first);
         assertThat(Plan.of(ScenarioValidator.checked(first, "first.yaml"), Subject.of(subject, List.of()).offer())
                 .skippedFaults()).isEmpty();
     }

@@ -214,7 +214,7 @@ class ScenarioDrawTest {
         assertThat(drawn(ScenarioDraw.of(subject, List.of())).stream().flatMap(scenario -> scenario.allFaults().stream())
                 .filter(FaultSpec::needsDetection).map(fault -> fault.kind().text() + " " + fault.parameters().get("files"))
                 .distinct()).containsExactlyInAnyOrder("bit-flip member/wal/*.wal", "bit-flip member/snap/*.snap", "wipe *.tmp");
-        assertThat(ScenarioFile.parse("again", ScenarioText.of(subject).toString())).isEqualTo(subject);
+        assertThat(ScenarioFile.parse("again", ScenarioText.full(subject))).isEqualTo(subject);
     }
 
     @Test

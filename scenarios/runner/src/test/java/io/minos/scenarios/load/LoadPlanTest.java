@@ -70,7 +70,7 @@ class LoadPlanTest {
             assertThat(plan.next(0)).as("both clients are busy").isEmpty();
             plan.ended(order.client(), order.operation(), ok(order.operation(), 7), 0);
         }
-        assertThat(ScenarioText.of(scenario).toString()).contains("rate: max\n");
+        assertThat(ScenarioText.full(scenario)).contains("rate: max\n");
     }
 
     @Test

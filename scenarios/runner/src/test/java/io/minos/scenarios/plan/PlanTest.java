@@ -75,7 +75,7 @@ class PlanTest {
         Scenario planned = Plan.of(killing(target, nodes), Place.LOCAL).scenario();
 
         assertThat(BlastRadius.of(planned).nodes()).isEqualTo(hit);
-        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.of(planned).toString())).isEqualTo(planned);
+        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.full(planned))).isEqualTo(planned);
     }
 
     @ParameterizedTest

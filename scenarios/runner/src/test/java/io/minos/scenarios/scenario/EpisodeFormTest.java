@@ -19,7 +19,7 @@ class EpisodeFormTest {
         Scenario scenario = read("{kind: partition}, {writes: 3}, {padding: 1MiB}, {load: paused}, {heal: partition},"
                 + "{await: mine, logLine: 'a\\d', target: peers}, {wait: 5ms}, {kind: kill, target: peer, for: 1s},"
                 + "{heal: all}");
-        assertThat(ScenarioFile.parse("again", ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+        assertThat(ScenarioFile.parse("again", ScenarioText.full(scenario))).isEqualTo(scenario);
         assertThat(scenario.faultKinds()).containsExactlyInAnyOrder(FaultKind.PARTITION, FaultKind.KILL);
     }
 

@@ -24,7 +24,7 @@ class ExperimentLimitsTest {
         assertThat(limits.during()).noneMatch(ServiceLimit::relative);
         assertThat(limits.after()).allMatch(ServiceLimit::relative).extracting(ServiceLimit::value).containsExactly(2.0, 0.8);
         assertThat(limits.within()).isEqualTo(Duration.ofSeconds(3));
-        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
     }
 
     @ParameterizedTest

@@ -27,7 +27,7 @@ class ExperimentTest {
         Scenario scenario = scenario(field);
 
         assertThat(scenario.experiment()).isNotEqualTo(Experiment.NONE);
-        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
         assertThat(Overrides.none().apply(scenario).experiment()).isEqualTo(scenario.experiment());
     }
 

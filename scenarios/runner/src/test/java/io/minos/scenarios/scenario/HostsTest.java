@@ -21,7 +21,7 @@ class HostsTest {
 
         assertThat(scenario.cluster().nodes()).isEqualTo(nodes);
         assertThat(scenario.cluster().hosts()).hasValue(Hosts.parse("--hosts", hosts));
-        assertThat(ScenarioFile.parse("again.yaml", ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+        assertThat(ScenarioFile.parse("again.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
     }
 
     @Test

@@ -26,12 +26,12 @@ class OpenLoopFileTest {
         assertThat(scenario.retry())
                 .isEqualTo(new RetryPolicy(4, Duration.ofMillis(50), Duration.ofSeconds(2), OptionalInt.of(10)));
         assertThat(scenario.faults().get(0).target()).isEqualTo(new Target.All());
-        assertThat(ScenarioFile.parse("g.yaml", ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+        assertThat(ScenarioFile.parse("g.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
     }
 
     @Test
     void a_closed_loop_is_written_without_the_new_fields() {
-        assertThat(ScenarioText.of(read("arrivals: closed-loop")).toString()).doesNotContain("arrivals", "retry");
+        assertThat(ScenarioText.full(read("arrivals: closed-loop"))).doesNotContain("arrivals", "retry");
     }
 
     @ParameterizedTest

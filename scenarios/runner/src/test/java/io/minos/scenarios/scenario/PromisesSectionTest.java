@@ -31,7 +31,7 @@ class PromisesSectionTest {
 
         assertThat(String.join("; ", scenario.promises().weaknesses())).isEqualTo(weaknesses);
         assertThat(scenario.promises().covers("kill")).isEqualTo(coversKill);
-        assertThat(ScenarioFile.parse("again.yaml", ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+        assertThat(ScenarioFile.parse("again.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
     }
 
     @ParameterizedTest

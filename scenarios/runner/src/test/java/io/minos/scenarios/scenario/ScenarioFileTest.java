@@ -227,7 +227,7 @@ class ScenarioFileTest {
 
         assertThat(scenario.faults()).singleElement().satisfies(fault ->
                 assertThat(fault.parameters()).isEqualTo(Map.of("inject", "ssh {host} reboot", "heal", "true", "evidence", "! ping -c 1 {host}")));
-        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
     }
 
     @Test

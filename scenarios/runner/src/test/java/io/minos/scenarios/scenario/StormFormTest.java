@@ -23,7 +23,7 @@ class StormFormTest {
         Scenario scenario = read(storm);
 
         assertThat(new StormTable(scenario.faults()).entries()).hasSize(2);
-        assertThat(ScenarioFile.parse("s", ScenarioText.of(scenario).toString())).isEqualTo(scenario);
+        assertThat(ScenarioFile.parse("s", ScenarioText.full(scenario))).isEqualTo(scenario);
     }
 
     @ParameterizedTest

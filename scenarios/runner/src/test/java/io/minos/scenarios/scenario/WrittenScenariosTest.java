@@ -26,8 +26,8 @@ class WrittenScenariosTest {
         for (String yaml : Files.readString(GOLDEN.resolve("written-inputs.txt")).split("(?m)^---\n", -1)) {
             Scenario scenario = ScenarioFile.parse(HOME.resolve("f.yaml").toString(), yaml);
             written.append(bothForms(scenario));
-            String full = ScenarioText.of(scenario).toString();
-            assertThat(ScenarioText.of(ScenarioFile.parse("f.yaml", full)).toString()).isEqualTo(full);
+            String full = ScenarioText.full(scenario);
+            assertThat(ScenarioText.full(ScenarioFile.parse("f.yaml", full))).isEqualTo(full);
         }
 
         assertGolden("written-outputs.txt", written.toString());
@@ -48,7 +48,7 @@ class WrittenScenariosTest {
     }
 
     private static String bothForms(Scenario scenario) {
-        return ("--- full\n" + ScenarioText.of(scenario) + "--- brief\n" + ScenarioText.withoutDefaults(scenario))
+        return ("--- full\n" + ScenarioText.full(scenario) + "--- brief\n" + ScenarioText.brief(scenario))
                 .replace(HOME.toString(), "HOME");
     }
 

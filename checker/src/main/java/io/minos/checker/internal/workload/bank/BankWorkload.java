@@ -22,7 +22,7 @@ public record BankWorkload(int share,
         @Meaning(min = 2, max = 64, value = "A bank has this many accounts.") int accounts,
         @Meaning("Each account starts with this balance.") int balance,
         @Meaning("A transfer moves at most this amount.") int maxTransfer,
-        @Meaning("A new bank replaces a bank after this many operations.") int operationsPerBank)
+        @Meaning("Each bank is replaced after this many operations.") int operationsPerBank)
         implements ObjectWorkload {
     public BankWorkload {
         WorkloadBounds.positive("share", share);

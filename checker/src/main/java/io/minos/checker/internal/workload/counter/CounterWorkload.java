@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Additions to a counter, and reads of it. */
 public record CounterWorkload(int share,
-        @Meaning("A new counter replaces a counter after this many operations.") int operationsPerCounter)
+        @Meaning("Each counter is replaced after this many operations.") int operationsPerCounter)
         implements ObjectWorkload {
     public CounterWorkload {
         WorkloadBounds.positive("share", share);

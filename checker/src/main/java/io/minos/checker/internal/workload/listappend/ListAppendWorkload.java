@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record ListAppendWorkload(int share,
         @Meaning("The transactions share a group of this many lists.") int keysPerGroup,
         @Meaning(max = 64, value = "A transaction has at most this many reads and appends.") int maxTxnLength,
-        @Meaning("A new group replaces a group after this many transactions.") int transactionsPerGroup)
+        @Meaning("Each group is replaced after this many transactions.") int transactionsPerGroup)
         implements ObjectWorkload {
     public ListAppendWorkload {
         WorkloadBounds.positive("share", share);

@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Appends distinct messages to logs and polls them, and reads every log from its start on every node after the load. */
 public record KafkaWorkload(int share,
         @Meaning(max = 1_000, value = "This many logs are in use at a time.") int logs,
-        @Meaning(min = 2, max = 10_000, value = "A new log replaces a log after this many operations.")
+        @Meaning(min = 2, max = 10_000, value = "Each log is replaced after this many operations.")
         int operationsPerLog)
         implements ModelWorkload, ShapedWorkload {
     record Send(long message) {}

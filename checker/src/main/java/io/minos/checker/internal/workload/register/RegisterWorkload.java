@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 /** Reads, writes, compare-and-sets and deletes of single keys. */
 public record RegisterWorkload(int share,
         @Meaning("This many keys are in use at a time.") int keys,
-        @Meaning("A new key replaces a key after this many operations.") int operationsPerKey,
+        @Meaning("Each key is replaced after this many operations.") int operationsPerKey,
         @Meaning(min = 0, max = 16_384, value = "Values are padded to this size. With 0, they are as short as"
                 + " possible.") int valueBytes,
         @Meaning(min = 0, value = "This many further keys are never replaced, and so get requests throughout the run.")

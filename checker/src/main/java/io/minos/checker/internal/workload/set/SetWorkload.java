@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 
 /** Additions to sets, and reads of their elements. */
 public record SetWorkload(int share,
-        @Meaning("A new set replaces a set after this many additions.") int elementsPerSet)
+        @Meaning("Each set is replaced after this many additions.") int elementsPerSet)
         implements ShapedWorkload {
     public SetWorkload {
         WorkloadBounds.positive("share", share);

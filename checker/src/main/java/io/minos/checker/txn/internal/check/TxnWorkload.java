@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 public record TxnWorkload(int share,
         @Meaning("This many groups of keys are in use at a time. A transaction keeps to one group.") int groups,
         @Meaning("Each group has this many keys.") int keysPerGroup,
-        @Meaning("A new group replaces a group after this many transactions.") int transactionsPerGroup)
+        @Meaning("Each group is replaced after this many transactions.") int transactionsPerGroup)
         implements ShapedWorkload {
     public TxnWorkload {
         WorkloadBounds.positive("share", share);

@@ -30,14 +30,14 @@ public record AdapterWorkload(String kind, int share,
         @Meaning("These operations change nothing.") List<String> reads,
         @Meaning("After the load, each key gets these operations on each node. Without them, it gets the `reads`.")
         List<String> finals,
-        @Meaning("These operations are repeated after the `finals`, until they find nothing.") List<String> drain,
+        @Meaning("These operations are repeated after the `finals`, until they return `null` or `[]`.") List<String> drain,
         @Meaning("This [built-in model](models.md), or this command, says which results are correct. It excludes"
                 + " `checker`.") List<String> model,
         @Meaning("This command reads the whole history and prints its violations. It excludes `model`.")
         List<String> checker,
         @Meaning(min = 0, max = 1_000, value = "This many keys are in use at a time. 0 means that the store is a"
                 + " single object.") int keys,
-        @Meaning("A new key replaces a key after this many operations.") int operationsPerKey,
+        @Meaning("Each key is replaced after this many operations.") int operationsPerKey,
         @Meaning("The model or the checker runs in this directory, which is relative to the scenario's file.")
         Path directory)
         implements CustomWorkload {

@@ -121,7 +121,7 @@ class ShapedLoadTest {
     @Test
     void a_scenario_keeps_its_shapes_and_gets_only_those_that_the_store_accepts() {
         for (Scenario written : List.of(scenario("set", "[]"), scenario("set", "[text, 2KiB-values]"))) {
-            assertThat(ScenarioFile.parse("again", ScenarioText.of(written).toString())).isEqualTo(written);
+            assertThat(ScenarioFile.parse("again", ScenarioText.full(written))).isEqualTo(written);
         }
         assertThat(RunShapes.of(scenario("set", "[text, empty, 2KiB-values]"),
                 Shapes.of(List.of("text", "unicode", "100B-values"))).words()).containsExactly("text", "100B-values");

@@ -291,8 +291,8 @@ final class TimetableTest {
     void optional_is_written_only_where_it_is_set() {
         Scenario optional = scenario("{kind: kill, optional: true}");
 
-        assertThat(ScenarioFile.parse("test", ScenarioText.of(optional).toString()).faults().get(0).optional()).isTrue();
-        assertThat(ScenarioText.of(scenario("{kind: kill, optional: false}")).toString()).doesNotContain("optional");
+        assertThat(ScenarioFile.parse("test", ScenarioText.full(optional)).faults().get(0).optional()).isTrue();
+        assertThat(ScenarioText.full(scenario("{kind: kill, optional: false}"))).doesNotContain("optional");
     }
 
     @Test

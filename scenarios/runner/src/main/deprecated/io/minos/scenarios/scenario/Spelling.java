@@ -3,7 +3,8 @@ package io.minos.scenarios.scenario;
 import io.minos.checker.internal.format.Typos;
 import java.util.Collection;
 
-/** What was probably meant by a word that is none of those there are. */
+/** @deprecated Minos adds spelling hints to its own messages */
+@Deprecated
 public final class Spelling {
     private Spelling() {}
 

@@ -6,7 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** YAML as people write it: the outermost mapping in lines, a line for each element of a list, all that is within in braces. */
+/** @deprecated use {@link ScenarioText#full}, which returns the text itself */
+@Deprecated
 public final class YamlText {
     private final StringBuilder text = new StringBuilder();
 
@@ -38,7 +39,8 @@ public final class YamlText {
         if (!elements.isEmpty()) {
             text.append(name).append(":\n");
             String indent = " ".repeat(name.length() - name.stripLeading().length());
-            elements.forEach(element -> text.append(indent).append("  - ").append(YamlOutput.inBraces(element)).append('\n'));
+            elements.forEach(element ->
+                    text.append(indent).append("  - ").append(YamlOutput.inBraces(element)).append('\n'));
         }
     }
 
@@ -46,7 +48,8 @@ public final class YamlText {
     public void block(String name, Map<String, ?> fields) {
         if (!fields.isEmpty()) {
             text.append(name).append(":\n");
-            fields.forEach((field, value) -> text.append("  ").append(field).append(": ").append(YamlOutput.inBraces(value)).append('\n'));
+            fields.forEach((field, value) ->
+                    text.append("  ").append(field).append(": ").append(YamlOutput.inBraces(value)).append('\n'));
         }
     }
 
