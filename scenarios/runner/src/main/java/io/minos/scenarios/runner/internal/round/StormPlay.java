@@ -135,7 +135,6 @@ final class StormPlay {
         boolean isInjected = fault.isInjected();
         List<String> targets = fault.targets();
         return new StormSigns.Progress(targets, targets.stream().filter(fault::isOutageOf).toList(), isInjected,
-                isHealed,
-                fault.restart());
+                isHealed, fault.restart());
     }
 }

@@ -56,8 +56,9 @@ record LeaderSeries(StormTable outages, int wanted, int count, List<String> hit,
         public StormPhase advance(StormTurn turn) {
             var dice = new SplittableRandom(seed);
             Optional<String> successor = turn.leaders().stream().filter(node -> !node.equals(leader)).findFirst();
-            if (successor.isEmpty()) return turn.faults().isHealed(outage) || turn.isRoundOver()
-                    ? series.end(turn, dice) : this;
+            if (successor.isEmpty()) {
+                return turn.faults().isHealed(outage) || turn.isRoundOver() ? series.end(turn, dice) : this;
+            }
             LeaderSeries next = series.releaseMessages(turn, successor.get());
             if (Odds.SERIES_HITS_AT_ONCE.draw(dice)) return next.hit(turn, successor.get(), dice);
             long reignNanos = Math.round((turn.nanos() - beganNanos) * Math.pow(dice.nextDouble(), 1.5));

@@ -7,9 +7,8 @@ import java.util.List;
 /** A fault that the storm has injected, as the last signs have shown it. */
 record StormFault(int number, FaultSpec spec, List<String> targets, boolean isInjected) {
     static StormFault of(int number, FaultSpec aimed) {
-        return new StormFault(number, aimed, aimed.namesItsNodes() ? aimed.namedNodes() : aimed.target().named()
-                .toList(),
-                false);
+        List<String> targets = aimed.namesItsNodes() ? aimed.namedNodes() : aimed.target().named().toList();
+        return new StormFault(number, aimed, targets, false);
     }
 
     StormFault updated(StormSigns signs) {

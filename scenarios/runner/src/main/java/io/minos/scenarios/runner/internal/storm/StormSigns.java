@@ -39,9 +39,9 @@ public record StormSigns(long nanos, long writes, boolean isStopped, boolean awa
         }
 
         public Answers withTarget(FaultSpec fault, boolean exists) {
+            var all = Stream.concat(hasTarget.entrySet().stream(), Stream.of(Map.entry(fault, exists)));
             return new Answers(leaders,
-                    Stream.concat(hasTarget.entrySet().stream(), Stream.of(Map.entry(fault, exists)))
-                    .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)));
+                    all.collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)));
         }
     }
 

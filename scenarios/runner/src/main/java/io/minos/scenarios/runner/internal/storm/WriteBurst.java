@@ -23,8 +23,8 @@ record WriteBurst(StormFault outage, long endWrites, Optional<FaultSpec> ofLeade
     static void begin(StormTurn turn, StormFault outage, RandomGenerator dice) {
         Optional<FaultSpec> ofLeader = Odds.BURST_ENDS_WITH_LEADER.draw(dice)
                 ? Optional.of(middling(turn.setup().outages().pick(dice))) : Optional.empty();
-        long endWrites = turn.signs()
-                .writes() + dice.nextInt(WRITES_MAX / 4, WRITES_MAX / (ofLeader.isPresent() ? 2 : 1));
+        long endWrites = turn.signs().writes()
+                + dice.nextInt(WRITES_MAX / 4, WRITES_MAX / (ofLeader.isPresent() ? 2 : 1));
         turn.setBurst(Optional.of(new WriteBurst(outage, endWrites, ofLeader, false, Optional.empty(),
                 dice.nextLong())));
         turn.add(new StormStep.ScaleWrites(RATE_FACTOR));
