@@ -7,18 +7,15 @@ import io.minos.checker.internal.format.Types;
 import io.minos.checker.internal.format.ValueType;
 import io.minos.scenarios.scenario.internal.ClusterTrait;
 import io.minos.scenarios.scenario.internal.ComposeKeys;
-import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import io.minos.scenarios.scenario.internal.MaelstromSection;
 import io.minos.scenarios.scenario.internal.ProgramKeys;
 import io.minos.scenarios.store.AttachableStore;
 import io.minos.scenarios.store.Stores;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -34,7 +31,7 @@ final class ClusterSection {
     static final Key<String> TARGET = SECTION.key("target", Types.TEXT, "This names the store: a"
             + " [built-in store](../stores.md), a [Java class](../java-store.md), or `program:FILE` or `maelstrom:FILE`"
             + " for the store that another scenario describes.").orElse(Stores.DEFAULT_TARGET);
-    private static final Key<String> NODES = SECTION.key("nodes", Types.TEXT.pattern("\\+?\\d+(\\.\\.\\d+)?")
+    static final Key<String> NODES = SECTION.key("nodes", Types.TEXT.pattern("\\+?\\d+(\\.\\.\\d+)?")
             .described("integer or range", Map.of("minimum", 1, "maximum", Scenario.Cluster.MAELSTROM_NODES_MAX)),
             "The cluster has this many nodes, from 1 to " + Scenario.NODES_MAX + ", named `n1`, `n2` and so on. From a"
             + " range such as `3..5`, a hunt draws sizes, and a single run takes the smallest.")
@@ -42,7 +39,7 @@ final class ClusterSection {
     static final Key<Map<String, String>> FLAGS = SECTION.key("flags", Types.TEXTS, "These settings, without leading"
             + " dashes, are passed to the store. Each [built-in store](../stores.md) says what it does with them. Your"
             + " own store takes the [settings of its profile](profile.md#settings).").orElse(Map.of());
-    private static final Key<Long> DISK = SECTION.key("disk", Types.SIZE, "Each node keeps its data on a file system of"
+    static final Key<Long> DISK = SECTION.key("disk", Types.SIZE, "Each node keeps its data on a file system of"
             + " this size, which is in memory where the machine allows it.").orElse(DISK_BYTES, "`1GiB`");
     static final Key<Hosts> HOSTS = SECTION.key("hosts", Hosts.TYPE, "With `namespaces`, each node gets a network of"
             + " its own on this machine. A mapping such as `{n1: ssh a, n2: ssh b}` runs the nodes on"
@@ -105,7 +102,7 @@ final class ClusterSection {
         return MaelstromSection.SECTION.open(cluster.at(MAELSTROM));
     }
 
-    private static boolean describesStore(Mapping cluster) {
+    static boolean describesStore(Mapping cluster) {
         return Programs.areIn(cluster) || cluster.has(MAELSTROM);
     }
 
@@ -201,71 +198,5 @@ final class ClusterSection {
     private static String described(Mapping cluster) {
         Programs.read("", Path.of(cluster.file()), cluster); // This refuses a mistake before any run is planned.
         return Programs.TARGET + cluster.file();
-    }
-
-    /**
-     * What the file that a target names says about its cluster. It holds wherever a scenario says nothing else.
-     *
-     * @param nodeCounts the numbers of nodes that it allows, in ascending order; empty if it does not say
-     */
-    record TargetFile(Scenario.Cluster cluster, boolean statesDisk, List<Integer> nodeCounts, boolean isCompose) {
-        /** Returns nothing if the target names no scenario file, which is for its kind of store to refuse. */
-        static Optional<TargetFile> of(String target) {
-            return ConfiguredFile.ofTarget(target).filter(source -> isScenario(target, new File(source.file())))
-                    .map(source -> ScenarioFile.readTarget(source, top -> of(in(top))));
-        }
-
-        private static TargetFile of(Mapping stated) {
-            Scenario.Cluster cluster = SECTION.read(stated.place());
-            return new TargetFile(cluster, stated.has(DISK),
-                    statesNodes(stated) ? nodeRange(stated, cluster.nodes()) : List.of(), stated.has(COMPOSE));
-        }
-
-        private static boolean isScenario(String target, File file) {
-            return file.isFile()
-                    && (target.startsWith(Programs.TARGET) || !file.canExecute() || file.getName().matches(".*\\.ya?ml"));
-        }
-
-        private static boolean statesNodes(Mapping cluster) {
-            return cluster.has(NODES) || cluster.has(COMPOSE)
-                    || cluster.at(HOSTS).node().isContainerNode();
-        }
-
-        /** Returns whether this file decides the number of nodes for a scenario with this section {@code cluster}. */
-        boolean decidesNodes(Mapping stated) {
-            return !nodeCounts.isEmpty() && (!statesNodes(stated) || describesStore(stated));
-        }
-
-        /**
-         * Returns a scenario's cluster, completed from this file. What the scenario states comes first, unless it was not
-         * written for this store: it is built in, or belongs to the description of the store that this one replaces.
-         *
-         * @param stated the scenario's section {@code cluster}
-         */
-        Scenario.Cluster complete(Scenario.Cluster own, Mapping stated, boolean builtIn, Overrides options) {
-            if (isCompose && builtIn) { // No flag would reach the servers, and the file has all the nodes that there are.
-                return cluster;
-            }
-            boolean yields = builtIn || describesStore(stated);
-            Scenario.Cluster first = yields ? cluster : own;
-            Scenario.Cluster second = yields ? own : cluster;
-            int count = options.nodeCount().orElseGet(() -> nodes(own.nodes(), stated, builtIn));
-            Map<String, String> flags = new TreeMap<>(second.flags());
-            flags.putAll(first.flags());
-            long diskBytes = statesDisk && (yields || !stated.has(DISK)) ? cluster.diskBytes() : own.diskBytes();
-            Optional<Hosts> hosts = options.hosts().or(() -> first.hosts().or(second::hosts)
-                    .map(all -> new Hosts(all.places().stream().limit(Math.max(1, count)).toList())));
-            return new Scenario.Cluster(cluster.target(), count, flags, diskBytes, hosts, own.connections());
-        }
-
-        private int nodes(int own, Mapping stated, boolean builtIn) {
-            if (nodeCounts.isEmpty() || !(builtIn || decidesNodes(stated))) {
-                return own;
-            }
-            int nearest = Math.max(nodeCounts.get(0), Math.min(own, nodeCounts.get(nodeCounts.size() - 1)));
-            // A built-in scenario states the number that leaves a majority beside its faults. A single node may be unable
-            // to replicate, and several of them would be accused of lost writes.
-            return builtIn && statesNodes(stated) && nearest > 1 ? Math.max(own, nearest) : nearest;
-        }
     }
 }

@@ -92,7 +92,7 @@ public record Overrides(Optional<String> target, Optional<Integer> nodes, Option
      * @param builtIn whether the scenario comes with Minos
      */
     public Scenario apply(Scenario s, Set<String> filled, Mapping file, boolean builtIn) {
-        return apply(s, filled, store -> ClusterSection.TargetFile.of(store)
+        return apply(s, filled, store -> TargetFile.of(store)
                 .map(described -> described.complete(s.cluster(), ClusterSection.in(file), builtIn, this))
                 .orElse(s.cluster()));
     }

@@ -33,7 +33,7 @@ public final class ScenarioContent {
         Map<String, String> flags = new TreeMap<>(cluster.flags());
         flags.putAll(performed.cluster().flags());
         if (flags.size() > cluster.flags().size()) { // The flags in the file of a store are part of the target.
-            ClusterSection.TargetFile.of(performed.cluster().target()).ifPresent(store -> store.cluster().flags().entrySet().stream()
+            TargetFile.of(performed.cluster().target()).ifPresent(store -> store.cluster().flags().entrySet().stream()
                     .filter(flag -> !cluster.flags().containsKey(flag.getKey()))
                     .forEach(flag -> flags.remove(flag.getKey(), flag.getValue())));
         }

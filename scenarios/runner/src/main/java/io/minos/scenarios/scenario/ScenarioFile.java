@@ -259,13 +259,13 @@ public final class ScenarioFile {
 
     /** As {@link #nodeCounts(Mapping)}, for a run on this target, whose own file may decide them. */
     public static List<Integer> nodeCounts(Mapping top, String target) {
-        return ClusterSection.TargetFile.of(target).filter(store -> store.decidesNodes(ClusterSection.in(top)))
-                .map(ClusterSection.TargetFile::nodeCounts).orElseGet(() -> nodeCounts(top));
+        return TargetFile.of(target).filter(store -> store.decidesNodes(ClusterSection.in(top)))
+                .map(TargetFile::nodeCounts).orElseGet(() -> nodeCounts(top));
     }
 
     /** Returns the numbers of nodes that the file of a target states; empty if there is no file, or it states none. */
     public static List<Integer> nodeCountsOfTarget(String target) {
-        return ClusterSection.TargetFile.of(target).map(ClusterSection.TargetFile::nodeCounts).orElse(List.of());
+        return TargetFile.of(target).map(TargetFile::nodeCounts).orElse(List.of());
     }
 
     /** Returns the section {@code cluster.maelstrom} of a file, which must be there. */
