@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.scenarios.cli.Cli;
+import io.minos.scenarios.cli.internal.FileFormat;
 import io.minos.scenarios.process.Question;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -65,6 +66,20 @@ class InitAndDoctorTest {
         init(language);
 
         assertThat(minos("run", "--dry-run", file("kv.yaml").toString())).as(said).isZero();
+    }
+
+    @Test
+    void the_scenario_points_to_its_schema_and_an_existing_schema_stays() throws IOException {
+        init("python");
+
+        assertThat(file("kv.yaml")).content().startsWith("# yaml-language-server: $schema=minos-scenario.schema.json\n");
+        assertThat(Files.readString(file("minos-scenario.schema.json"))).isEqualTo(FileFormat.SCENARIO.schema());
+
+        Files.delete(file("kv.yaml"));
+        Files.writeString(file("minos-scenario.schema.json"), "mine");
+        init("java");
+
+        assertThat(file("minos-scenario.schema.json")).hasContent("mine");
     }
 
     @Test

@@ -7,10 +7,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
+import io.minos.scenarios.cli.internal.FileFormat;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.suite.Shard;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -326,5 +329,22 @@ class GateCandidateTest extends GateFixture {
         assertThat(gate("{}", "runs", baseline)).isEqualTo(SHIP);
         assertThat(report("gate.md")).containsSubsequence("SHIP WITH 1 WAIVER", "Waived: ", "<details>");
         assertThat(json("gate.json").at("/triage/known")).hasSize(1);
+    }
+
+    @Test
+    void a_new_baseline_and_a_drafted_policy_point_to_their_schemas() throws IOException {
+        run("kills", 1).verdict(Verdict.INVALID).in("runs/a");
+        Path ours = Files.writeString(directory.resolve("minos-policy.schema.json"), "ours");
+
+        minos("accept", "runs", "--baseline=" + directory.resolve("ci/baseline.yaml"), "--reason=reported");
+        minos("gate", "--init", "runs", "--out=" + directory.resolve("ci/drafted.yaml"));
+        assertThat(minos("gate", "--init", "runs", "--out=" + directory.resolve("drafted.yaml"))).as(printed).isZero();
+
+        String pointer = "# yaml-language-server: $schema=minos-%s.schema.json\n";
+        assertThat(directory.resolve("ci/baseline.yaml")).content().startsWith(pointer.formatted("baseline"));
+        assertThat(directory.resolve("ci/minos-baseline.schema.json")).hasContent(FileFormat.BASELINE.schema());
+        assertThat(directory.resolve("ci/drafted.yaml")).content().startsWith(pointer.formatted("policy"));
+        assertThat(directory.resolve("ci/minos-policy.schema.json")).hasContent(FileFormat.POLICY.schema());
+        assertThat(ours).hasContent("ours");
     }
 }

@@ -18,14 +18,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Declares the {@code faults} and the {@code storm} of a scenario file. The storm's faults follow the others. */
 final class FaultForm {
     static final ValueType<FaultKind> ANY_KIND = Types.choice(List.of(FaultKind.values()), FaultKind::text)
             .described("[kind of fault](faults.md#kinds)", Map.of());
-    static final ValueType<Target> ONE_TARGET =
-            Types.TEXT.mapAt((text, at) -> Target.parse(text), ScenarioText::target);
+    static final ValueType<Target> ONE_TARGET = Types.TEXT
+            .pattern(String.join("|", Target.WORDS) + "|node|peers?|[nb]\\d+( *, *[nb]\\d+)*")
+            .keywords(Map.of("examples", Target.WORDS)).mapAt((text, at) -> Target.parse(text), ScenarioText::target);
     static final ValueType<Target> TARGETS = Types.either(ONE_TARGET, target -> !(target instanceof Target.OneOf),
             Types.list(ONE_TARGET).mapAt((all, at) -> new Target.OneOf(all), one -> ((Target.OneOf) one).targets()));
 
@@ -68,11 +70,14 @@ final class FaultForm {
     /** These keys stand at the top level of a scenario. */
     static final Section<List<FaultSpec>> SCHEDULE = new Section<>("schedule", FaultForm::schedule);
     private static final Key<List<FaultSpec>> FAULTS = SCHEDULE.key("faults", Types.list(FAULT).inLines(),
-            "Minos injects these [faults](faults.md#keys-of-a-fault) during the load, each at its own time.").orElse(List.of())
-            .from(all -> all.stream().filter(fault -> !fault.isOfStorm()).toList());
+            "Minos injects these [faults](faults.md#keys-of-a-fault) during the load, each at its own time.")
+            .orElse(List.of()).from(all -> all.stream().filter(fault -> !fault.isOfStorm()).toList());
     private static final Key<List<FaultSpec>> STORM = SCHEDULE.key("storm", Types.lazy(() -> StormForm.STORM).inLines(),
             "A [storm](faults.md#fields-of-a-storm) injects random faults in quick succession, after those of `faults`.")
             .orElse(List.of()).from(all -> new StormTable(all).entries());
+
+    /** Faults, storms and steps refer to one definition of each kind's parameters in the schema. */
+    private static final Map<FaultKind, Section<?>> DESCRIBED = new ConcurrentHashMap<>();
 
     private FaultForm() {}
 
@@ -116,7 +121,8 @@ final class FaultForm {
     static Map<String, Object> parameterRules(FormatSchema schemas) {
         return Map.of("allOf", Stream.of(FaultKind.values()).map(kind -> Map.of(
                 "if", Map.of("properties", Map.of(KIND.name(), Map.of("const", kind.text()))),
-                "then", Map.of("properties", Map.of(PARAMETERS.name(), parametersOf(kind).schema(schemas))))).toList());
+                "then", Map.of("properties", Map.of(PARAMETERS.name(),
+                        DESCRIBED.computeIfAbsent(kind, FaultForm::parametersOf).schema(schemas))))).toList());
     }
 
     /** Describes the parameters that a kind of fault declares and reads itself. */

@@ -8,6 +8,8 @@ import io.minos.checker.internal.format.Section;
 import io.minos.checker.internal.format.Types;
 import io.minos.checker.internal.format.ValueType;
 import io.minos.checker.internal.shape.Shapes;
+import io.minos.checker.internal.workload.PlannedWorkloads;
+import io.minos.checker.registry.CheckRegistry;
 import io.minos.nemesis.internal.crash.CrashState;
 import io.minos.scenarios.scenario.internal.Episode;
 import io.minos.scenarios.scenario.internal.RetryPolicy;
@@ -112,7 +114,9 @@ final class ScenarioForm {
     private static final Key<Duration> COMPACT_EVERY = TOP.key("compactEvery", Types.DURATION,
             "At this interval during the load, Minos asks the store to compact its old revisions.")
             .orElse(Duration.ZERO, "never").from(Scenario::compactEvery).inFull();
-    private static final Key<List<String>> CHECKS = TOP.key("checks", TEXT_LIST,
+    private static final Key<List<String>> CHECKS = TOP.key("checks", Types.list(Types.lazy(() -> Types.TEXT
+            .pattern(String.join("|", CheckRegistry.names()) + "|" + PlannedWorkloads.CHECK_PREFIX + ".+")
+            .keywords(Map.of("examples", CheckRegistry.names())))),
             "Only these [checks](checks.md) judge the run, apart from basic ones such as `evidence`, which always do.")
             .orElse(List.of(), "all that apply").from(Scenario::checks);
     private static final Key<Boolean> AVOID_KNOWN_BUGS = TOP.key(Scenario.AVOID_KNOWN_BUGS, Types.BOOLEAN,

@@ -70,7 +70,8 @@ public final class BaselineFile {
 
     /** As {@link #read}, but a missing file accepts nothing. */
     public static Baseline readOrEmpty(Path file) {
-        return new Baseline(file.toString(), today(), entries(file, text(file)));
+        return new Baseline(file.toString(), today(), Files.exists(file) ? entries(file, ScenarioFile.text(file))
+                : List.of());
     }
 
     /** Returns the day in UTC, as entries have it. */
@@ -93,9 +94,11 @@ public final class BaselineFile {
     /**
      * Extends the entries that have the same finding, store and last day, and appends the others. The file's comments
      * and layout stay.
+     *
+     * @param firstLine begins the file if it is new
      */
-    public static void append(Path file, List<Baseline.Accepted> accepted) throws IOException {
-        String before = text(file);
+    public static void append(Path file, String firstLine, List<Baseline.Accepted> accepted) throws IOException {
+        String before = Files.exists(file) ? ScenarioFile.text(file) : firstLine + START;
         List<Baseline.Accepted> expected = new ArrayList<>(entries(file, before));
         List<Baseline.Accepted> added = new ArrayList<>();
         for (Baseline.Accepted entry : accepted) {
@@ -137,10 +140,6 @@ public final class BaselineFile {
         } catch (ScenarioException e) {
             return false;
         }
-    }
-
-    private static String text(Path file) {
-        return Files.exists(file) ? ScenarioFile.text(file) : START;
     }
 
     private static String content(String yaml) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** What a file in a program's directory is. A file with an unfamiliar name is data, and belongs to the build. */
 enum FileKind {
     CODE, CONFIGURATION, DATA,
-    /** Logs, reports, documents, and the scenarios, suites, policies and baselines of Minos. */
+    /** Logs, reports, documents, and the scenarios, suites, policies, baselines and schemas of Minos. */
     UNRELATED;
 
     private static final Pattern SCRIPT = Pattern.compile(".*\\.((ba)?sh|py[cz]?|[cm]?[jt]s|[jt]sx|rb|p[lm]|php|lua)");
@@ -22,7 +22,7 @@ enum FileKind {
             Pattern.compile(".*\\.(conf|config|cfg|cnf|ini|json[5c]?|properties|toml|ya?ml|xml"
                     + "|env|hcl|pth)|\\.env\\..*");
     private static final Pattern OUTPUT = Pattern.compile("(?i).*\\.(log(\\.\\d+)?|out|err|pid|tmp|swp|md|html"
-            + "|sarif|png|svg)|classpath-[0-9a-f]{8}\\.jar|\\.coverage|\\.git"
+            + "|sarif|png|svg)|classpath-[0-9a-f]{8}\\.jar|\\.coverage|\\.git|minos-[a-z]+\\.schema\\.json"
             + "|(.*[-_.])?(out|output|log)\\.txt|(gate|compare|TEST-.*)\\.(json|xml)"
             + "|(.*[-_.])?(reports?|results?|summary|junit|coverage)([-_.].*)?\\.(json|xml|txt)");
     private static final Pattern POLICY_FIELD = Pattern.compile("scenarios|targets|maxAge|minDuration|checks|proved"

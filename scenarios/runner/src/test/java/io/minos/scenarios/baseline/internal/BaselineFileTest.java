@@ -30,7 +30,7 @@ class BaselineFileTest {
         for (String text : List.of("", "# ours", "accepted:\n", "accepted:\r\n- {finding: a, reason: b} # ours",
                 "---\naccepted:\n    - finding: a\n      reason: b\n# ours\n")) {
             Path file = file(text);
-            BaselineFile.append(file, List.of(CRASH));
+            BaselineFile.append(file, "", List.of(CRASH));
 
             assertThat(Files.readString(file)).startsWith(text);
             assertThat(BaselineFile.read(file).entries()).endsWith(CRASH);
@@ -41,7 +41,7 @@ class BaselineFileTest {
     void a_file_that_cannot_be_appended_to_stays_as_it_is() throws IOException {
         Path file = file("accepted: [{finding: a, reason: b}]");
 
-        assertThatThrownBy(() -> BaselineFile.append(file, List.of(CRASH))).hasMessageContaining("unchanged");
+        assertThatThrownBy(() -> BaselineFile.append(file, "", List.of(CRASH))).hasMessageContaining("unchanged");
         assertThat(file).hasContent("accepted: [{finding: a, reason: b}]");
     }
 
@@ -62,7 +62,7 @@ class BaselineFileTest {
                 Path file = Files.writeString(directory.resolve("extended.yaml"),
                         ("# 🐞\naccepted:\n  - " + entry).replace("\n", newline));
 
-                BaselineFile.append(file, List.of(new Baseline.Accepted("a", "", List.of("x", "y: z"), "new", "")));
+                BaselineFile.append(file, "", List.of(new Baseline.Accepted("a", "", List.of("x", "y: z"), "new", "")));
 
                 assertThat(BaselineFile.read(file).entries())
                         .containsExactly(new Baseline.Accepted("a", "", List.of("x", "y: z"), "r", ""));

@@ -14,11 +14,15 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.format.Key;
+import io.minos.checker.internal.format.Section;
 import io.minos.nemesis.process.Host;
 import io.minos.reports.runs.Provenance;
+import io.minos.scenarios.baseline.internal.BaselineFile;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.identity.internal.CandidateBuild.Match;
 import io.minos.scenarios.identity.internal.CandidateBuild.Relation;
+import io.minos.scenarios.policy.internal.PolicyForm;
 import io.minos.scenarios.store.Executables;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -318,6 +322,12 @@ class BuildObserverTest {
             write(added, "2");
         }
         write("policy.yaml", "maxAge: 2d\nfaults: 0\n");
+        write("minos-policy.schema.json", "{}");
+        for (Section<?> format : List.of(PolicyForm.SECTION, BaselineFile.SECTION)) {
+            for (Key<?> key : format.keys()) {
+                write("only-" + key.name() + ".yaml", key.name() + ": 1\n");
+            }
+        }
         write("other.yaml", "workloads: [{kind: register}]\n");
 
         assertThat(run.buildDoubt()).isEmpty();

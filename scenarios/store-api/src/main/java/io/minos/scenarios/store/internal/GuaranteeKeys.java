@@ -31,7 +31,8 @@ public final class GuaranteeKeys {
     public static final Key<ConsistencyModel> ISOLATION = SECTION.key("isolation",
             Types.choice(List.of(ConsistencyModel.values()), ConsistencyModel::toString)
                     .described("[isolation level](guarantees.md#isolation-levels)", Map.of()),
-            "Transactions have this isolation level.").byDefault("follows `reads`").from(Guarantees::isolation);
+            "Transactions have this isolation level.").byDefault("[follows `reads`](guarantees.md#reads)")
+            .from(Guarantees::isolation);
     private static final Key<Boolean> DURABLE = SECTION.key("durable", Types.BOOLEAN,
             "If true, acknowledged writes survive every fault. If false, a fault"
             + " [may undo recent writes](guarantees.md#writes-that-are-not-durable).")

@@ -9,6 +9,7 @@ import io.minos.reports.internal.finding.Triage;
 import io.minos.reports.internal.finding.TriageText;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.baseline.internal.BaselineFile;
+import io.minos.scenarios.cli.internal.FileFormat;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -74,9 +75,11 @@ public final class AcceptCommand extends Subcommand {
             return 0;
         }
         List<Baseline.Accepted> added = baseline.missing(chosen, reason.strip(), lastDay);
-        if (!added.isEmpty() || !Files.exists(file)) {
+        boolean isNew = !Files.exists(file);
+        if (!added.isEmpty() || isNew) {
             try {
-                BaselineFile.append(file, added);
+                BaselineFile.append(file, FileFormat.BASELINE.pointer(), added);
+                if (isNew) FileFormat.BASELINE.writeSchemaBeside(file, terminal());
             } catch (IOException e) {
                 throw new ScenarioException("cannot write " + file + ": " + FileProblem.in(e).orElse(e.toString()));
             }

@@ -11,6 +11,7 @@ import io.minos.reports.gate.Policy.Performance;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.cli.internal.BaselineOption;
+import io.minos.scenarios.cli.internal.FileFormat;
 import io.minos.scenarios.cli.internal.StoreCommand;
 import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.identity.internal.BuildAttribution;
@@ -40,7 +41,7 @@ import picocli.CommandLine.Parameters;
             "  minos gate policy.yaml runs --candidate bin/etcd --out gate",
             "  minos gate policy.yaml runs --candidate mystore.yaml   # the files it starts",
             "  minos gate policy.yaml runs --candidate suite.yaml --baseline baseline.yaml",
-            "  minos gate --init runs > policy.yaml                   # a first policy",
+            "  minos gate --init runs --out policy.yaml               # a first policy",
             "",
             "Exit codes: 0 ship, 1 do not ship, 2 not enough evidence,",
             "  254 usage error or invalid policy, 255 harness error."
@@ -53,7 +54,8 @@ public final class GateCommand extends StoreCommand {
 
     @Option(names = "--out", paramLabel = "DIR",
             description = "Write reports to this directory, replacing earlier ones (default: no reports). With "
-                    + "--init: write the policy to this new file (default: standard output).")
+                    + "--init: write the policy to this new file, and its schema beside it (default: standard "
+                    + "output).")
     private @Nullable Path out;
 
     @Option(names = "--candidate", paramLabel = "BUILD",
@@ -154,13 +156,14 @@ public final class GateCommand extends StoreCommand {
                 spec.commandLine().getErr().println("minos: warning: " + PlainText.line(warning)));
         String policy = PolicyText.of(draft, accepted.read());
         if (out == null) {
-            PlainText.document(terminal(), policy);
+            PlainText.document(terminal(), FileFormat.POLICY.pointerToInstallation() + policy);
             terminal().flush();
         } else if (Files.exists(out)) {
             throw new ScenarioException(out + " exists already; --out names a new file");
         } else {
             Destination.check(out);
-            Files.writeString(out, policy);
+            Files.writeString(out, FileFormat.POLICY.pointer() + policy);
+            FileFormat.POLICY.writeSchemaBeside(out, terminal());
             terminal().println("policy " + out);
         }
         return 0;

@@ -2,6 +2,7 @@ package io.minos.scenarios.cli.internal.setup;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.minos.reports.internal.Resources;
+import io.minos.scenarios.cli.internal.FileFormat;
 import io.minos.scenarios.cli.internal.Subcommand;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.console.internal.FailureLog;
@@ -115,9 +116,7 @@ public final class InitCommand extends Subcommand {
         }
         Path scenario = directory.resolve(name + ".yaml");
         Map<Path, String> files = language == Language.MAVEN ? project(scenario, name) : withAdapter(scenario, name);
-        write(files);
-        files.keySet().forEach(file -> terminal().println("wrote " + file));
-        terminal().println();
+        create(files, scenario);
         terminal().println("Try it as it is, then put your store in place of the placeholder, and try again:");
         String classPath = null;
         if (language == Language.MAVEN) {
@@ -160,9 +159,7 @@ public final class InitCommand extends Subcommand {
                 .replace("WORKLOAD", found.client() == ComposeStarter.Client.DATABASE ? "list-append" : "register")
                 .replace("NAME", String.valueOf(source.getParent().getFileName()).replaceAll("[^A-Za-z0-9]", "-"))
                 .replace("CLUSTER\n", cluster));
-        write(files);
-        files.keySet().forEach(written -> terminal().println("wrote " + written));
-        terminal().println();
+        create(files, scenario);
         found.lines().forEach(line -> terminal().println("  " + line));
         terminal().println();
         terminal().println((found.hasGuesses() ? "Check each line with a GUESS. " : "")
@@ -202,6 +199,15 @@ public final class InitCommand extends Subcommand {
             throw new ScenarioException(file + " exists already, so nothing was written; delete it, or give init"
                     + " another directory");
         }
+    }
+
+    /** Writes the files, and the schema to which the scenario's first line then points. */
+    private void create(Map<Path, String> files, Path scenario) {
+        files.merge(scenario, FileFormat.SCENARIO.pointer(), (text, pointer) -> pointer + text);
+        FileFormat.SCENARIO.missingSchema(scenario).ifPresent(file -> files.put(file, FileFormat.SCENARIO.schema()));
+        write(files);
+        files.keySet().forEach(file -> terminal().println("wrote " + file));
+        terminal().println();
     }
 
     /** Writes all files or none. */
