@@ -36,8 +36,9 @@ final class EpisodeForm {
     static {
         INJECT.key(FaultForm.KIND).meaning("The step injects a fault of this kind, which must not be `command`.")
                 .from(step -> step.fault().kind());
-        INJECT.key(FaultForm.TARGET).orElse(Episode.NODE).from(step -> step.fault().target()).meaning("The fault hits"
-                + " the episode's `node`, one `peer` of it, all its `peers`, or any [target](faults.md#targets).");
+        INJECT.key(FaultForm.TARGET.name(), FaultForm.TARGETS, "The fault hits the episode's `node`, one `peer` of it,"
+                + " all its `peers`, or any [target](faults.md#targets).")
+                .orElse(Episode.NODE).from(step -> step.fault().target());
         INJECT.key(FaultForm.PARAMETERS).from(step -> step.fault().parameters());
     }
 
@@ -65,7 +66,8 @@ final class EpisodeForm {
     private static final Key<Duration> WITHIN = AWAIT.key("within", TIME, "The step misses if it has not finished"
             + " after this time.").orElse(Duration.ofSeconds(10)).from(Await::within).always();
 
-    private static final Section<Wait> WAIT = new Section<>("wait", step -> new Wait(step.get(EpisodeForm.PAUSE)));
+    private static final Section<Wait> WAIT =
+            new Section<>("wait", step -> new Wait(step.find(EpisodeForm.PAUSE).orElse(Duration.ZERO)));
     private static final Key<Duration> PAUSE =
             WAIT.key("wait", TIME, "The step lets this much time pass.").required().from(Wait::time);
 

@@ -1,6 +1,7 @@
 package io.minos.scenarios.scenario;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.internal.format.FileValue;
 import io.minos.checker.internal.format.Key;
 import io.minos.checker.internal.format.Mapping;
 import io.minos.checker.internal.format.Quantities;
@@ -17,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Declares the {@code storm} of a scenario file. */
 final class StormForm {
@@ -75,13 +77,14 @@ final class StormForm {
     private StormForm() {}
 
     private static List<FaultSpec> storm(Mapping storm) {
-        if (storm.find(KINDS).orElse(List.of()).isEmpty()) {
-            throw storm.wrong(KINDS, "must list faults, such as [kill, partition]");
-        }
-        return storm.get(KINDS).stream().map(entry -> {
+        List<FaultSpec> entries = storm.find(KINDS).orElse(List.of());
+        if (entries.isEmpty()) throw storm.wrong(KINDS, "must list faults, such as [kill, partition]");
+        return IntStream.range(0, entries.size()).mapToObj(index -> {
+            FaultSpec entry = entries.get(index);
+            FileValue given = storm.at(KINDS).element(index);
             Trigger.Storm own = StormTable.trigger(entry);
-            List<Duration> range =
-                    entry.duration().isZero() ? storm.get(FOR) : List.of(own.shortest(), entry.duration());
+            List<Duration> range = given.node().isObject() && ENTRY.open(given).has(OWN_LENGTHS)
+                    ? List.of(own.shortest(), entry.duration()) : storm.get(FOR);
             return new FaultSpec(entry.kind(), entry.target(), entry.parameters(), new Trigger.Storm(own.weight(),
                     range.get(0), storm.get(RATE), storm.get(ROUND), storm.get(CALM)), range.get(1), true);
         }).toList();

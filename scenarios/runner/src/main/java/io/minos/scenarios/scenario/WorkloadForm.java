@@ -84,6 +84,7 @@ final class WorkloadForm {
                     meaning.map(Meaning::value).orElse(name.equals("share") ? SHARE : ""))
                     .orElse(value, value.equals(Path.of("")) ? "the scenario's directory" : "")
                     .fromOptional(workload -> Optional.ofNullable(Components.of((Record) workload).get(name)));
+            if (value instanceof List || value instanceof String) key.needsValue();
             return byDefault.omittedAtDefault().contains(name) ? key : key.inFull();
         }));
         return section;

@@ -47,6 +47,18 @@ class WrittenScenariosTest {
         assertGolden("written-digests.txt", digests.toString());
     }
 
+    @Test
+    void a_key_without_a_value_keeps_its_released_meaning() {
+        Scenario scenario = ScenarioFile.parse("f.yaml", """
+                name: empty-values
+                workloads: [{kind: set}]
+                storm: {for: 1s, kinds: [{kind: kill, for: }]}
+                episodes: [{name: one, steps: [{kind: pause, target: }, {wait: }]}]
+                """);
+
+        assertThat(ScenarioText.full(scenario)).contains("{kind: kill, weight: 1}", "{kind: pause}", "{wait: 0s}");
+    }
+
     private static String bothForms(Scenario scenario) {
         return ("--- full\n" + ScenarioText.full(scenario) + "--- brief\n" + ScenarioText.brief(scenario))
                 .replace(HOME.toString(), "HOME");
