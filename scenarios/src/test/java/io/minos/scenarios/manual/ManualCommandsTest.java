@@ -116,6 +116,7 @@ class ManualCommandsTest {
             "^accept first", "accept DIR/judged",
             "--baseline ci/baseline\\.yaml", "--baseline DIR/baseline.yaml",
             "--until 2030", "--until 2999",
+            "--out policy\\.yaml", "--out DIR/drafted.yaml",
             "--out gate", "--out DIR/gate");
 
     private static final Map<String, String> FILES = Map.of(

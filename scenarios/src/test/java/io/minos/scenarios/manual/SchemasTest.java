@@ -22,6 +22,7 @@ import io.minos.scenarios.scenario.ScenarioValidator;
 import io.minos.scenarios.store.internal.ProgramProfile;
 import io.minos.scenarios.suite.SuiteFile;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -34,6 +35,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -115,6 +117,13 @@ class SchemasTest {
             read(format, yaml);
             assertThat(errors(format, YAML.readTree(yaml))).isEmpty();
         });
+    }
+
+    @Test
+    void a_printed_policy_points_to_the_shipped_schema() {
+        String uri = FileFormat.POLICY.pointerToInstallation().strip().replace("# yaml-language-server: $schema=", "");
+
+        assertThat(Path.of(URI.create(uri))).hasContent(FileFormat.POLICY.schema());
     }
 
     /** A reader that refuses a key lists those that it accepts, so this asks the readers and not the declarations. */
