@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -58,7 +59,10 @@ public final class ClusterFootprint implements AutoCloseable {
     /** Adapters count too. The sockets of another network namespace are in no table here, and cannot collide. */
     private void sample() {
         Set<Long> held = ProcessHandle.current().descendants().filter(process -> !earlier.contains(process))
-                .flatMap(process -> InetSocket.heldBy(process.pid()).stream()).collect(Collectors.toSet());
+                .flatMap(process -> InetSocket.heldBy(process.pid()).stream())
+                .collect(Collectors.toCollection(HashSet::new));
+        // A child that is starting has a copy of every socket of this JVM, until it closes them.
+        held.removeAll(InetSocket.heldBy(ProcessHandle.current().pid()));
         try {
             sockets.addAll(InetSocket.parse(InetSocket.tables("tcp") + InetSocket.tables("udp"),
                     (local, remote, inode) -> held.contains(inode)));
