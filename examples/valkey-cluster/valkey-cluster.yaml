@@ -21,8 +21,7 @@ promises:
   reads: eventual
   durable: false
   # These end a server, or can keep a primary silent until a replica takes over.
-  lostUnder: [kill, power-cut, rolling-restart, disk-full, disk-error, slow-disk, partition, partition-one-way,
-    flapping, clog, loss, reset, slow-link, data-limit, pause, stall-thread, cpu-throttle, clock-jump, clock-drift]
+  lostUnder: [ends-process, cuts-links, -latency, stalls, fills-disk, fails-disk, skews-clock]
   except: [bit-flip, roll-back, torn-end, wipe]
 workloads: [{kind: register}, {kind: set}]
 rate: 100

@@ -22,6 +22,7 @@ class PromisesSectionTest {
             {reads: eventual, settle: 2s}                    | true  | reads are eventual, not linearizable
             {isolation: read-committed, except: [power-cut]} | true  | transactions are read-committed; nothing is guaranteed under power-cut
             {durable: false, faults: [pause]}                | false | acknowledged writes may be lost; nothing is guaranteed under faults other than pause
+            {durable: false, lostUnder: [skews-clock, -clock-drift]} | true | acknowledged writes may be lost under clock-jump
             {durable: false, lostUnder: [kill, failover]}    | true  | acknowledged writes may be lost under failover, kill
             {survives: [pause]}                              | true  | ''
             {faults: []}                                     | false | nothing is guaranteed under faults
@@ -41,6 +42,7 @@ class PromisesSectionTest {
             {except: [kill, powercut]}        | promises.except[1] cannot be "powercut"
             {faults: [kill], except: [pause]} | are mutually exclusive
             {lostUnder: [kill]}               | promises.lostUnder needs durable: false
+            {durable: false, lostUnder: [-kill]} | and at least one kind of fault
             {durable: false, lostUnder: []}   | and at least one kind of fault
             {durable: false, lostUnder: [x]}  | promises.lostUnder[0] cannot be "x"
             {survives: [x]}                   | promises.survives[0] cannot be "x"

@@ -37,8 +37,12 @@ public final class GuaranteeKeys {
             "If true, acknowledged writes survive every fault. If false, a fault"
             + " [may undo recent writes](guarantees.md#writes-that-are-not-durable).")
             .orElse(true).from(Guarantees::durable).always();
-    private static final Key<List<String>> LOST_UNDER = SECTION.key("lostUnder", FAULT_KINDS,
-            "With `durable: false`, only these faults may lose writes.").orElse(List.of(), "all")
+    private static final Key<List<String>> LOST_UNDER = SECTION.key("lostUnder",
+            Types.list(Types.lazy(() -> Types.choice(KindNames.words(), word -> word)))
+                    .map(KindNames::resolve, kinds -> kinds).described("list of [fault kinds](faults.md#kinds)"
+                            + " and [traits](history.md#events-of-the-nemesis)", Map.of()),
+            "With `durable: false`, only these faults may lose writes. A trait stands for every kind that always has"
+            + " it, and a minus before a kind, as in `-latency`, takes that kind out again.").orElse(List.of(), "all")
             .from(Guarantees::lostUnder);
     private static final Key<List<String>> FAULTS = SECTION.key("faults", FAULT_KINDS,
             "The guarantees hold only under these faults. Give either this key or `except`.").byDefault("all")

@@ -5,10 +5,8 @@ guarantees:
   reads: eventual
   durable: false
   # These end a server, or can keep the master silent until the Sentinels fail over. A drawn latency is too small.
-  lostUnder: [kill, power-cut, rolling-restart, upgrade, failover, member-remove, member-replace, member-add-learner,
-    transfer-leader, wipe, torn-end, roll-back, disk-full, disk-error, slow-disk, partition, partition-one-way,
-    flapping, clog, loss, reset, slow-link, data-limit, dns-failure, pause, stall-thread, cpu-throttle,
-    clock-jump, clock-drift, command]
+  lostUnder: [ends-process, changes-members, transfer-leader, cuts-links, -latency, stalls, fills-disk, fails-disk,
+    skews-clock, runs-command]
   # The commands in the append-only file have no checksum, so a server serves a value with a flipped bit.
   except: [bit-flip]
   notJudged: [revision, serializable-reads, durability]
