@@ -9,8 +9,8 @@ import io.minos.checker.internal.service.ServiceLimit;
 import io.minos.checker.internal.service.ServiceLimit.Figure;
 import io.minos.checker.internal.service.ServiceLimits;
 import io.minos.checker.verdict.Measure;
+import io.minos.scenarios.scenario.internal.OutageKeys;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,10 +23,8 @@ final class ExperimentForm {
         static final Limits NONE = new Limits(Map.of(), ServiceLimits.NONE);
     }
 
-    static final Section<Limits> LIMITS = new Section<>("limits", ExperimentForm::limits);
-    private static final List<Key<Duration>> OUTAGES = Stream.of(Measure.values())
-            .<Key<Duration>>map(measure -> LIMITS.key(measure.text(), Types.DURATION, meaning(measure)).needsValue()
-                    .fromOptional(limits -> Optional.ofNullable(limits.outages().get(measure)))).toList();
+    static final Section<Limits> LIMITS =
+            new Section<>("limits", ExperimentForm::limits).include(OutageKeys.SECTION, Limits::outages);
     private static final List<Key<ServiceLimit>> DURING = figures(LIMITS, limits -> limits.service().during());
     private static final Section<ServiceLimits> RECOVERY = new Section<>("after", ExperimentForm::recovery);
     private static final Key<Duration> WITHIN = RECOVERY.key("within", Types.DURATION,
@@ -74,16 +72,6 @@ final class ExperimentForm {
         return new Experiment(top.get(HYPOTHESIS), top.get(ABORT), top.get(BLAST_RADIUS), limits);
     }
 
-    private static String meaning(Measure measure) {
-        return switch (measure) {
-            case WITHOUT_SUCCESS -> "The cluster may go this long without any successful operation.";
-            case NEW_LEADER -> "After a fault that deposed the leader, the cluster may go this long without one.";
-            case WRITES_AGAIN -> "From the first fault on, the cluster may go this long without a successful write.";
-            case ELSEWHERE -> "The nodes that a fault did not hit may go this long without a successful operation.";
-            case EVERYWHERE_AFTER_HEAL -> "After a heal, each node may take this long to serve reads and writes again.";
-        };
-    }
-
     private static String meaning(Figure figure) {
         return switch (figure) {
             case ERRORS -> "At most this share of the requests may fail or time out, as in `5%`. `2x` means twice the"
@@ -108,10 +96,7 @@ final class ExperimentForm {
     }
 
     private static Limits limits(Mapping limits) {
-        Map<Measure, Duration> outages = new EnumMap<>(Measure.class);
-        for (Key<Duration> key : OUTAGES) {
-            limits.find(key).ifPresent(limit -> outages.put(Measure.of(key.name()).orElseThrow(), limit));
-        }
+        Map<Measure, Duration> outages = OutageKeys.read(limits);
         ServiceLimits after = limits.get(AFTER);
         return new Limits(outages, new ServiceLimits(bounds(limits, DURING), after.after(), after.within()));
     }

@@ -25,6 +25,7 @@ import io.minos.reports.gate.Policy.Performance;
 import io.minos.reports.gate.Policy.RunLimits;
 import io.minos.reports.gate.Sensitivity;
 import io.minos.reports.gate.Speed;
+import io.minos.scenarios.scenario.internal.OutageKeys;
 import io.minos.scenarios.sweep.internal.SweepCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,22 +118,10 @@ public final class PolicyForm {
     private static final Key<String> LOST_WRITES = SECTION.key("lostWrites", Types.choice("allow", "unknown"),
             "A run that declares `durable: false` may lose writes and still be VALID. With `unknown`, the gate treats a"
             + " run that did lose writes as UNKNOWN.").orElse("allow").needsValue();
-
-    private static final Section<Map<Measure, Duration>> OUTAGES = new Section<>("limits", PolicyForm::limits);
-    private static final List<Key<Duration>> MEASURES = List.of(
-            limit(Measure.WITHOUT_SUCCESS, Types.DURATION.check(limit -> limit.toSeconds() >= 1,
-                    "must be 1s at least: runs do not list shorter spans"),
-                    "Clients may go this long without any success. The limit must be at least `1s`."),
-            limit(Measure.NEW_LEADER, Types.DURATION,
-                    "After a fault has deposed the leader, the cluster may take this long to have a new one."),
-            limit(Measure.WRITES_AGAIN, Types.DURATION,
-                    "From the first fault on, clients may go this long without a successful write."),
-            limit(Measure.ELSEWHERE, Types.DURATION,
-                    "The nodes that a fault did not hit may go this long without a success."),
-            limit(Measure.EVERYWHERE_AFTER_HEAL, Types.DURATION,
-                    "After a heal, each node may take this long to serve reads and writes again."));
-    public static final Key<Map<Measure, Duration>> LIMITS = SECTION.key("limits", OUTAGES,
-            "The counted runs must show that no [outage](service.md#outages) was longer than these limits.")
+    public static final Key<Map<Measure, Duration>> LIMITS = SECTION.key("limits",
+            OutageKeys.SECTION.mapAt(PolicyForm::listed, limits -> limits),
+            "The counted runs must show that no [outage](service.md#outages) was longer than these limits."
+            + " `withoutSuccess` must be at least `1s`, because runs do not list shorter outages.")
             .orElse(Map.of()).from(Policy::limits);
 
     private static final Section<Performance> SPEED = new Section<>("performance", PolicyForm::performance);
@@ -164,11 +153,6 @@ public final class PolicyForm {
     private static Key<Long> amount(Amount amount, ValueType<Long> type, String byDefault, String meaning) {
         return SECTION.key(amount.text(), type, meaning).byDefault(byDefault).needsValue()
                 .fromOptional(policy -> Optional.ofNullable(policy.least().get(amount)));
-    }
-
-    private static Key<Duration> limit(Measure measure, ValueType<Duration> type, String meaning) {
-        return OUTAGES.key(measure.text(), type, meaning).needsValue()
-                .fromOptional(limits -> Optional.ofNullable(limits.get(measure)));
     }
 
     private static Key<Double> budget(Speed speed, String meaning) {
@@ -243,8 +227,9 @@ public final class PolicyForm {
         return demand;
     }
 
-    private static Map<Measure, Duration> limits(Mapping limits) {
-        return given(limits, Measure.values(), MEASURES);
+    private static Map<Measure, Duration> listed(Map<Measure, Duration> limits, FileValue place) {
+        if (limits.getOrDefault(Measure.WITHOUT_SUCCESS, Duration.ofSeconds(1)).toSeconds() >= 1) return limits;
+        throw place.entry(Measure.WITHOUT_SUCCESS.text()).wrong("must be 1s at least: runs do not list shorter spans");
     }
 
     private static Performance performance(Mapping performance) {

@@ -44,8 +44,7 @@ public final class SuiteKeys {
             Types.DURATION.check(duration -> !duration.isZero(), "must be positive"),
             "The load of every scenario lasts this long.").byDefault("each scenario's own").needsValue();
     public static final Key<Double> RATE = SECTION.key("rate",
-            Types.parsed("number or `max`", Rate.FORM, Rate::parse, Rate::text).pattern("max|[\\d.eE+]+")
-                    .check(rate -> rate > 0, "must be positive"),
+            Rate.TYPE.check(rate -> rate > 0, "must be positive"),
             "The clients of every scenario send this many operations a second together.")
             .byDefault("each scenario's own").needsValue();
     public static final Key<Map<String, List<String>>> SET = SECTION.key("set",

@@ -29,8 +29,9 @@ public record Diagnostics(Optional<NodeQuery> stacks, Optional<NodeQuery> metric
     private static final Key<List<String>> GAUGES = LEAKS.key("gauges", Types.list(Types.TEXT
             .check(name -> name.matches("[\\w.:-]+"), "must be the name of a metric, without labels")),
             "These metrics must return to their old values when the clients are gone.").orElse(List.of());
-    private static final Key<List<String>> FILES = LEAKS.key("files", Types.list(Types.TEXT.check(
-            name -> name.matches("[^/]+"), "must be a pattern for a file's name without its directory, such as '*.tmp'")),
+    private static final Key<List<String>> FILES = LEAKS.key("files", Types.list(Types.TEXT
+            .check(name -> name.matches("[^/]+"),
+                    "must be a pattern for a file's name without its directory, such as '*.tmp'")),
             "Files whose names match these globs are temporary, and must not pile up in a node's data directory.")
             .orElse(List.of("*.tmp", "*.tmp.*", "*.temp", "*.part", "tmp*", "temp-*"));
     private static final Key<List<String>> IGNORE = LEAKS.key("ignore",

@@ -20,7 +20,8 @@ public final class ProfileKeys {
     static final ValueType<List<String>> CHECKS = Types.list(Types.TEXT.map(named -> {
         String name = named.split("/", 2)[0];
         if (CheckRegistry.names().contains(name)) return name;
-        throw new IllegalArgumentException("names no check; the checks are " + String.join(", ", CheckRegistry.names()));
+        throw new IllegalArgumentException(
+                "names no check; the checks are " + String.join(", ", CheckRegistry.names()));
     }));
 
     private static final Section<Mapping> STATED = Section.of("guarantees").include(GuaranteeKeys.SECTION);
@@ -35,9 +36,9 @@ public final class ProfileKeys {
             "If any of these settings has one of its listed values, the store gives the strongest guarantees in place"
             + " of the weaker ones above.").orElse(Map.of());
     static final Key<String> AVAILABLE_WITH = STATED.key("availableWith", Types.choice("majority", "all"),
-            "With `majority`, a hunt tests that [any majority serves](../hunt.md#hangs-and-leaks), and every run demands"
-            + " that [each member takes part in one](checks.md#every-member-shows-that-it-has-recovered). `all` says"
-            + " that the store may need all its nodes.").orElse("", "not stated");
+            "With `majority`, a hunt tests that [any majority serves](../hunt.md#hangs-and-leaks), and every run"
+            + " demands that [each member takes part in one](checks.md#every-member-shows-that-it-has-recovered)."
+            + " `all` says that the store may need all its nodes.").orElse("", "not stated");
     private static final Section<Mapping> DAMAGE = Section.of("detects");
     static final List<Key<List<String>>> DAMAGES = Stream.of("bit-flip", "torn-end", "wipe")
             .<Key<List<String>>>map(kind -> DAMAGE.key(kind, ProfileTypes.WORDS, "A node must notice the fault `" + kind
