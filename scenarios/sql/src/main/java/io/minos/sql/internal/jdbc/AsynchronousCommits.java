@@ -1,15 +1,13 @@
 package io.minos.sql.internal.jdbc;
 
 import io.minos.checker.check.Guarantees;
-import io.minos.checker.internal.events.FaultTrait;
-import io.minos.scenarios.store.internal.KindNames;
 import java.util.List;
 
 /** A server that acknowledges a commit before it writes its log loses that commit only if its process ends. */
 public final class AsynchronousCommits {
-    private static final List<String> FAULTS_THAT_MAY_END_A_SERVER = KindNames.having(FaultTrait.ENDS_PROCESS,
-            FaultTrait.FILLS_DISK, FaultTrait.FAILS_DISK, FaultTrait.WRITE_PROTECTS_DISK, FaultTrait.SETS_FAILPOINT,
-            FaultTrait.RUNS_COMMAND);
+    private static final List<String> FAULTS_THAT_MAY_END_A_SERVER = List.of("kill", "power-cut", "rolling-restart",
+            "upgrade", "failover", "member-replace", "member-remove", "disk-full", "disk-error", "read-only-disk",
+            "bit-flip", "wipe", "torn-end", "roll-back", "failpoint", "command");
 
     private AsynchronousCommits() {}
 

@@ -25,9 +25,8 @@ public final class KindNames {
                 kinds.stream().map(WITHOUT::concat)).flatMap(words -> words).toList();
     }
 
-    /** Returns the names of the kinds that have at least one of the traits. */
-    public static List<String> having(FaultTrait... any) {
-        return Stream.of(FaultKind.values()).filter(kind -> kind.definition().has(any)).map(FaultKind::text).toList();
+    private static List<String> having(FaultTrait trait) {
+        return Stream.of(FaultKind.values()).filter(kind -> kind.definition().has(trait)).map(FaultKind::text).toList();
     }
 
     /** Returns the kinds that some of {@link #words} stand for, in alphabetical order. */
