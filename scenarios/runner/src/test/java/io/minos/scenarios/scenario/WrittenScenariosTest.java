@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,7 +34,9 @@ class WrittenScenariosTest {
         assertGolden("written-outputs.txt", written.toString());
     }
 
+    /** Some examples name Python, which the reader looks for. */
     @Test
+    @Tag("programs")
     void the_built_in_scenarios_and_the_examples_are_written_as_before() throws IOException {
         StringBuilder digests = new StringBuilder();
         Catalogue.names().forEach(name -> digests.append(digest(name, Catalogue.scenario(name))));
