@@ -58,7 +58,7 @@ final class ClusterSection {
     static final Key<String> ATTACH = SECTION.key("attach", Types.either(Types.TEXT, urls -> true,
             Types.list(Types.TEXT).map(urls -> String.join(",", urls))), "These are the URLs of the members of an"
             + " [existing cluster](attach.md), which Minos tests without starting any node.").needsValue();
-    private static final Key<MaelstromSection> MAELSTROM = SECTION.key("maelstrom", MaelstromSection.SECTION,
+    static final Key<MaelstromSection> MAELSTROM = SECTION.key("maelstrom", MaelstromSection.SECTION,
             "The nodes are [programs that were written for Maelstrom](#maelstrom-programs).");
     static final Key<Mapping> COMPOSE = SECTION.key("compose", ComposeKeys.SECTION,
             "The nodes are [services of a Compose file](#compose).");
@@ -95,11 +95,6 @@ final class ClusterSection {
             throw new ScenarioException(file + " names a Maelstrom program: write maelstrom:" + file);
         }
         return Programs.read(top.get(ScenarioForm.NAME), file, in(top));
-    }
-
-    /** Returns the keys under {@code maelstrom}, which must be there. */
-    static Mapping maelstrom(Mapping cluster) {
-        return MaelstromSection.SECTION.open(cluster.at(MAELSTROM));
     }
 
     static boolean describesStore(Mapping cluster) {

@@ -45,7 +45,7 @@ final class EpisodeForm {
     private static final Key<Duration> FOR = INJECT.key("for", TIME, "Minos heals the fault after this time.")
             .orElse(Duration.ZERO, "until a `heal` or the episode's end").from(step -> step.fault().duration());
 
-    private static final Section<Heal> HEAL = new Section<>("heal", EpisodeForm::heal);
+    private static final Section<Heal> HEAL = new Section<>("heal", step -> new Heal(step.get(EpisodeForm.HEALED)));
     private static final Key<Optional<FaultKind>> HEALED = HEAL.key("heal", Types.choice(Stream.concat(
             Stream.of(FaultKind.values()).map(Optional::of), Stream.of(Optional.<FaultKind>empty())).toList(),
             kind -> kind.map(FaultKind::text).orElse("all")).described("kind of fault, or `all`", Map.of())
@@ -128,10 +128,6 @@ final class EpisodeForm {
         if (step.get(FaultForm.KIND) == FaultKind.COMMAND) throw step.wrong(FaultForm.KIND, NO_COMMAND);
         return new Inject(step.get(FaultForm.KIND), step.get(FaultForm.TARGET), FaultForm.parameters(step, List.of()),
                 step.get(FOR));
-    }
-
-    private static Heal heal(Mapping step) {
-        return new Heal(step.get(HEALED));
     }
 
     private static Await await(Mapping step) {

@@ -48,7 +48,7 @@ final class ExperimentForm {
             "The share of errors is measured over a sliding window of this length.").orElse(Duration.ofSeconds(10))
             .fromOptional(abort -> Optional.of(abort.errorsFor()).filter(any -> abort.errorsPercent() > 0)).always();
 
-    private static final Section<Integer> RADIUS = new Section<>("blastRadius", ExperimentForm::nodes);
+    private static final Section<Integer> RADIUS = new Section<>("blastRadius", all -> all.get(ExperimentForm.NODES));
     private static final Key<Integer> NODES = RADIUS.key("nodes",
             Types.INTEGER.within("positive", nodes -> nodes > 0).keywords(Map.of("minimum", 1)),
             "At most this many nodes may be under faults at a time.").required().from(nodes -> nodes);
@@ -114,9 +114,5 @@ final class ExperimentForm {
                     "is missing; an abort condition is {withoutSuccess: 20s} or {errors: 50%, for: 10s}");
         }
         return new Abort(abort.get(WITHOUT_SUCCESS), percent, percent == 0 ? Duration.ZERO : abort.get(ERRORS_FOR));
-    }
-
-    private static int nodes(Mapping radius) {
-        return radius.get(NODES);
     }
 }

@@ -93,22 +93,13 @@ public record Programs(String name, Path directory, Template start, Template ada
         traits = Set.copyOf(traits);
     }
 
-    /** Creates a store of equal servers. */
-    public Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
-            Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
-            Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly, boolean noStackTraces,
-            Optional<Path> profile, Map<String, Template> commands, boolean startsBeforeAdding, List<String> accepts) {
-        this(name, directory, start, adapter, ready, leader, speaks, layout, setup, version, timeouts, leaderOnly,
-                noStackTraces, profile, commands, startsBeforeAdding, accepts, Set.of());
-    }
-
-    /** Creates a store that declares no shapes. */
+    /** Creates a store of equal servers that declares no shapes. */
     public Programs(String name, Path directory, Template start, Template adapter, Optional<Template> ready,
             Optional<Template> leader, Set<String> speaks, NodeLayout layout, Optional<Template> setup,
             Optional<Template> version, Map<String, Duration> timeouts, boolean leaderOnly, boolean noStackTraces,
             Optional<Path> profile, Map<String, Template> commands, boolean startsBeforeAdding) {
         this(name, directory, start, adapter, ready, leader, speaks, layout, setup, version, timeouts, leaderOnly,
-                noStackTraces, profile, commands, startsBeforeAdding, List.of());
+                noStackTraces, profile, commands, startsBeforeAdding, List.of(), Set.of());
     }
 
     /** Creates a store without roles and operator actions. */

@@ -13,6 +13,7 @@ import io.minos.checker.verdict.Measure;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.FileProblem;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
+import io.minos.scenarios.scenario.internal.MaelstromSection;
 import io.minos.scenarios.scenario.internal.ScenarioParameters;
 import io.minos.scenarios.store.Stores;
 import java.io.File;
@@ -270,7 +271,7 @@ public final class ScenarioFile {
 
     /** Returns the section {@code cluster.maelstrom} of a file, which must be there. */
     public static Mapping maelstromSection(Mapping top) {
-        return ClusterSection.maelstrom(ClusterSection.in(top));
+        return MaelstromSection.SECTION.open(ClusterSection.in(top).at(ClusterSection.MAELSTROM));
     }
 
     /** @deprecated use {@link #read(Path)} or {@link #parse}, which return the whole scenario */
