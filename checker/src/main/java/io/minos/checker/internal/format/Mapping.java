@@ -40,6 +40,13 @@ public final class Mapping {
         return section.keys().stream().filter(this::has).toList();
     }
 
+    /** Complains about the first of these keys that the file has, because they do not go with its other keys. */
+    public void refuse(List<? extends Key<?>> keys, String why) {
+        for (Key<?> key : keys) {
+            if (has(key)) throw wrong(key, why);
+        }
+    }
+
     /** Opens the section that is the key's type, without running its reader. A missing section has no keys. */
     public Mapping open(Key<?> key) {
         return key.type.nested().get(0).section()

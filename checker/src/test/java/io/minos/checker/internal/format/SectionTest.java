@@ -82,6 +82,14 @@ class SectionTest {
     }
 
     @Test
+    void keys_that_do_not_go_with_the_others_are_refused_in_the_given_order() {
+        Mapping job = JOB.open(file("{name: a, tries: 2, loud: true}"));
+
+        job.refuse(List.of(PAUSE, TAGS), "is not given");
+        assertThatThrownBy(() -> job.refuse(List.of(PAUSE, LOUD, TRIES), "is too much")).hasMessage("loud is too much");
+    }
+
+    @Test
     void a_lenient_reader_ignores_unknown_keys() {
         FileValue strict = file("{name: a, later: 1}");
 

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Declares the section {@code cluster} of a scenario file, and decides which of its keys go together. */
 final class ClusterSection {
@@ -128,12 +127,9 @@ final class ClusterSection {
 
     private static Scenario.Cluster inContainers(Mapping cluster) {
         Mapping compose = cluster.get(COMPOSE);
-        Stream.of(TARGET, NODES, HOSTS, TLS, ProgramKeys.START, ProgramKeys.JOIN, ProgramKeys.ROLES,
-                ClusterTrait.EMBEDDED.key(), ProgramKeys.PORTS, ProgramKeys.FILES).filter(cluster::has).findFirst()
-                .ifPresent(key -> {
-                    throw cluster.wrong(key,
-                            "does not apply to containers, which cluster.compose and its file describe");
-                });
+        cluster.refuse(List.of(TARGET, NODES, HOSTS, TLS, ProgramKeys.START, ProgramKeys.JOIN, ProgramKeys.ROLES,
+                ClusterTrait.EMBEDDED.key(), ProgramKeys.PORTS, ProgramKeys.FILES),
+                "does not apply to containers, which cluster.compose and its file describe");
         if (compose.has(ComposeKeys.CLIENT)) {
             allowOnly(cluster,
                     List.of(COMPOSE, DISK, FLAGS, ProgramKeys.VERSION, ClusterTrait.STATELESS.key(), GATEWAY),

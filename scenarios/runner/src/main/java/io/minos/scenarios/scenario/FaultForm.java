@@ -87,10 +87,8 @@ final class FaultForm {
 
     private static FaultSpec fault(Mapping fault) {
         FaultKind kind = fault.get(KIND);
-        for (Key<?> key : List.of(AT, EVERY, WHEN)) {
-            if (fault.has(key) && fault.has(AFTER_OPERATIONS)) {
-                throw fault.wrong(key, "and afterOperations are mutually exclusive");
-            }
+        if (fault.has(AFTER_OPERATIONS)) {
+            fault.refuse(List.of(AT, EVERY, WHEN), "and afterOperations are mutually exclusive");
         }
         if (fault.has(EVERY) && !fault.has(FOR)) {
             throw fault.wrong(EVERY, "needs a for, since each must end before the next");

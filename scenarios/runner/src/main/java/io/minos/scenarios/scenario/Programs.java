@@ -211,10 +211,8 @@ public record Programs(String name, Path directory, Template start, Template ada
     }
 
     private void requireConsistentShape(Mapping cluster) {
-        for (Key<?> key : List.of(START, JOIN, ROLES)) {
-            if (cluster.has(key) && traits.contains(ClusterTrait.EMBEDDED)) {
-                throw cluster.wrong(key, "is not for an embedded engine, whose adapter is its node");
-            }
+        if (traits.contains(ClusterTrait.EMBEDDED)) {
+            cluster.refuse(List.of(START, JOIN, ROLES), "is not for an embedded engine, whose adapter is its node");
         }
         if (leader.isPresent() && leaders().isPresent()) {
             throw cluster.wrong(LEADERS, "and leader are mutually exclusive; keep one of them");

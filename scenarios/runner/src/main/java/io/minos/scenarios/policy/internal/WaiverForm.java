@@ -41,12 +41,10 @@ public final class WaiverForm {
 
     /** @param requireCheck refuses a name that no check has */
     static Waiver read(Mapping waiver, BiConsumer<FileValue, String> requireCheck) {
-        boolean byName = waiver.has(FINDING);
-        for (Key<?> key : byName ? List.of(FINGERPRINT, MATCHING) : List.of(WITH)) {
-            if (waiver.has(key)) {
-                throw waiver.wrong(key, byName ? "does not go with finding; remove one of the two"
-                        : "lists the consequences of a finding, so the waiver needs the field finding");
-            }
+        if (waiver.has(FINDING)) {
+            waiver.refuse(List.of(FINGERPRINT, MATCHING), "does not go with finding; remove one of the two");
+        } else if (waiver.has(WITH)) {
+            throw waiver.wrong(WITH, "lists the consequences of a finding, so the waiver needs the field finding");
         }
         Optional<Fingerprint> fingerprint = waiver.find(FINGERPRINT);
         fingerprint.ifPresent(named -> requireCheck.accept(waiver.at(FINGERPRINT), named.promise()));

@@ -57,10 +57,9 @@ public record MaelstromSection(String command, String workload, Optional<String>
     private static MaelstromSection read(Mapping fields) {
         String command = fields.get(COMMAND);
         String workload = fields.get(WORKLOAD);
-        for (Key<?> key : List.of(TOPOLOGY, MODELS)) {
-            boolean applies = key.equals(TOPOLOGY) ? workload.equals("broadcast") : workload.startsWith("txn-");
-            if (fields.has(key) && !applies) throw fields.wrong(key, "does not apply to the workload " + workload);
-        }
+        String otherWorkload = "does not apply to the workload " + workload;
+        if (!workload.equals("broadcast")) fields.refuse(List.of(TOPOLOGY), otherWorkload);
+        if (!workload.startsWith("txn-")) fields.refuse(List.of(MODELS), otherWorkload);
         return new MaelstromSection(command, workload, Optional.of(fields.get(TOPOLOGY)), fields.get(MODELS),
                 fields.get(AVAILABILITY), fields.get(LATENCY), fields.get(LOSS), fields.get(DUPLICATION),
                 fields.get(RECOVERY));
