@@ -3,6 +3,7 @@ package io.minos.scenarios.manual;
 import static io.minos.scenarios.manual.GeneratedPart.assertGenerated;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.internal.events.FaultTrait;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.Workload;
@@ -29,7 +30,8 @@ class ReferencePagesTest {
         Stream.of(FaultKind.values())
                 .collect(Collectors.groupingBy(FaultKind::heading, LinkedHashMap::new, Collectors.toList()))
                 .forEach((heading, kinds) -> text.append("\n### ").append(heading)
-                        .append("\n\n| kind | effect | parameters |\n|---|---|---|\n")
+                        .append("\n\n| kind | effect | parameters | [traits](history.md#events-of-the-nemesis) |\n")
+                        .append("|---|---|---|---|\n")
                         .append(kinds.stream().map(ReferencePagesTest::faultRow).collect(Collectors.joining())));
 
         assertGenerated(FAULTS, "kinds", text.toString());
@@ -80,7 +82,9 @@ class ReferencePagesTest {
     private static String faultRow(FaultKind kind) {
         // In the manual, a target is always the store under test.
         return row(kind.text(), kind.deed().replace("target", "chosen node"), kind.parameters().stream()
-                .map(each -> each.name() + (each.otherwise().isEmpty() ? "" : ": " + each.otherwise())));
+                .map(each -> each.name() + (each.otherwise().isEmpty() ? "" : ": " + each.otherwise()))).stripTrailing()
+                + Stream.of(FaultTrait.values()).filter(kind.definition()::has).map(trait -> "`" + trait.text() + "`")
+                        .collect(Collectors.joining(", ", " ", " |\n"));
     }
 
     private static String row(String kind, String sentence, Stream<String> names) {

@@ -127,8 +127,10 @@ final class FaultForm {
     static Section<Mapping> parametersOf(FaultKind kind) {
         Section<Mapping> section = Section.of("parameters-of-" + kind.text());
         for (Parameter<?> parameter : kind.parameters()) {
-            section.key(parameter.name(), Types.TEXT.described("must " + parameter.form(), Map.of()),
-                    parameter.meaning()).orElse(parameter.otherwise());
+            // The form is worded for a message, in which it follows "must".
+            String type = parameter.form().replaceFirst("^(be|look|name) ", "").replace(", and be ", ", and ");
+            section.key(parameter.name(), Types.TEXT.described(type, Map.of()), parameter.meaning())
+                    .orElse(parameter.otherwise());
         }
         return section;
     }
