@@ -16,7 +16,7 @@ public final class Parameters {
     private static final Pattern PERCENT = Pattern.compile("-?\\d{1,4}%");
     private static final Pattern WHOLE = Pattern.compile("\\d{1,9}");
     public static final Parameter<Boolean> QUOTA = flag("quota", "false")
-            .means("With `true`, Minos fills etcd's quota in place of the file system.");
+            .means("With `true`, Minos fills the store's own quota, if it has one, in place of the file system.");
     public static final Parameter<Boolean> WAITS = flag("waits", "true")
             .means("With `true`, a node restarts only while all other nodes serve. With `false`, the targets stop in"
                     + " whatever state they are, and the heal starts them.");

@@ -25,7 +25,7 @@ public record LogFormat(List<CrashMessage> crashes, List<ExcusedCrash> excused, 
         boolean routineTraces, Optional<Timestamp> timestamp) {
     static final Section<Mapping> SECTION = Section.of("logs");
     static final Key<List<String>> FROM = SECTION.key("from", ProfileTypes.WORDS,
-            "The log rules of these built-in stores, such as `etcd`, apply after the profile's own.").orElse(List.of());
+            "The log rules of these [built-in stores](../stores.md) apply after the profile's own.").orElse(List.of());
     private static final Key<List<CrashMessage>> CRASHES = SECTION.key("crashes", Types.list(CrashMessage.RULE),
             "A line that matches one of these entries shows a crash. The first matching entry gives its kind.")
             .orElse(List.of());

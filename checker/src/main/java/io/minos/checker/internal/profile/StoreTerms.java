@@ -12,7 +12,7 @@ public record StoreTerms(String leader, String revision, Map<String, String> req
         String notation, String caveat) {
     static final Section<StoreTerms> SECTION = new Section<>("terms", StoreTerms::read);
     static final Key<List<String>> FROM = SECTION.key("from", ProfileTypes.WORDS,
-            "The keys that this section lacks are taken from these built-in stores, such as `etcd`.").orElse(List.of());
+            "The keys that this section lacks are taken from these [built-in stores](../stores.md).").orElse(List.of());
     private static final Key<String> LEADER = SECTION.key("leader", Types.TEXT,
             "The draft calls the leader by this word, such as `primary`.").orElse("leader");
     private static final Key<String> REVISION = SECTION.key("revision", Types.TEXT,

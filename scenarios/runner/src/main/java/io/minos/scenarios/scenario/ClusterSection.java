@@ -44,11 +44,11 @@ final class ClusterSection {
             + " its own on this machine. A mapping such as `{n1: ssh a, n2: ssh b}` runs the nodes on"
             + " [other hosts](#hosts).").byDefault("this machine's loopback").needsValue();
     private static final Key<Integer> GATEWAY = SECTION.key(Connections.GATEWAY, Connections.SHARE, "This share of the"
-            + " clients uses etcd's JSON gateway in place of gRPC. Only etcd and the reference node have a gateway.")
+            + " clients uses the JSON gateway in place of gRPC. Minos refuses the key for a store without that gateway.")
             .byDefault("`0%`, unless the store serves only the gateway");
     private static final Key<Boolean> TLS = SECTION.key(Connections.TLS, Types.BOOLEAN, "Set this to make clients and"
-            + " peers use mutual TLS, with certificates that Minos issues for the run. Minos can set that up for etcd"
-            + " and the reference node.").orElse(false);
+            + " peers use mutual TLS, with certificates that Minos issues for the run. Minos refuses the key for a store"
+            + " whose TLS it cannot set up.").orElse(false);
 
     static {
         SECTION.include(ProgramKeys.SECTION);

@@ -64,7 +64,7 @@ public final class PolicyForm {
             + " asks for one run of each.").orElse(Map.of()).from(Policy::scenarios);
     public static final Key<Map<String, Integer>> TARGETS = SECTION.key("targets",
             RUNS.map(PolicyForm::pinned, runs -> runs),
-            "The candidate must be this store or version, such as `etcd 3.7`. If you list several, one build of each"
+            "The candidate must be this store, whose name a version may follow. If you list several, one build of each"
             + " must meet the policy. A mapping also demands a number of runs of each.")
             .orElse(Map.of(), "any").from(Policy::targets).always();
     public static final Key<Duration> MAX_AGE = SECTION.key("maxAge", AGE,
@@ -83,7 +83,7 @@ public final class PolicyForm {
             "Each of these checks must have been [proved or demonstrated](../verdicts.md#valid) in every counted run"
             + " that performed it.").orElse(List.of());
     public static final Key<List<CoverageDemand>> COVERAGE = SECTION.key(CoverageDemand.RULE, CoverageDemands.TYPE,
-            "The store must have answered these requests of etcd's API, as in `[Range.limit, Txn.*]`. `result.json` has"
+            "The store must have answered these gRPC requests, as in `[Range.limit, Txn.*]`. `result.json` has"
             + " the names under `coverage`. `Txn.*` stands for all names below `Txn`, and `all` for every name that a"
             + " workload can send.").orElse(List.of()).from(Policy::coverage);
 

@@ -19,7 +19,7 @@ public final class ComposeKeys {
     public static final Key<List<String>> BACKENDS = list("backends",
             "These services get faults but no clients. Faults and reports call them `b1`, `b2` and so on, up to `b9`.");
     public static final Key<String> CLIENT = SECTION.key("client", Types.TEXT, "This selects the"
-            + " [clients](compose.md#clients): a built-in store's name, a JDBC URL or a Java class.")
+            + " [clients](compose.md#clients): a built-in store's name, a database's URL or a Java class.")
             .orElse("", "`cluster.adapter`");
     public static final Key<List<Integer>> PORT = SECTION.key("port",
             Types.oneOrList(Types.integer(1, 0xffff).checkedLater().described("integer", Map.of())),
@@ -27,7 +27,7 @@ public final class ComposeKeys {
             + " node.")
             .orElse(List.of(), "the service's only port, or the store's usual one").needsValue();
     public static final Key<String> USER = SECTION.key("user", Types.TEXT,
-            "Clients log in to a database as this user, if `client` is a JDBC URL.").orElse("");
+            "Clients log in to a database as this user, if `client` is a database's URL.").orElse("");
     public static final Key<String> PASSWORD_VARIABLE = SECTION.key("passwordVariable", Types.TEXT, "This environment"
             + " variable of the first node holds the password of `user`.").orElse("", "your own `MINOS_PASSWORD`");
     public static final Key<Map<String, String>> VARIABLES = SECTION.key("variables", Types.TEXTS.check(

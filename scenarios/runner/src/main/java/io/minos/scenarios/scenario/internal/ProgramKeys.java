@@ -90,7 +90,7 @@ public final class ProgramKeys {
             + " library chooses the node, for example by following redirects. Minos then does not assume that a"
             + " response came from the node that it asked.").orElse(false);
     static final Key<Boolean> EMBEDDED = SECTION.key("embedded", Types.BOOLEAN, "Set this for a library without a"
-            + " server, such as SQLite. The adapter is then the only node, and there is no `start`.").orElse(false);
+            + " server, such as a storage engine. The adapter is then the only node, and there is no `start`.").orElse(false);
     public static final Key<PlacedText> TEARDOWN = SECTION.key("teardown", COMMAND, "This command deletes all keys"
             + " under `{prefix}` when a run on an [existing cluster](attach.md#your-own-store) ends.");
     public static final Key<List<String>> BUILD = SECTION.key("build",
