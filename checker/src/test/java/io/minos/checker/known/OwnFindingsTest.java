@@ -117,6 +117,19 @@ class OwnFindingsTest {
         assertThat(names("etcd", "3.7.5", history, log, new NodeLogs(Map.of("n2", log::lines)))).containsOnly(name);
     }
 
+    @ParameterizedTest
+    @CsvSource({"368, etcd-snapshot-order", "359, -"})
+    void a_commit_beyond_the_log_needs_an_own_snapshot_just_before_the_leaders(int own, String name) {
+        String log = """
+                {"level":"info","ts":"2026-01-01T00:00:02.000000Z","msg":"applying snapshot",\
+                "current-snapshot-index":%d,"current-applied-index":368,"incoming-leader-snapshot-index":379}
+                panic: 9a5494071864cb32 state.commit 379 is out of range [368, 369]
+                """.formatted(own);
+
+        assertThat(names("etcd", "3.7.5", Notation.history(STARTED + "0 w x 1"), log,
+                new NodeLogs(Map.of("n2", log::lines)))).containsOnly(name);
+    }
+
     @Test
     void the_gap_in_the_wal_is_also_named_in_the_log_format_of_3_4() {
         History history = Notation.history(STARTED + "fault f1 disk-error n2 | +3000 | healed f1 true | +60000");

@@ -125,6 +125,8 @@ circumstances:
   old-backend-closed: {logged: '"closing old backend file"'}
   # The same message with the name of a *.snap file, or with a failed sync, leaves no gap in the WAL.
   failed-snapshot-record: {logged: '("failed to save snapshot","error":"|save snapshot error: )write [^"]*\.(wal|tmp): '}
+  # The two indexes are equal if the member has taken a snapshot of its own just before.
+  snapshot-after-own: {logged: '"applying snapshot","current-snapshot-index":(\d+),"current-applied-index":\1,'}
   alarm-with-auth: {logged: 'alarm NOSPACE raised|"alarm raised".*"NOSPACE"', sent: auth-change}
   damaged-files: {faults: [damages-files]}
   clock-fault: {faults: [skews-clock]}
@@ -174,6 +176,13 @@ knownBugs:
     symptoms: [node-logs/fatal]
     crash: {message: 'walpb: crc mismatch'}
     after: failed-snapshot-record
+    atSameMember: true
+  - name: Minos finding etcd-snapshot-order
+    what: a member records its own snapshot after a newer one from the leader, and after a kill it never starts
+    versions: [3.7 to 3.7.99]
+    symptoms: [node-logs/panic]
+    crash: {message: 'state\.commit \d+ is out of range'}
+    after: snapshot-after-own
     atSameMember: true
   - name: Minos finding etcd-verify-snapshot-panic
     what: with ETCD_VERIFY, a member panics if its periodic corruption check runs while it installs a snapshot
