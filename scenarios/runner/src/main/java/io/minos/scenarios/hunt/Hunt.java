@@ -405,6 +405,7 @@ public final class Hunt implements AutoCloseable {
             if (budget.isPresent() && jobs.test(open.size())) {
                 shrink(directory.state().unshrunk().get(0), budget.get());
             } else if (over.isEmpty() && seed.isPresent() && budget.isEmpty() && hasRoom(jobs)) {
+                if (whyOver().isPresent()) continue; // The run that made room may have used up the time since.
                 tried.add(seed.getAsLong());
                 begin(seed.getAsLong());
             } else if (open.isEmpty() && shrinking == null) {

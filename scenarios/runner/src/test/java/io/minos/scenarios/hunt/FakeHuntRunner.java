@@ -61,6 +61,8 @@ final class FakeHuntRunner implements HuntRunner {
     final Map<Long, Duration> waits = new ConcurrentHashMap<>();
     /** How often the hunt has considered what to start. */
     final AtomicInteger turns = new AtomicInteger();
+    /** Runs on the hunt's thread, after the hunt has read the clock and before it looks for room. */
+    Runnable inEachTurn = () -> { };
     Duration runTime = Duration.ofSeconds(20);
     volatile boolean measures;
     boolean keepsApart = true;
@@ -136,6 +138,7 @@ final class FakeHuntRunner implements HuntRunner {
     @Override
     public boolean isMeasuring() {
         turns.incrementAndGet();
+        inEachTurn.run();
         return measures;
     }
 

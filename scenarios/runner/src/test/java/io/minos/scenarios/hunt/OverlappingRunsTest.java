@@ -52,6 +52,28 @@ class OverlappingRunsTest extends HuntFixture {
     }
 
     @Test
+    void no_run_takes_a_place_that_became_free_after_the_time_was_up() throws Exception {
+        var clockWasRead = new CountDownLatch(1);
+        var nodesStopped = new CountDownLatch(1);
+        runner.behaviours.put(1L, (run, seed) -> {
+            clockWasRead.await();
+            runner.nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+            runner.nodeStops.get(seed).run();
+            nodesStopped.countDown();
+            ending(Verdict.VALID).perform(run, seed);
+        });
+        runner.inEachTurn = () -> {
+            if (runner.performed.isEmpty()) return;
+            clockWasRead.countDown();
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> nodesStopped.getCount() == 0);
+        };
+
+        assertThat(hunt(minutes(1, 0))).isZero();
+        assertThat(runner.performed).containsExactly(1L);
+        assertThat(printed()).contains("The time is up.");
+    }
+
+    @Test
     void a_finding_belongs_to_the_run_that_ends_first_and_is_shrunk_beside_the_other() throws Exception {
         runner.behaviours.put(1L, (run, seed) -> {
             Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !runner.shrinkBudgets.isEmpty());
