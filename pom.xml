@@ -51,7 +51,7 @@
     <chronicle.version>2026.4</chronicle.version>
     <bytebuddy.version>1.18.17</bytebuddy.version>
     <fabric8.version>8.0.0</fabric8.version>
-    <junit.version>5.10.2</junit.version>
+    <junit.version>5.14.5</junit.version>
     <!-- what Chronicle Queue needs of the JVM, and what keeps it quiet; `minos` passes the same -->
     <chronicle.flags>--add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true -Dchronicle.disk.monitor.disable=true</chronicle.flags>
     <surefire.flags/>
@@ -110,7 +110,7 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.17</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.5.38</version></dependency>
       <dependency><groupId>com.kohlschutter.junixsocket</groupId><artifactId>junixsocket-core</artifactId><version>2.10.1</version><type>pom</type></dependency>
-      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-bom</artifactId><version>1.3.10</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-bom</artifactId><version>1.10.0</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
       <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client</artifactId><version>${fabric8.version}</version>
@@ -141,7 +141,7 @@
           <exclusion><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId></exclusion>
         </exclusions>
       </dependency>
-      <dependency><groupId>eu.rekawek.toxiproxy</groupId><artifactId>toxiproxy-java</artifactId><version>2.1.7</version></dependency>
+      <dependency><groupId>eu.rekawek.toxiproxy</groupId><artifactId>toxiproxy-java</artifactId><version>2.1.11</version></dependency>
       <dependency><groupId>org.pitest</groupId><artifactId>pitest</artifactId><version>1.30.2</version>
         <!-- its jar has a relocated copy -->
         <exclusions><exclusion><groupId>org.ow2.asm</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
@@ -149,7 +149,7 @@
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>2.0.8</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.3.0</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.4.240</version></dependency>
-      <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>1.9.2</version></dependency>
+      <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>1.9.3</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.4.1</version></dependency>
       <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>0.27.0</version>
         <!-- only its XML report needs JAXB -->
