@@ -456,7 +456,12 @@ public final class Nemesis {
         return List.copyOf(faults);
     }
 
-    /** Runs a start of the node, such as a supervisor's, unless a fault has it down. Returns whether it has run. */
+    /**
+     * Runs a start of the node, such as a supervisor's, unless a fault has it down. Returns whether it has run.
+     *
+     * @deprecated This method was released by mistake. Only Minos itself calls it, for a cluster's restart policy.
+     */
+    @Deprecated(since = "0.4.0")
     public boolean launchUnlessHeld(String node, Runnable launch) {
         return holds.launchUnlessHeld(node, launch);
     }

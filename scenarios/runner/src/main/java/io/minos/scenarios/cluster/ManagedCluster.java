@@ -132,7 +132,12 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     private boolean mayStartAgain;
     private boolean closed;
 
-    /** Returns how {@code init} starts a Compose project, which is as a run does. It is not API. */
+    /**
+     * Returns how {@code init} starts a Compose project, which is as a run does.
+     *
+     * @deprecated This method was released by mistake, and its result is an internal type. Only Minos itself calls it.
+     */
+    @Deprecated(since = "0.4.0")
     public static TrialStart.Starter trialStarter() {
         return ContainerStart::withoutRun;
     }
@@ -309,6 +314,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     }
 
     /** Creates the nemesis of this cluster. */
+    @SuppressWarnings("deprecation") // The method is deprecated for users, and not for Minos.
     public Nemesis nemesis(Recorder recorder, RandomGenerator random) {
         Nemesis nemesis = new Nemesis(capabilities, recorder, random);
         processes.mayBeIsolatedWhile(nemesis::maySeparateNodes);

@@ -130,6 +130,7 @@ public final class InitCommand extends Subcommand {
         return 0;
     }
 
+    @SuppressWarnings("deprecation") // The starter is deprecated for users, and not for Minos.
     private int forCompose(Path file) {
         if (!Files.isRegularFile(file) || language == Language.MAVEN) {
             throw new ScenarioException(language == Language.MAVEN ? "--compose writes an adapter in python, go or java"
