@@ -33,11 +33,12 @@ public final class Capture {
     private final AuthState auth;
     private final Image v2;
     private final V2Auth v2Auth;
+    private final String clusterVersion;
     private final long appliedIndex;
     private final long appliedTerm;
 
     Capture(View view, long sizeBytes, List<LeaseTerms> leases, List<AlarmMember> alarms, List<Member> members, List<Long> removedMembers,
-            AuthState auth, Image v2, V2Auth v2Auth, long appliedIndex, long appliedTerm) {
+            AuthState auth, Image v2, V2Auth v2Auth, String clusterVersion, long appliedIndex, long appliedTerm) {
         this.view = view;
         this.sizeBytes = sizeBytes;
         this.leases = leases;
@@ -47,6 +48,7 @@ public final class Capture {
         this.v2 = v2;
         this.v2Auth = v2Auth;
         this.auth = auth;
+        this.clusterVersion = clusterVersion;
         this.appliedIndex = appliedIndex;
         this.appliedTerm = appliedTerm;
     }
@@ -95,7 +97,8 @@ public final class Capture {
         CheckedOutputStream out = new CheckedOutputStream(OutputStream.nullOutputStream(), new CRC32C());
         try {
             // where the member is in its log, and how large its file has grown, are its own
-            write(out, head().clearAppliedIndex().clearAppliedTerm().clearSizeBytes());
+            // The cluster's version is omitted too, so that the hash equals that of a member of Minos 0.3.0.
+            write(out, head().clearAppliedIndex().clearAppliedTerm().clearSizeBytes().clearClusterVersion());
         } catch (IOException neverFromMemory) {
             throw new UncheckedIOException(neverFromMemory);
         }
@@ -110,6 +113,7 @@ public final class Capture {
                 .setRevision(view.revision())
                 .setCompactRevision(view.compactRevision())
                 .setSizeBytes(sizeBytes)
+                .setClusterVersion(clusterVersion)
                 .addAllAlarms(alarms)
                 .addAllMembers(members)
                 .addAllRemovedMembers(removedMembers);

@@ -24,6 +24,15 @@ final class Members {
     private SortedMap<Long, Member> present = Collections.unmodifiableSortedMap(new TreeMap<>(Long::compareUnsigned));
     /** Likewise. */
     private SortedSet<Long> removed = Collections.unmodifiableSortedSet(new TreeSet<>(Long::compareUnsigned));
+    private String clusterVersion = "";
+
+    String clusterVersion() {
+        return clusterVersion;
+    }
+
+    void setClusterVersion(String version) {
+        clusterVersion = version;
+    }
 
     SortedMap<Long, Member> present() {
         return present;

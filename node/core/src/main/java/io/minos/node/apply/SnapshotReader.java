@@ -78,6 +78,7 @@ final class SnapshotReader {
                 .map(lease -> new LeaseTerms(lease.getId(), lease.getGrantedTtlSeconds(), lease.getRemainingTtlSeconds())).toList();
         StateMachine machine = StateMachine.of(store, terms, head.getAlarmsList(), auth(head), v2, head.getAppliedIndex(), head.getAppliedTerm());
         machine.restoredMembers().restore(head.getMembersList(), head.getRemovedMembersList());
+        machine.restoredMembers().setClusterVersion(head.getClusterVersion());
         machine.restoreV2Auth(V2Auth.restore(head.getV2Auth()));
         return machine;
     }

@@ -171,6 +171,7 @@ public final class StateMachine {
             case LEASE_CHECKPOINT -> checkpoint(command);
             case ALARM -> Outcome.done(alarms.apply(command.getAlarm()));
             case PUBLISH_MEMBER -> publish(command);
+            case CLUSTER_VERSION -> setClusterVersion(command);
             case MEMBER_ADD -> Outcome.done(members.add(command.getMemberAdd(), stamp.header(0)));
             case MEMBER_REMOVE -> Outcome.done(members.remove(command.getMemberRemove(), stamp.header(0)));
             case MEMBER_UPDATE -> Outcome.done(members.update(command.getMemberUpdate(), stamp.header(0)));
@@ -285,6 +286,11 @@ public final class StateMachine {
         return Outcome.done(command);
     }
 
+    private Outcome<Message> setClusterVersion(Command command) {
+        members.setClusterVersion(command.getClusterVersion());
+        return Outcome.done(command);
+    }
+
     private ResponseHeader header(Stamp stamp) {
         return stamp.header(store.revision());
     }
@@ -355,6 +361,11 @@ public final class StateMachine {
     /** The ids of those who were members once and never will be again. Immutable, for any thread. */
     public SortedSet<Long> removedMembers() {
         return members.removed();
+    }
+
+    /** Returns the cluster's version, which is empty until a leader has recorded it in the log. */
+    public String clusterVersion() {
+        return members.clusterVersion();
     }
 
     public boolean isRemoved(long memberId) {
@@ -429,6 +440,6 @@ public final class StateMachine {
     /** The whole state at this moment, for a snapshot or a hash: immutable, for any thread. O(1) but for one record a lease. */
     public Capture capture() {
         return new Capture(store.view(), store.bytes(), lessor.all(), alarms.raised(), List.copyOf(members.present().values()), List.copyOf(members.removed()), users.state(),
-                v2.image(), v2Auth, appliedIndex, appliedTerm);
+                v2.image(), v2Auth, members.clusterVersion(), appliedIndex, appliedTerm);
     }
 }

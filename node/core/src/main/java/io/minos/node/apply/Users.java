@@ -53,7 +53,7 @@ final class Users {
             // etcd 3.4 lets anybody do these; members change only after their proposer has asked
             case COMPACTION, LEASE_GRANT, ALARM, AUTHENTICATE, MEMBER_ADD, MEMBER_REMOVE, MEMBER_UPDATE, MEMBER_PROMOTE, V2, V2_AUTH -> Optional.empty();
             // the members' own
-            case LEASE_EXPIRE, LEASE_CHECKPOINT, PUBLISH_MEMBER, REQUEST_NOT_SET -> Optional.empty();
+            case LEASE_EXPIRE, LEASE_CHECKPOINT, PUBLISH_MEMBER, CLUSTER_VERSION, REQUEST_NOT_SET -> Optional.empty();
         };
     }
 

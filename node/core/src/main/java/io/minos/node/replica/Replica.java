@@ -138,6 +138,11 @@ public final class Replica {
                 proposals.pending(), watches.streamCount(), watches.watcherCount(), watches.watchersBehind(), isRemoved(), raft.snapshotReceivers());
     }
 
+    /** Returns the cluster's version, which is empty until a leader has recorded it in the log. */
+    public String clusterVersion() {
+        return state.clusterVersion();
+    }
+
     // ------------------------------------------------------------------ events
 
     private void handle(Event event) {

@@ -50,6 +50,16 @@ class SnapshotTest {
     }
 
     @Test
+    void the_cluster_version_is_restored_and_is_absent_from_older_snapshots() throws IOException {
+        StateMachine older = StateMachine.restore(new ByteArrayInputStream(written(node.machine())));
+        node.apply(Command.newBuilder().setClusterVersion("3.4.0").build(), 1);
+        StateMachine restored = StateMachine.restore(new ByteArrayInputStream(written(node.machine())));
+        assertThat(older.clusterVersion()).isEmpty();
+        assertThat(restored.clusterVersion()).isEqualTo("3.4.0");
+        assertThat(restored.capture().hash()).isEqualTo(older.capture().hash());
+    }
+
+    @Test
     void what_is_restored_is_the_same_in_every_respect() throws IOException {
         fill(5000);
         StateMachine restored = StateMachine.restore(new ByteArrayInputStream(written(node.machine())));

@@ -85,6 +85,6 @@ public final class SetAsideApplyBugs implements Bugs {
     public static Capture captureAs(StateMachine state, long index, long term) {
         Capture now = state.capture();
         return new Capture(now.view(), state.sizeBytes(), now.leases(), now.alarms(), now.members(),
-                now.removedMembers(), now.auth(), state.v2().image(), state.v2Auth(), index, term);
+                now.removedMembers(), now.auth(), state.v2().image(), state.v2Auth(), state.clusterVersion(), index, term);
     }
 }

@@ -1,6 +1,7 @@
 package io.minos.node.runtime;
 
 import io.minos.etcd.api.Member;
+import io.minos.node.apply.Command;
 import io.minos.node.auth.Claim;
 import io.minos.node.boot.Boot;
 import io.minos.node.boot.FirstStart;
@@ -64,6 +65,7 @@ public final class Node implements AutoCloseable {
     private WalThread walThread;
     private volatile Front front;
     private Publication publication;
+    private Announcements announcements;
     /** The state holds our publication: clients are served from then on. */
     private final CompletableFuture<Void> isKnown = new CompletableFuture<>();
     private volatile boolean isServing;
@@ -159,6 +161,7 @@ public final class Node implements AutoCloseable {
         backend.serveFollowers();
         observe();
         publication = new Publication(self.memberId(), config.name(), config.advertiseClientUrls().stream().map(URI::toString).toList());
+        announcements = new Announcements(publication, settings.requestTimeout());
         carryOut(begun, replica, effects);
         walThread.start();
         loop.start();
@@ -285,8 +288,9 @@ public final class Node implements AutoCloseable {
         effects.accept(step);
         if (!isKnown.isDone() && publication.stands(published)) {
             isKnown.complete(null);
-        } else if (published.raft().leader() != before.raft().leader()) {
-            publish(); // the new leader will take it, and clients may be waiting for it
+        }
+        for (Command command : announcements.due(published, replica.clusterVersion(), System.nanoTime())) {
+            post(new Event.Propose(calls.open().number(), command));
         }
         if (published.members() != before.members() || published.removedMembers() != before.removedMembers()) {
             transport.members(MemberTables.peerUrls(published.members().values()), published.removedMembers());
@@ -308,11 +312,10 @@ public final class Node implements AutoCloseable {
 
     // ------------------------------------------------------------------ upkeep
 
-    /** Looks after what nobody asks for: room on the disk, and telling the others our name and addresses. */
+    /** Looks after what nobody asks for: room on the disk, the v2 clock, the peers and their data. */
     private void upkeep(Wal wal, CorruptionCheck corruption, ReplicaCalls ways) {
         workers.every("upkeep", Duration.ZERO, UPKEEP, () -> {
             reportDisk(wal);
-            publish();
             post(new Event.V2Clock(V2Service.unixNanos())); // a leader that has --enable-v2 off expires what the others see
         });
         PeerProbe probe = new PeerProbe(transport, metrics.peers());
@@ -330,10 +333,6 @@ public final class Node implements AutoCloseable {
         }
         diskReported = !enough;
         post(new Event.DiskSpace(enough));
-    }
-
-    private void publish() {
-        publication.due(published).ifPresent(publish -> post(new Event.Propose(calls.open().number(), publish)));
     }
 
     private Collection<Long> others() {

@@ -33,6 +33,22 @@ class NodeTest {
         }
     }
 
+    /** They are the member's addition, the leader's empty entry, the cluster's version and the member's URLs. */
+    @Test
+    void a_fresh_member_has_etcds_four_entries_and_does_not_repeat_them_after_a_restart() throws Exception {
+        try (LocalCluster cluster = new LocalCluster(directory, 1, "--snapshot-count=2").startAll()) {
+            assertThat(cluster.post(0, "/v3/maintenance/status", "{}").body())
+                    .contains("\"raftIndex\":\"4\",\"raftTerm\":\"2\",\"raftAppliedIndex\":\"4\"");
+            assertThat(cluster.put(0, "k", "v").status()).isEqualTo(200);
+            assertThat(cluster.node(0).published().raft().lastIndex()).isEqualTo(5);
+            cluster.stop(0);
+            cluster.start(0);
+            assertThat(cluster.get(0, "k")).isEqualTo("v");
+            assertThat(cluster.put(0, "k", "w").status()).isEqualTo(200);
+            assertThat(cluster.node(0).published().raft().lastIndex()).as("a new leader's entry and the put").isEqualTo(7);
+        }
+    }
+
     @Test
     void a_restart_of_all_members_keeps_what_was_acknowledged() throws Exception {
         try (LocalCluster cluster = new LocalCluster(directory, 3).startAll()) {
