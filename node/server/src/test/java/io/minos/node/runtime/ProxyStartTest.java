@@ -39,6 +39,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A proxy in this JVM, mostly in front of two endpoints that the test operates by hand. */
 @Tag("long")
@@ -57,6 +59,7 @@ class ProxyStartTest {
 
     @TempDir
     private Path dir;
+    private URI clientUrl;
     private V2Wire client;
 
     @AfterEach
@@ -95,7 +98,8 @@ class ProxyStartTest {
 
     private void start(NodeConfig config) throws Exception {
         opened.add(ProxyStart.start(config));
-        client = new V2Wire(config.listenClientUrls().get(0));
+        clientUrl = config.listenClientUrls().get(0);
+        client = new V2Wire(clientUrl);
     }
 
     private static String url(ServerSocket endpoint) {
@@ -222,6 +226,47 @@ class ProxyStartTest {
             respond(0, "", STREAM).close();
             assertThat(call.head().status()).isEqualTo(200);
             assertThat(call.body()).isEmpty();
+        }
+    }
+
+    @Test
+    void an_error_of_the_proxy_keeps_its_cors_headers() throws Exception {
+        start("");
+        try (Socket call = send("PUT /v2/keys/k")) {
+            respond(0, "", STREAM).close();
+            assertThat(head(call)).startsWith("HTTP/1.1 502 Bad Gateway").containsOnlyOnce("Access-Control-Allow-Origin: *");
+        }
+        try (Socket call = send("GET /v2/keys/%zz")) {
+            assertThat(head(call)).startsWith("HTTP/1.1 400 Bad Request").containsOnlyOnce("Access-Control-Allow-Origin: *");
+        }
+    }
+
+    private Socket send(String request) throws IOException {
+        var socket = new Socket(clientUrl.getHost(), clientUrl.getPort());
+        socket.setSoTimeout(DEADLINE_MILLIS);
+        socket.getOutputStream().write((request + " HTTP/1.1\r\nHost: localhost\r\nOrigin: http://b.test:1\r\n"
+                + "Content-Length: 0\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+        return socket;
+    }
+
+    private static List<String> head(Socket call) throws IOException {
+        return new BufferedReader(new InputStreamReader(call.getInputStream(), StandardCharsets.UTF_8)).lines()
+                .takeWhile(line -> !line.isEmpty()).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"*, http://b.test:1, *", "*, *, *", "http://a.test:1, http://b.test:1, http://b.test:1",
+        "http://b.test:1, *, http://b.test:1", "http://a.test:1, *, ''"})
+    void a_response_has_the_proxys_cors_headers_or_those_of_a_member_that_names_the_origin(String ofProxy,
+            String ofMember, String expected) throws Exception {
+        start("--cors=" + ofProxy);
+        try (Socket call = send("GET /version")) {
+            respond(0, "", "HTTP/1.1 200 OK\r\nAccess-Control-Allow-Origin: " + ofMember
+                    + "\r\nAccess-Control-Allow-Methods: GET\r\nContent-Length: 0\r\n\r\n");
+            List<String> head = head(call);
+            assertThat(head).startsWith("HTTP/1.1 200 OK").filteredOn(line -> line.contains("Allow-Origin"))
+                    .isEqualTo(expected.isEmpty() ? List.of() : List.of("Access-Control-Allow-Origin: " + expected));
+            assertThat(head).filteredOn(line -> line.contains("Allow-Methods")).hasSize(expected.isEmpty() ? 0 : 1);
         }
     }
 

@@ -28,12 +28,15 @@ final class FailoverProxyHandler extends ProxyHandler {
     private final UpstreamClient http;
     private final ProxyEndpoints endpoints;
     private final ProxyMetrics metrics;
+    private final ProxyCors cors;
     private final int bodyBytesMax;
 
-    FailoverProxyHandler(UpstreamClient http, ProxyEndpoints endpoints, ProxyMetrics metrics, int bodyBytesMax) {
+    FailoverProxyHandler(UpstreamClient http, ProxyEndpoints endpoints, ProxyMetrics metrics, ProxyCors cors,
+            int bodyBytesMax) {
         this.http = http;
         this.endpoints = endpoints;
         this.metrics = metrics;
+        this.cors = cors;
         this.bodyBytesMax = bodyBytesMax;
         setViaHost("minos"); // Jetty would look up the machine's name.
     }
@@ -98,11 +101,17 @@ final class FailoverProxyHandler extends ProxyHandler {
         return ((ForwardingAttempt) attempt).content();
     }
 
-    /** Only the proxy's own date and CORS headers are sent, because neither may occur twice. */
+    @Override
+    protected org.eclipse.jetty.client.Response.CompleteListener newServerToProxyResponseListener(Request attempt,
+            org.eclipse.jetty.client.Request upstream, Response response, Callback callback) {
+        upstream.onResponseHeaders(received -> cors.addMembers(received.getHeaders(), response));
+        return super.newServerToProxyResponseListener(attempt, upstream, response, callback);
+    }
+
+    /** Neither the date nor the CORS headers may occur twice, so they are not simply copied. */
     @Override
     protected @Nullable HttpField filterServerToProxyResponseField(HttpField field) {
-        String name = field.getLowerCaseName();
-        return name.equals("date") || name.startsWith("access-control-allow-") ? null : field;
+        return field.getHeader() == HttpHeader.DATE || ProxyCors.isHeader(field) ? null : field;
     }
 
     @Override
@@ -116,7 +125,9 @@ final class FailoverProxyHandler extends ProxyHandler {
         } else if (attempt.isRead() && !response.getHeaders().contains(HttpHeader.CONTENT_LENGTH)) {
             callback.succeeded(); // As in etcd, a broken watch ends with an empty body, so its client polls again.
         } else {
+            List<HttpField> corsHeaders = response.getHeaders().stream().filter(ProxyCors::isHeader).toList();
             response.reset();
+            corsHeaders.forEach(response.getHeaders()::add);
             error(response, HttpStatus.BAD_GATEWAY_502, "the endpoint's response was cut off", callback);
         }
     }

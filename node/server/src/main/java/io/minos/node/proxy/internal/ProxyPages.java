@@ -5,7 +5,6 @@ import io.minos.node.front.http.Answers;
 import io.minos.node.outcome.EtcdError.Code;
 import java.io.IOException;
 import java.net.URI;
-import java.util.List;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpStatus;
@@ -17,13 +16,13 @@ import org.eclipse.jetty.util.Callback;
 /** Responds to the requests that a proxy does not forward, in etcd's order of precedence. */
 final class ProxyPages extends Handler.Abstract {
     private final boolean readOnly;
-    private final List<String> corsOrigins;
+    private final ProxyCors cors;
     private final ProxyEndpoints endpoints;
     private final ProxyMetrics metrics;
 
-    ProxyPages(boolean readOnly, List<String> corsOrigins, ProxyEndpoints endpoints, ProxyMetrics metrics) {
+    ProxyPages(boolean readOnly, ProxyCors cors, ProxyEndpoints endpoints, ProxyMetrics metrics) {
         this.readOnly = readOnly;
-        this.corsOrigins = corsOrigins;
+        this.cors = cors;
         this.endpoints = endpoints;
         this.metrics = metrics;
     }
@@ -47,7 +46,7 @@ final class ProxyPages extends Handler.Abstract {
             Answers.status(response, HttpStatus.NOT_IMPLEMENTED_501, "", callback);
             return true;
         }
-        Answers.allowOrigins(corsOrigins, request, response);
+        cors.addOwn(request, response);
         if (HttpMethod.OPTIONS.is(request.getMethod())) {
             Answers.status(response, HttpStatus.OK_200, "", callback);
         } else if (!"/v2/config/local/proxy".equals(path)) {

@@ -37,11 +37,13 @@ public final class ProxyServer implements AutoCloseable {
         server.addBean(new EndpointRefresher(new UpstreamClient(options, tls.peerUrls()), endpoints,
                 new ProxyClusterFile(config.dataDir()), peerUrls, options.refreshMillis()));
         var http = new UpstreamClient(options, tls.clientUrls());
+        var cors = new ProxyCors(config.corsOrigins());
         var pages = new Handler.Sequence(
-                new ProxyPages(options.readOnly(), config.corsOrigins(), endpoints, metrics),
-                new FailoverProxyHandler(http, endpoints, metrics, bodyBytesMax));
+                new ProxyPages(options.readOnly(), cors, endpoints, metrics),
+                new FailoverProxyHandler(http, endpoints, metrics, cors, bodyBytesMax));
         server.setErrorHandler((request, response, callback) -> {
             int status = response.getStatus();
+            cors.addOwn(request, response);
             Answers.textError(response, status, status + " " + HttpStatus.getMessage(status), callback);
             return true;
         });
