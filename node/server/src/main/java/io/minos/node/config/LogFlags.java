@@ -20,7 +20,7 @@ final class LogFlags {
         List<String> given = outputs(settings);
         SortedMap<String, String> packageLevels = PackageLevels.read(settings);
         switch (logger) {
-            case "capnslog" -> checkText(given);
+            case "capnslog" -> checkText(given, settings.isTrue("enable-log-rotation"));
             case "zap" -> checkJson(given);
             default -> throw refusal("unknown logger option \"" + logger + "\"");
         }
@@ -65,7 +65,10 @@ final class LogFlags {
         return List.copyOf(new TreeSet<>(List.of(list.split(",", -1))));
     }
 
-    private static void checkText(List<String> outputs) throws ConfigException {
+    private static void checkText(List<String> outputs, boolean rotates) throws ConfigException {
+        if (rotates) { // etcd has rotation since 3.5, whose only logger is zap.
+            throw LogRotationFlags.needsOneFile();
+        }
         if (outputs.size() != 1) {
             throw refusal("--logger=capnslog supports only 1 value in '--log-outputs', got " + quoted(outputs));
         }

@@ -24,8 +24,7 @@ final class LogRotationFlags {
     static LogRotation read(Settings settings, List<String> outputs) throws ConfigException {
         Set<String> streams = Set.of(LogOptions.STDERR, LogOptions.STDOUT, LogOptions.JOURNAL);
         if (outputs.stream().filter(output -> !streams.contains(output)).count() != 1) {
-            throw new ConfigException(ConfigException.INVALID,
-                    "--enable-log-rotation requires --logger=zap and a single file path in --log-outputs");
+            throw needsOneFile();
         }
         var fields = new LogRotationFlags(parse(settings.text("log-rotation-config-json")));
         long mebibytes = fields.number("maxsize");
@@ -35,6 +34,11 @@ final class LogRotationFlags {
             settings.notice("unknown key \"" + name + "\" in --log-rotation-config-json, ignored");
         }
         return rotation;
+    }
+
+    static ConfigException needsOneFile() {
+        return new ConfigException(ConfigException.INVALID,
+                "--enable-log-rotation requires --logger=zap and a single file path in --log-outputs");
     }
 
     private static JsonNode parse(String text) throws ConfigException {
