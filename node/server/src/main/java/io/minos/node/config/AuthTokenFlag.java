@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /** etcd's {@code --auth-token}: a kind of token and its options, {@code jwt,priv-key=k.pem,sign-method=RS256,ttl=10m}. */
 final class AuthTokenFlag {
@@ -16,7 +15,7 @@ final class AuthTokenFlag {
     private AuthTokenFlag() {}
 
     /** @return empty for simple tokens */
-    static Optional<Jwt> parse(String text, Consumer<String> notice) throws ConfigException {
+    static Optional<Jwt> parse(String text) throws ConfigException {
         String[] parts = text.split(",", -1);
         Map<String, String> options = new TreeMap<>();
         for (int i = 1; i < parts.length; i++) {
@@ -25,14 +24,18 @@ final class AuthTokenFlag {
                 throw invalid("--auth-token has an option that is not name=value, or has it twice: \"" + parts[i] + "\"");
             }
         }
-        return switch (parts[0]) {
+        Optional<Jwt> jwt = switch (parts[0]) {
             case "", "simple" -> Optional.empty();
-            case "jwt" -> Optional.of(jwt(options, notice));
+            case "jwt" -> Optional.of(jwt(options));
             default -> throw invalid("unknown token type \"" + parts[0] + "\" for --auth-token");
         };
+        if (!options.isEmpty()) {
+            throw SecuritySettings.unknown("the option " + options.keySet().iterator().next() + " of --auth-token");
+        }
+        return jwt;
     }
 
-    private static Jwt jwt(Map<String, String> options, Consumer<String> notice) throws ConfigException {
+    private static Jwt jwt(Map<String, String> options) throws ConfigException {
         String method = taken(options, "sign-method");
         if (!method.matches("(RS|PS|ES|HS)(256|384|512)")) {
             throw invalid("--auth-token=jwt needs a sign-method (RS256, …): auth: invalid auth signature method");
@@ -47,9 +50,6 @@ final class AuthTokenFlag {
         boolean needsPrivate = method.startsWith("HS");
         if (privateKey.isEmpty() && (needsPrivate || publicKey.isEmpty())) {
             throw new ConfigException(ConfigException.INVALID, "auth: missing key data: --auth-token=jwt needs a priv-key" + (needsPrivate ? "" : " or a pub-key"));
-        }
-        if (!options.isEmpty()) {
-            notice.accept("unknown JWT options: " + options.keySet());
         }
         return new Jwt(method, publicKey, privateKey, parsed.get());
     }

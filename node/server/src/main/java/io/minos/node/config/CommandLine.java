@@ -58,7 +58,7 @@ final class CommandLine {
             String what = flag.kind() == Kind.BOOL ? "invalid boolean value \"" + value + "\" for -" : "invalid value \"" + value + "\" for flag -";
             throw usage(what + name + ": " + problem);
         }
-        settings.set(flag, value);
+        settings.set(flag, value, "--" + name);
     }
 
     private String next(String name) throws ConfigException {

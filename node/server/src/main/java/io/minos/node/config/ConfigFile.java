@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A YAML file with etcd's own keys. Loaded, with all of YAML's classes, only when one is given. */
 final class ConfigFile {
@@ -46,9 +47,18 @@ final class ConfigFile {
 
     private void read() throws IOException, ConfigException {
         JsonToken first = yaml.nextToken();
-        if (first == null || first == JsonToken.VALUE_NULL) {
-            return;
+        if (first != null && first != JsonToken.VALUE_NULL) {
+            document(first);
         }
+        while (yaml.nextToken() != null) {
+            Optional<String> lost = skipValue("");
+            if (lost.isPresent()) {
+                throw SecuritySettings.notApplied(lost.get(), "only the file's first document counts", "move it there");
+            }
+        }
+    }
+
+    private void document(JsonToken first) throws IOException, ConfigException {
         if (first != JsonToken.START_OBJECT) {
             throw invalid("is not a map of settings");
         }
@@ -66,8 +76,11 @@ final class ConfigFile {
     private void setting(String key) throws IOException, ConfigException {
         Flag flag = Flags.named(key).orElse(null);
         if (flag == null) {
+            Optional<String> lost = skipValue(key);
+            if (lost.isPresent()) {
+                throw SecuritySettings.unknown(lost.get());
+            }
             settings.notice("unknown key \"" + key + "\" in " + path + ", ignored");
-            yaml.skipChildren();
             return;
         }
         if (yaml.currentToken() == JsonToken.VALUE_NULL) {
@@ -82,9 +95,39 @@ final class ConfigFile {
             throw invalid("invalid value \"" + value + "\" for " + key + ": " + problem);
         }
         // as in etcd, an empty text in the file leaves the default
-        if (!value.isEmpty()) {
-            settings.set(flag, value);
+        if (value.isEmpty()) {
+            return;
         }
+        String earlier = settings.isChanged(key) ? settings.text(key) : "";
+        settings.set(flag, value, source(key));
+        if (!earlier.isEmpty() && !earlier.equals(settings.text(key)) && SecuritySettings.isOne(key)) {
+            throw SecuritySettings.notApplied(source(key), "a later key gives it another value", "remove one of them");
+        }
+    }
+
+    /** Skips the current value, and stops at the first security setting in it that is not empty. */
+    private Optional<String> skipValue(String key) throws IOException {
+        JsonToken start = yaml.currentToken();
+        if (start.isScalarValue()) {
+            boolean isGiven = start != JsonToken.VALUE_NULL && !yaml.getText().isEmpty();
+            return isGiven && SecuritySettings.isOne(key) ? Optional.of(source(key)) : Optional.empty();
+        }
+        while (!yaml.nextToken().isStructEnd()) {
+            String inner = key;
+            if (start == JsonToken.START_OBJECT) {
+                inner = (key.isEmpty() ? "" : key + ".") + yaml.currentName();
+                yaml.nextToken();
+            }
+            Optional<String> found = skipValue(inner);
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private String source(String key) {
+        return "the key " + key + " in " + path;
     }
 
     private String value(String key) throws IOException, ConfigException {
@@ -105,7 +148,6 @@ final class ConfigFile {
         return yaml.getText();
     }
 
-    /** A key that is not known must not be passed over here. */
     private void security(String section) throws IOException, ConfigException {
         if (yaml.currentToken() == JsonToken.VALUE_NULL) {
             return;
@@ -116,10 +158,11 @@ final class ConfigFile {
         while (yaml.nextToken() == JsonToken.FIELD_NAME) {
             String key = yaml.currentName();
             yaml.nextToken();
-            if (Flags.named(SECURITY.get(section) + key).isEmpty()) {
-                throw invalid("unknown key " + section + "." + key);
+            if (Flags.named(SECURITY.get(section) + key).isPresent()) {
+                setting(SECURITY.get(section) + key);
+            } else if (skipValue(section + "." + key).isPresent()) {
+                throw SecuritySettings.unknown(source(section + "." + key));
             }
-            setting(SECURITY.get(section) + key);
         }
     }
 

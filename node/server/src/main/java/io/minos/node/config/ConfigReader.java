@@ -19,7 +19,8 @@ final class ConfigReader {
     /** A member remembers the size of each. */
     private static final int CATCH_UP_ENTRIES_MAX = 1_000_000;
     private static final long ELECTION_MILLIS_MAX = 50_000;
-    private static final int BCRYPT_COST = 10;
+    /** These are etcd's names for {@link TlsOptions#PROTOCOLS}. */
+    private static final List<String> TLS_VERSIONS = List.of("TLS1.2", "TLS1.3");
     private static final int BCRYPT_COST_MIN = 4;
     private static final int BCRYPT_COST_MAX = 31;
     private static final int TOKEN_TTL_SECONDS = 300;
@@ -49,7 +50,9 @@ final class ConfigReader {
                 Environment.read(environment, given);
                 return new ConfigReader(given, false).run();
             }
-            return new ConfigReader(ConfigFile.read(file), true).run();
+            Settings fromFile = ConfigFile.read(file);
+            SecuritySettings.checkBesideFile(fromFile, given, environment);
+            return new ConfigReader(fromFile, true).run();
         } catch (ConfigException e) {
             String text = e.exitCode() == ConfigException.USAGE ? e.text() : "error verifying flags, " + e.text();
             return new Invocation.Refuse(text + ". See 'minos node --help'.", e.exitCode());
@@ -65,6 +68,7 @@ final class ConfigReader {
         checkAdvertised();
         checkNames();
         NodeConfig config = config(discovery);
+        SecuritySettings.checkEffective(settings);
         if (!settings.isSet("data-dir") || settings.text("data-dir").isEmpty()) {
             settings.notice("no data-dir provided, using default data-dir ./" + config.dataDir());
         }
@@ -144,7 +148,26 @@ final class ConfigReader {
         return new TlsOptions(settings.text(prefix + "cert-file"), settings.text(prefix + "key-file"), settings.text(prefix + "trusted-ca-file"),
                 settings.text(ofCrl + "crl-file"), settings.isTrue(prefix + "client-cert-auth"), Flags.named(ofAllowed + "allowed-cn").map(cn -> settings.text(cn.name())).orElse(""),
                 settings.text(ofAllowed + "allowed-hostname"), checkAddress, settings.isTrue(prefix + "auto-tls"),
-                suites.isEmpty() ? List.of() : List.of(suites.split(",", -1)), clientCert, clientKey);
+                suites.isEmpty() ? List.of() : List.of(suites.split(",", -1)), clientCert, clientKey,
+                settings.text(prefix + "ca-file"), protocols());
+    }
+
+    /** Returns the JVM's names of the allowed TLS versions (etcd 3.4.45, embed/config.go, Validate). */
+    private List<String> protocols() throws ConfigException {
+        int min = tlsVersion("tls-min-version", 0);
+        int max = tlsVersion("tls-max-version", TLS_VERSIONS.size() - 1);
+        refuseIf(min > max, "min version (" + TLS_VERSIONS.get(min) + ") is greater than max version ("
+                + TLS_VERSIONS.get(max) + ")");
+        refuseIf(min > 0 && settings.isChanged("cipher-suites"),
+                "cipher suites cannot be configured when only TLS1.3 is enabled");
+        return TlsOptions.PROTOCOLS.subList(min, max + 1);
+    }
+
+    private int tlsVersion(String flag, int ifEmpty) throws ConfigException {
+        String version = settings.text(flag);
+        refuseIf(!version.isEmpty() && !TLS_VERSIONS.contains(version), "unexpected TLS version \"" + version
+                + "\" (must be one of: TLS1.2, TLS1.3) for --" + flag);
+        return version.isEmpty() ? ifEmpty : TLS_VERSIONS.indexOf(version);
     }
 
     // ---- checks, in the order in which etcd makes them
@@ -251,15 +274,15 @@ final class ConfigReader {
         return Optional.of(byRevision ? new AutoCompaction.Revisions(number) : new AutoCompaction.Age(age));
     }
 
-    /** As etcd, a cost that bcrypt does not know is none, and so is a TTL of 0. */
+    /** As in etcd, a TTL of 0 means the default. */
     private AuthOptions auth() throws ConfigException {
         long cost = number("bcrypt-cost");
         if (cost < BCRYPT_COST_MIN || cost > BCRYPT_COST_MAX) {
-            settings.notice("Use default bcrypt-cost " + BCRYPT_COST + " instead of the invalid value " + cost);
-            cost = BCRYPT_COST;
+            throw SecuritySettings.notApplied(settings.source("bcrypt-cost"), "bcrypt has no such cost",
+                    "choose one from " + BCRYPT_COST_MIN + " to " + BCRYPT_COST_MAX);
         }
         long ttl = Math.min(number("auth-token-ttl"), Integer.MAX_VALUE);
-        return new AuthOptions((int) cost, Duration.ofSeconds(ttl == 0 ? TOKEN_TTL_SECONDS : ttl), AuthTokenFlag.parse(settings.text("auth-token"), settings::notice),
+        return new AuthOptions((int) cost, Duration.ofSeconds(ttl == 0 ? TOKEN_TTL_SECONDS : ttl), AuthTokenFlag.parse(settings.text("auth-token")),
                 settings.isTrue("client-cert-auth"));
     }
 

@@ -22,7 +22,12 @@ final class Environment {
                 set(flag, key, value, settings);
             }
         }
-        unrecognized.forEach((key, value) -> settings.notice("unrecognized environment variable " + key + "=" + value));
+        for (Map.Entry<String, String> variable : unrecognized.entrySet()) {
+            if (!variable.getValue().isEmpty() && SecuritySettings.isOne(variable.getKey())) {
+                throw SecuritySettings.unknown("the variable " + variable.getKey());
+            }
+            settings.notice("unrecognized environment variable " + variable.getKey() + "=" + variable.getValue());
+        }
     }
 
     private static void set(Flag flag, String key, String value, Settings settings) throws ConfigException {
@@ -30,7 +35,7 @@ final class Environment {
         if (!problem.isEmpty()) {
             throw new ConfigException(ConfigException.INVALID, "invalid value \"" + value + "\" for " + key + ": " + problem);
         }
-        settings.set(flag, value);
+        settings.set(flag, value, "the variable " + key);
         settings.notice("recognized and used environment variable " + key + "=" + value);
     }
 }

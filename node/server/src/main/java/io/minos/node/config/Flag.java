@@ -10,8 +10,9 @@ import java.util.Set;
  * @param group under which the help shows it; empty: not at all
  * @param standard what it is when not given
  * @param use what becomes of it
+ * @param needs what must hold for it to have an effect, if it is a security setting
  */
-record Flag(String name, Kind kind, String standard, Use use, String group, String help) {
+record Flag(String name, Kind kind, String standard, Use use, String group, String help, Needs needs) {
     /** What becomes of a flag's value. */
     sealed interface Use {
         /** It does what it does in etcd. */
@@ -22,6 +23,10 @@ record Flag(String name, Kind kind, String standard, Use use, String group, Stri
 
         /** To ignore any other value would be a lie about security or durability. */
         record OnlyAs(Set<String> values) implements Use {}
+    }
+
+    Flag(String name, Kind kind, String standard, Use use, String group, String help) {
+        this(name, kind, standard, use, group, help, Needs.NOTHING);
     }
 
     /** {@code data-dir} is {@code ETCD_DATA_DIR}. */

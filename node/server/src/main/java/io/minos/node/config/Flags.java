@@ -32,7 +32,7 @@ final class Flags {
         member();
         clustering();
         proxy();
-        security();
+        tlsAndCors();
         auth();
         monitoring();
         withoutMeaningHere();
@@ -117,42 +117,59 @@ final class Flags {
                 "Time (in milliseconds) that an endpoint may be silent, even during a watch (0: no limit).");
     }
 
-    private void security() {
-        used("cert-file", Kind.TEXT, "", SECURITY, "Path to the client server TLS cert file.");
-        used("key-file", Kind.TEXT, "", SECURITY, "Path to the client server TLS key file.");
-        used("client-cert-file", Kind.TEXT, "", SECURITY,
+    private void tlsAndCors() {
+        security("cert-file", Kind.TEXT, "", Needs.CLIENT_TLS, "Path to the client server TLS cert file.");
+        security("key-file", Kind.TEXT, "", Needs.CLIENT_TLS, "Path to the client server TLS key file.");
+        security("client-cert-file", Kind.TEXT, "", Needs.CLIENT_TLS,
                 "Path to the TLS cert that a proxy presents to members, in place of --cert-file.");
-        used("client-key-file", Kind.TEXT, "", SECURITY, "Path to the key of --client-cert-file.");
-        used("client-cert-auth", Kind.BOOL, "false", SECURITY, "Enable client cert authentication.");
-        used("client-crl-file", Kind.TEXT, "", SECURITY, "Path to the client certificate revocation list file.");
-        used("client-cert-allowed-hostname", Kind.TEXT, "", SECURITY, "Allowed TLS hostname for client cert authentication.");
-        used("trusted-ca-file", Kind.TEXT, "", SECURITY, "Path to the client server TLS trusted CA cert file.");
-        used("auto-tls", Kind.BOOL, "false", SECURITY, "Client TLS using generated certificates.");
-        used("peer-cert-file", Kind.TEXT, "", SECURITY, "Path to the peer server TLS cert file.");
-        used("peer-key-file", Kind.TEXT, "", SECURITY, "Path to the peer server TLS key file.");
-        used("peer-client-cert-file", Kind.TEXT, "", SECURITY,
+        security("client-key-file", Kind.TEXT, "", Needs.CLIENT_TLS, "Path to the key of --client-cert-file.");
+        security("client-cert-auth", Kind.BOOL, "false", Needs.CLIENT_LISTENER, "Enable client cert authentication.");
+        security("client-crl-file", Kind.TEXT, "", Needs.CLIENT_CERTIFICATES,
+                "Path to the client certificate revocation list file.");
+        security("client-cert-allowed-hostname", Kind.TEXT, "", Needs.CLIENT_CERTIFICATES,
+                "Allowed TLS hostname for client cert authentication.");
+        security("trusted-ca-file", Kind.TEXT, "", Needs.CLIENT_TLS,
+                "Path to the client server TLS trusted CA cert file.");
+        security("ca-file", Kind.TEXT, "", Needs.CLIENT_TLS,
+                "Deprecated; use --trusted-ca-file. If both are given, the CAs of both are trusted.");
+        security("auto-tls", Kind.BOOL, "false", Needs.CLIENT_TLS, "Client TLS using generated certificates.");
+        security("peer-cert-file", Kind.TEXT, "", Needs.PEER_TLS, "Path to the peer server TLS cert file.");
+        security("peer-key-file", Kind.TEXT, "", Needs.PEER_TLS, "Path to the peer server TLS key file.");
+        security("peer-client-cert-file", Kind.TEXT, "", Needs.PEER_TLS,
                 "Path to the TLS cert to present when dialing peers, in place of --peer-cert-file.");
-        used("peer-client-key-file", Kind.TEXT, "", SECURITY, "Path to the key of --peer-client-cert-file.");
-        used("peer-client-cert-auth", Kind.BOOL, "false", SECURITY, "Enable peer client cert authentication.");
-        used("peer-trusted-ca-file", Kind.TEXT, "", SECURITY, "Path to the peer server TLS trusted CA file.");
-        used("peer-cert-allowed-cn", Kind.TEXT, "", SECURITY, "Required CN for client certs connecting to the peer endpoint.");
-        used("peer-cert-allowed-hostname", Kind.TEXT, "", SECURITY, "Allowed TLS hostname for inter peer authentication.");
-        used("peer-auto-tls", Kind.BOOL, "false", SECURITY, "Peer TLS using self-generated certificates if --peer-key-file and --peer-cert-file are not provided.");
-        used("peer-crl-file", Kind.TEXT, "", SECURITY, "Path to the peer certificate revocation list file.");
-        used("experimental-peer-skip-client-san-verification", Kind.BOOL, "false", SECURITY, "Skip verification of SAN field in client certificate for peer connections.");
-        used("cors", Kind.ORIGINS, "*", SECURITY,
+        security("peer-client-key-file", Kind.TEXT, "", Needs.PEER_TLS, "Path to the key of --peer-client-cert-file.");
+        security("peer-client-cert-auth", Kind.BOOL, "false", Needs.PEER_LISTENER,
+                "Enable peer client cert authentication.");
+        security("peer-trusted-ca-file", Kind.TEXT, "", Needs.PEER_TLS, "Path to the peer server TLS trusted CA file.");
+        security("peer-ca-file", Kind.TEXT, "", Needs.PEER_TLS,
+                "Deprecated; use --peer-trusted-ca-file. If both are given, the CAs of both are trusted.");
+        security("peer-cert-allowed-cn", Kind.TEXT, "", Needs.PEER_CERTIFICATES,
+                "Required CN for client certs connecting to the peer endpoint.");
+        security("peer-cert-allowed-hostname", Kind.TEXT, "", Needs.PEER_CERTIFICATES,
+                "Allowed TLS hostname for inter peer authentication.");
+        security("peer-auto-tls", Kind.BOOL, "false", Needs.PEER_TLS,
+                "Peer TLS using self-generated certificates if --peer-key-file and --peer-cert-file are not provided.");
+        security("peer-crl-file", Kind.TEXT, "", Needs.PEER_CERTIFICATES,
+                "Path to the peer certificate revocation list file.");
+        security("experimental-peer-skip-client-san-verification", Kind.BOOL, "false", Needs.NOTHING,
+                "Skip verification of SAN field in client certificate for peer connections.");
+        security("cors", Kind.ORIGINS, "*", Needs.NOTHING,
                 "Comma-separated list of origins that are allowed cross-origin requests (empty or '*': all).");
-        used("cipher-suites", Kind.TEXT, "", SECURITY,
+        security("cipher-suites", Kind.TEXT, "", Needs.ANY_TLS,
                 "Comma-separated list of supported TLS cipher suites between client/server and peers (empty: JVM "
                         + "defaults).");
+        security("tls-min-version", Kind.TEXT, "TLS1.2", Needs.ANY_TLS,
+                "Minimum TLS version for clients and peers ('TLS1.2' or 'TLS1.3').");
+        security("tls-max-version", Kind.TEXT, "", Needs.NOTHING,
+                "Maximum TLS version for clients and peers ('TLS1.2' or 'TLS1.3'; empty: no limit).");
     }
 
     private void auth() {
         used("auth-token", Kind.TEXT, "simple", AUTH,
                 "Token type: 'simple', or 'jwt,pub-key=<file>,priv-key=<file>,sign-method=<RS256…>,ttl=<duration>'.");
         used("bcrypt-cost", Kind.UINT32, "10", AUTH, "Cost of hashing passwords with bcrypt, between 4 and 31.");
-        used("auth-token-ttl", Kind.UINT32, "300", AUTH,
-                "Time (in seconds) after which an unused simple token expires.");
+        add(new Flag("auth-token-ttl", Kind.UINT32, "300", new Use.Used(), AUTH,
+                "Time (in seconds) after which an unused simple token expires.", Needs.SIMPLE_TOKENS));
     }
 
     private void monitoring() {
@@ -198,6 +215,10 @@ final class Flags {
 
     private void used(String name, Kind kind, String standard, String group, String help) {
         add(new Flag(name, kind, standard, new Use.Used(), group, help));
+    }
+
+    private void security(String name, Kind kind, String standard, Needs needs, String help) {
+        add(new Flag(name, kind, standard, new Use.Used(), SECURITY, help, needs));
     }
 
     private void ignored(Kind kind, String... names) {
@@ -256,7 +277,8 @@ final class Flags {
             }
         }
         return text.append("\nOther etcd flags are ignored with a notice; docs/stores/reference.md gives the reasons.\n"
-                + "--host-whitelist, --unsafe-no-fsync and --enable-grpc-gateway accept only their defaults.\n")
+                + "--host-whitelist, --unsafe-no-fsync and --enable-grpc-gateway accept only their defaults.\n"
+                + "A security setting that the node would not apply stops its start.\n")
                 .toString();
     }
 }

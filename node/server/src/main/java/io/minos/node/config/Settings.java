@@ -8,10 +8,21 @@ import java.util.Map;
 /** Values by flag, wherever they came from, each well-formed; and what the user should be told about them. */
 final class Settings {
     private final Map<String, String> values = new HashMap<>();
+    private final Map<String, String> sources = new HashMap<>();
     private final List<String> notices = new ArrayList<>();
 
     boolean isSet(String name) {
         return values.containsKey(name);
+    }
+
+    /** Returns whether the flag has a value that is neither empty nor its default. */
+    boolean isChanged(String name) {
+        return !text(name).isEmpty() && !text(name).equals(Flags.named(name).orElseThrow().standard());
+    }
+
+    /** Returns where a flag that is set was given, such as "the variable ETCD_NAME". */
+    String source(String name) {
+        return sources.getOrDefault(name, "--" + name);
     }
 
     boolean isAnySet(String prefix) {
@@ -35,7 +46,8 @@ final class Settings {
     }
 
     /** @param value well-formed; of a boolean's many spellings one is kept */
-    void set(Flag flag, String value) {
+    void set(Flag flag, String value, String source) {
+        sources.put(flag.name(), source);
         values.put(flag.name(), flag.kind() == Kind.BOOL ? String.valueOf(Kind.isTrue(value)) : value);
     }
 

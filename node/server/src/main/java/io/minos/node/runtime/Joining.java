@@ -25,15 +25,13 @@ record Joining(MemberIdentity self, MemberTable table, Member us) {
 
     /** Asks until the answer fits the flags, but not for long. */
     static Joining ask(NodeConfig config, Optional<Tls> tls) throws StartException {
-        HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(1));
-        tls.ifPresent(ours -> client.sslContext(ours.context()));
-        HttpClient http = client.build();
+        HttpClient http = client(tls);
         List<URI> others = config.initialCluster().entrySet().stream().filter(entry -> !entry.getKey().equals(config.name()))
                 .flatMap(entry -> entry.getValue().stream()).toList();
         long begun = System.nanoTime();
         Optional<Long> answeredFirst = Optional.empty();
         while (true) {
-            Optional<MemberTable> table = MemberTables.newest(http, others);
+            Optional<MemberTable> table = MemberTables.newest(http, tls, others);
             Optional<String> problem = table.flatMap(answer -> problem(config, answer));
             if (table.isPresent() && problem.isEmpty()) {
                 return of(config, table.get());
@@ -48,6 +46,12 @@ record Joining(MemberIdentity self, MemberTable table, Member us) {
             }
             pause();
         }
+    }
+
+    static HttpClient client(Optional<Tls> tls) {
+        HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(1));
+        tls.ifPresent(ours -> client.sslContext(ours.context()).sslParameters(ours.parameters()));
+        return client.build();
     }
 
     private static Joining of(NodeConfig config, MemberTable table) {

@@ -3,6 +3,7 @@ package io.minos.node.runtime;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.minos.etcd.api.Member;
 import io.minos.node.replica.Published;
+import io.minos.node.tls.Tls;
 import io.minos.node.transport.HttpPeerTransport;
 import io.minos.node.transport.PeerProto.MemberTable;
 import io.minos.node.transport.UnixUrls;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLSession;
 
 /** The members as one of them has them applied, for one that wants to join and has no name for itself yet. */
 final class MemberTables {
@@ -31,14 +33,20 @@ final class MemberTables {
     }
 
     /** The one with most of the log, of all that answer at these peer URLs; empty if none does. Unix sockets are not asked. */
-    static Optional<MemberTable> newest(HttpClient http, Collection<URI> peerUrls) {
-        List<CompletableFuture<Optional<MemberTable>>> asked = peerUrls.stream().filter(url -> !UnixUrls.isOne(url)).map(url -> ask(http, url)).toList();
+    static Optional<MemberTable> newest(HttpClient http, Optional<Tls> tls, Collection<URI> peerUrls) {
+        List<CompletableFuture<Optional<MemberTable>>> asked = peerUrls.stream().filter(url -> !UnixUrls.isOne(url)).map(url -> ask(http, tls, url)).toList();
         return asked.stream().map(CompletableFuture::join).flatMap(Optional::stream).max(Comparator.comparingLong(MemberTable::getApplied));
     }
 
-    private static CompletableFuture<Optional<MemberTable>> ask(HttpClient http, URI url) {
+    private static CompletableFuture<Optional<MemberTable>> ask(HttpClient http, Optional<Tls> tls, URI url) {
         HttpRequest request = HttpRequest.newBuilder(url.resolve(HttpPeerTransport.MEMBERS_PATH)).timeout(ANSWER_MAX).build();
-        return http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()).handle((answer, failure) -> failure == null && answer.statusCode() == 200 ? parse(answer.body()) : Optional.empty());
+        return http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()).handle((answer, failure) ->
+                failure == null && answer.statusCode() == 200 && isAdmitted(answer, tls) ? parse(answer.body()) : Optional.empty());
+    }
+
+    private static boolean isAdmitted(HttpResponse<?> answer, Optional<Tls> tls) {
+        Optional<SSLSession> session = answer.sslSession();
+        return session.isEmpty() || tls.isEmpty() || tls.get().admitsDialed(session.get());
     }
 
     /** Something else may be serving there. */

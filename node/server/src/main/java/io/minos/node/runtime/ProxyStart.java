@@ -74,7 +74,8 @@ final class ProxyStart {
         TlsOptions client = config.clientTls();
         TlsOptions peer = config.peerTls();
         boolean hasOwn = !client.isEmpty() || !client.clientCertFile().isEmpty() || client.auto();
-        return hasOwn || peer.isUnset() || peer.isEmpty() && peer.auto() ? client : peer;
+        boolean peerHasFiles = !peer.isEmpty() || !peer.clientCertFile().isEmpty() || !peer.caFiles().isEmpty();
+        return hasOwn || !peerHasFiles || peer.isEmpty() && peer.auto() ? client : peer;
     }
 
     private static List<URI> peerUrls(NodeConfig config) throws IOException, DiscoveryException, InterruptedException {

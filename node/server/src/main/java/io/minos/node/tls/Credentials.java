@@ -8,6 +8,7 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,8 @@ record Credentials(Optional<Identity> identity, Optional<Identity> clientIdentit
                 : Optional.of(identity(options.certFile(), files.cert(), options.keyFile(), files.key()));
         Optional<Identity> clientIdentity = options.clientCertFile().isEmpty() ? identity : Optional.of(
                 identity(options.clientCertFile(), files.clientCert(), options.clientKeyFile(), files.clientKey()));
-        List<X509Certificate> authorities = options.trustedCaFile().isEmpty() ? List.of() : Pem.authorities(options.trustedCaFile(), files.trustedCa());
+        List<X509Certificate> authorities = new ArrayList<>(authorities(options.trustedCaFile(), files.trustedCa()));
+        authorities.addAll(authorities(options.caFile(), files.ca()));
         Set<BigInteger> revoked = new HashSet<>();
         if (!options.crlFile().isEmpty()) {
             for (var list : Pem.revocationLists(options.crlFile(), files.crl())) {
@@ -42,7 +44,11 @@ record Credentials(Optional<Identity> identity, Optional<Identity> clientIdentit
                 }
             }
         }
-        return new Credentials(identity, clientIdentity, authorities, Set.copyOf(revoked));
+        return new Credentials(identity, clientIdentity, List.copyOf(authorities), Set.copyOf(revoked));
+    }
+
+    private static List<X509Certificate> authorities(String file, ByteString pem) throws TlsException {
+        return file.isEmpty() ? List.of() : Pem.authorities(file, pem);
     }
 
     private static Identity identity(String certFile, ByteString certPem, String keyFile, ByteString keyPem)

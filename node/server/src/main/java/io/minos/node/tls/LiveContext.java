@@ -48,7 +48,7 @@ final class LiveContext {
             if (!now.equals(files)) {
                 reading = reading(now);
                 files = now;
-                LOG.info("certificates read anew: {} {} {} {}", options.certFile(), options.keyFile(), options.trustedCaFile(), options.crlFile());
+                LOG.info("certificates read anew: {} {} {} {}", options.certFile(), options.keyFile(), String.join(" ", options.caFiles()), options.crlFile());
             }
             complaint = "";
         } catch (TlsException unusable) {

@@ -3,9 +3,15 @@ package io.minos.node.tls;
 import io.minos.node.config.TlsOptions;
 import java.net.URI;
 import java.nio.file.Path;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.List;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import org.eclipse.jetty.io.ssl.SslHandshakeListener;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
@@ -65,9 +71,25 @@ public final class Tls {
         return new ClientTls(live, options, selfMade);
     }
 
-    /** As the files are now, for who dials once and asks nothing but what any client asks of a server's certificate. */
+    /** Returns the context of the current files. Its user must also apply {@link #parameters} and {@link #admitsDialed}. */
     public SSLContext context() {
         return live.current().context();
+    }
+
+    /** Returns the allowed versions and cipher suites. */
+    public SSLParameters parameters() {
+        return TlsVersions.parameters(context(), options);
+    }
+
+    /** Returns whether the server of this session passes the checks of {@link #doorkeeperOfDialed}. */
+    public boolean admitsDialed(SSLSession session) {
+        try {
+            Certificate[] shown = session.getPeerCertificates();
+            checkDialed(Arrays.copyOf(shown, shown.length, X509Certificate[].class));
+            return true;
+        } catch (SSLPeerUnverifiedException | CertificateException refused) {
+            return false;
+        }
     }
 
     public SslHandshakeListener doorkeeper() {
@@ -82,12 +104,13 @@ public final class Tls {
 
     /** Whom we dialed is for the URL's host, unless by the common name alone, which Go does not look at any more. */
     public SslHandshakeListener doorkeeperOfDialed() {
-        Admission admission = new Admission(options);
-        return new Doorkeeper((chain, remote) -> {
-            admission.check(chain, live.current().credentials().revoked());
-            if (!selfMade && AlternativeNames.of(chain[0]).isEmpty()) {
-                throw new CertificateException("x509: certificate relies on legacy Common Name field, use SANs instead");
-            }
-        });
+        return new Doorkeeper((chain, remote) -> checkDialed(chain));
+    }
+
+    private void checkDialed(X509Certificate[] chain) throws CertificateException {
+        new Admission(options).check(chain, live.current().credentials().revoked());
+        if (!selfMade && AlternativeNames.of(chain[0]).isEmpty()) {
+            throw new CertificateException("x509: certificate relies on legacy Common Name field, use SANs instead");
+        }
     }
 }

@@ -25,6 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeConfigTest {
+    private static final String HTTPS = " --listen-client-urls https://127.0.0.1:1 --advertise-client-urls https://127.0.0.1:1"
+            + " --listen-peer-urls https://127.0.0.1:2";
+
     @TempDir
     Path dir;
 
@@ -200,7 +203,7 @@ class NodeConfigTest {
     void each_side_has_its_own_certificates_and_the_cipher_suites_are_of_both() {
         NodeConfig config = config("--cert-file c --key-file k --trusted-ca-file ca --client-cert-auth --client-crl-file crl --client-cert-allowed-hostname h --auto-tls"
                 + " --peer-cert-file pc --peer-key-file pk --peer-trusted-ca-file pca --peer-client-cert-auth --peer-crl-file pcrl --peer-cert-allowed-cn pcn"
-                + " --peer-cert-allowed-hostname ph --peer-auto-tls --cipher-suites TLS_A,TLS_B");
+                + " --peer-cert-allowed-hostname ph --peer-auto-tls --cipher-suites TLS_A,TLS_B" + HTTPS);
         List<String> suites = List.of("TLS_A", "TLS_B");
         assertThat(config.clientTls()).isEqualTo(new TlsOptions("c", "k", "ca", "crl", true, "", "h", false, true, suites));
         assertThat(config.peerTls()).isEqualTo(new TlsOptions("pc", "pk", "pca", "pcrl", true, "pcn", "ph", true, true, suites));
@@ -211,7 +214,8 @@ class NodeConfigTest {
     @Test
     void certificates_that_do_nothing_where_they_are_are_mentioned_in_etcds_words() {
         Invocation.Run run = run(parse("--data-dir d --cert-file c --key-file k --client-cert-auth --trusted-ca-file ca --auto-tls --peer-auto-tls --peer-client-cert-auth"
-                + " --listen-peer-urls http://127.0.0.1:2,https://127.0.0.1:3"));
+                + " --listen-peer-urls http://127.0.0.1:2,https://127.0.0.1:3 --advertise-client-urls http://localhost:2379"
+                + " --listen-client-urls http://localhost:2379,https://127.0.0.1:4"));
         assertThat(run.notices()).containsExactlyInAnyOrder(
                 "ignoring client auto TLS since certs given",
                 "The scheme of client url http://localhost:2379 is HTTP while peer key/cert files are presented. Ignored key/cert files.",
@@ -259,6 +263,8 @@ class NodeConfigTest {
                   cert-file: pc
                   auto-tls: true
                 cipher-suites: [TLS_A, TLS_B]
+                listen-client-urls: https://127.0.0.1:1
+                listen-peer-urls: https://127.0.0.1:2
                 """)).config();
         assertThat(config.clientTls()).isEqualTo(new TlsOptions("c", "k", "ca", "", true, "", "", false, false, List.of("TLS_A", "TLS_B")));
         assertThat(config.peerTls()).isEqualTo(new TlsOptions("pc", "", "", "", false, "", "", true, true, List.of("TLS_A", "TLS_B")));
@@ -333,6 +339,12 @@ class NodeConfigTest {
         "--auto-compaction-retention 1x | error parsing CompactionRetention",
         "--auto-compaction-retention -1 | error parsing CompactionRetention",
         "--enable-log-rotation | requires --logger=zap and a single file path",
+        "--enable-log-rotation --log-outputs n.log | requires --logger=zap and a single file path",
+        "--enable-log-rotation --log-outputs n.log,stderr | requires --logger=zap and a single file path",
+        "--tls-min-version TLS1.1 | unexpected TLS version \"TLS1.1\" (must be one of: TLS1.2, TLS1.3)",
+        "--tls-max-version 1.3 | unexpected TLS version \"1.3\" (must be one of: TLS1.2, TLS1.3) for --tls-max-version",
+        "--tls-min-version TLS1.3 --tls-max-version TLS1.2 | min version (TLS1.3) is greater than max version (TLS1.2)",
+        "--tls-min-version TLS1.3 --cipher-suites A | cipher suites cannot be configured when only TLS1.3 is enabled",
         "--enable-log-rotation --logger zap --log-outputs a,b | a single file path",
         "--enable-log-rotation --logger zap --log-outputs a --log-rotation-config-json { | is not JSON",
         "--enable-log-rotation --logger zap --log-outputs a --log-rotation-config-json {\"MaxAge\":-1} | maxage must",
@@ -423,7 +435,7 @@ class NodeConfigTest {
         "name: [[a]] | name is not a plain value",
         "- a | is not a map of settings",
         "discovery: x | --discovery must be an http or https URL",
-        "client-transport-security: {cert: x} | unknown key client-transport-security.cert",
+        "client-transport-security: {cert: x} | the key client-transport-security.cert in",
         "peer-transport-security: {client-cert-auth: perhaps} | invalid value \"perhaps\" for peer-client-cert-auth",
         "election-timeout: 100 | should be at least as 5 times",
         "a: [ | line 1"})

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,20 +76,14 @@ class EtcdTlsParityTest {
     @ValueSource(strings = {
         "C", "C --cert-file=CERT", "C --key-file=KEY", "C --cert-file=/nope --key-file=KEY", "C --cert-file=CERT --key-file=/nope", "C --cert-file=CERT --key-file=OTHER",
         "C --cert-file=KEY --key-file=KEY", "C --cert-file=CERT --key-file=CERT", "C --cert-file=EMPTY --key-file=KEY", "C --cert-file=CERT --key-file=EMPTY",
-        "C --cert-file=CERT --key-file=KEY --trusted-ca-file=/nope", "C --auto-tls --cipher-suites=FOO", "--cipher-suites=FOO", "--listen-metrics-urls=https://127.0.0.1:1",
+        "C --cert-file=CERT --key-file=KEY --trusted-ca-file=/nope", "C --auto-tls --cipher-suites=FOO", "--listen-metrics-urls=https://127.0.0.1:1",
         "P", "P --peer-cert-file=CERT", "P --peer-cert-file=CERT --peer-key-file=OTHER", "P --peer-cert-file=CERT --peer-key-file=KEY --peer-trusted-ca-file=/nope",
-        "P --peer-cert-file=CERT --peer-key-file=KEY --peer-cert-allowed-cn=a --peer-cert-allowed-hostname=b", "--peer-cert-file=/nope --peer-key-file=KEY"})
+        "P --peer-cert-file=CERT --peer-key-file=KEY --peer-client-cert-auth --peer-cert-allowed-cn=a --peer-cert-allowed-hostname=b", "P --peer-cert-file=/nope --peer-key-file=KEY"})
     void etcd_refuses_the_same_with_the_same_words(String line) throws IOException, InterruptedException {
         boolean found = Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)).anyMatch(place -> Files.isExecutable(Path.of(place, "etcd")));
         assumeTrue(found, "etcd is not on the PATH: parity with it is not checked");
         List<String> flags = flags(line);
         String ours = ours(flags);
         assertThat(ours).doesNotContain("\n").startsWith(etcds(flags));
-    }
-
-    @Test
-    void certificates_of_urls_that_are_not_secure_are_not_looked_at() throws Exception {
-        Invocation.Run run = (Invocation.Run) NodeConfig.parse(flags("--cert-file=/nope --key-file=/nope"), Map.of());
-        Node.start(run.config(), broken -> { }).close();
     }
 }

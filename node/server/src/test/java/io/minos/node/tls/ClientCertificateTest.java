@@ -26,8 +26,9 @@ class ClientCertificateTest {
         authority.issue("server", "127.0.0.1").writeTo(dir.resolve("cert"), dir.resolve("key"));
         authority.issue("client").writeTo(dir.resolve("client-cert"), dir.resolve("client-key"));
         authority.writeTo(dir.resolve("trusted-ca"));
-        List<String> flags = Stream.of("cert", "key", "client-cert", "client-key", "trusted-ca")
-                .map(name -> "--peer-" + name + "-file=" + dir.resolve(name)).toList();
+        List<String> flags = Stream.concat(Stream.of("--listen-peer-urls=https://127.0.0.1:1"),
+                Stream.of("cert", "key", "client-cert", "client-key", "trusted-ca")
+                        .map(name -> "--peer-" + name + "-file=" + dir.resolve(name))).toList();
         Tls tls = Tls.open(((Invocation.Run) NodeConfig.parse(flags, Map.of())).config().peerTls(), dir, List.of());
 
         SSLSession session = accept(tls.context());
