@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.minos</groupId>
   <artifactId>minos</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Minos</name>
   <description>Judges distributed key-value stores.</description>
@@ -30,6 +30,7 @@
     <module>scenarios</module>
     <module>scenarios/distribution</module>
     <module>scenarios/junit</module>
+    <module>scenarios/distribution/archives</module>
     <module>.ci/api</module>
     <!-- last, because it reads the classes of all others -->
     <module>.ci/lint</module>
@@ -212,13 +213,15 @@
             <trimStackTrace>true</trimStackTrace>
           </configuration></plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
-        <!-- `./minos install` calls the first, and `./minos install javadoc:jar` both -->
+        <!-- `./minos install` calls the first, and a release both -->
         <plugin><artifactId>maven-source-plugin</artifactId><version>3.4.0</version></plugin>
         <plugin><artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version>
           <configuration>
             <doclint>none</doclint><quiet>true</quiet><notimestamp>true</notimestamp>
-            <!-- what protoc makes: hundreds of classes, and nothing to read; and what is not API -->
-            <excludePackageNames>io.minos.etcd.api,*.internal,*.internal.*</excludePackageNames>
+            <detectOfflineLinks>false</detectOfflineLinks><use>false</use>
+            <!-- What protoc makes: hundreds of classes, and nothing to read. Internal packages stay, because
+                 the javadoc of JDK 17 crashes on a reference to a type within a record of an excluded package. -->
+            <excludePackageNames>io.minos.etcd.api</excludePackageNames>
             <additionalJOptions><additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption><additionalJOption>-J-XX:+UseSerialGC</additionalJOption></additionalJOptions>
           </configuration></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
@@ -231,6 +234,19 @@
   </build>
 
   <profiles>
+    <!-- For `./minos release`: each jar gets its sources and its Javadoc, and no test is compiled. -->
+    <profile>
+      <id>release</id>
+      <properties><skipTests>true</skipTests></properties>
+      <build><plugins>
+        <plugin><artifactId>maven-compiler-plugin</artifactId>
+          <executions><execution><id>default-testCompile</id><phase>none</phase></execution></executions></plugin>
+        <plugin><artifactId>maven-source-plugin</artifactId>
+          <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions></plugin>
+        <plugin><artifactId>maven-javadoc-plugin</artifactId>
+          <executions><execution><goals><goal>jar</goal></goals></execution></executions></plugin>
+      </plugins></build>
+    </profile>
     <!-- Runs tests on the classes that are there, and changes none, so that another Maven can use them meanwhile. -->
     <profile>
       <id>compiled</id>

@@ -1,8 +1,10 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.3.0</version></parent>
+  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.4.0-SNAPSHOT</version></parent>
   <artifactId>checker</artifactId>
+  <name>Minos checker</name>
+  <description>Histories, workloads, and the checks of linearizability, isolation and other guarantees.</description>
 
   <!-- These tests only compute, so they do without the barriers of a collector with short pauses. -->
   <properties><surefire.flags>-XX:+UseParallelGC</surefire.flags></properties>

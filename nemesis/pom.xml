@@ -1,8 +1,10 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.3.0</version></parent>
+  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.4.0-SNAPSHOT</version></parent>
   <artifactId>nemesis</artifactId>
+  <name>Minos nemesis</name>
+  <description>Injects faults into processes, networks, disks and clocks, and finds evidence that they took effect.</description>
 
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>checker</artifactId></dependency>

@@ -1,8 +1,10 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.3.0</version></parent>
+  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.4.0-SNAPSHOT</version></parent>
   <artifactId>reports</artifactId>
+  <name>Minos reports</name>
+  <description>The reports, timelines, comparisons and release gates of runs.</description>
   <properties><surefire.flags>-XX:+UseParallelGC</surefire.flags></properties>
 
   <dependencies>

@@ -1,8 +1,9 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.3.0</version></parent>
+  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.4.0-SNAPSHOT</version></parent>
   <artifactId>scenarios</artifactId>
+  <name>Minos scenarios</name>
   <description>All of Minos as one dependency: the modules below this directory, and their deprecated names.</description>
   <properties><surefire.flags>-XX:+UseParallelGC ${chronicle.flags} -Dminos.home=${project.basedir}/..</surefire.flags></properties>
   <dependencies>

@@ -14,7 +14,7 @@
     <dependency>
       <groupId>io.minos</groupId>
       <artifactId>minos-junit</artifactId>
-      <version>0.3.0</version>
+      <version>0.4.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,8 +1,9 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.4.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>node-core</artifactId>
+  <name>Minos node core</name>
   <description>One member's whole logic, as values in and values out: no thread, clock, socket or file.</description>
   <!-- These tests only compute, so they do without the barriers of a collector with short pauses. -->
   <properties><surefire.flags>-XX:+UseParallelGC</surefire.flags></properties>

@@ -1,8 +1,9 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.4.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>node-mutants</artifactId>
+  <name>Minos node mutants</name>
   <description>Bugs to plant in the node, compiled against the code they break; no part of it.</description>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>node-core</artifactId></dependency>

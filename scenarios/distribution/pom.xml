@@ -1,9 +1,10 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.4.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>minos-distribution</artifactId>
   <packaging>pom</packaging>
+  <name>Minos distribution</name>
   <description>Minos as people unpack or install it: the launcher and all jars, without sources.</description>
   <!-- people get it as a file; the local repository has the jars already -->
   <properties><maven.install.skip>true</maven.install.skip><jars.only>false</jars.only></properties>
@@ -27,23 +28,20 @@
         <exec executable="${project.basedir}/assemble" failonerror="true">
           <env key="JAVA_HOME" path="${java.home}"/>
           <arg value="${project.version}"/>
-          <arg value="${project.build.outputTimestamp}"/>
           <arg value="${jars.only}"/>
         </exec>
       </target></configuration></execution></executions></plugin>
-    <plugin><groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.15</version>
-      <executions><execution><phase>package</phase><goals><goal>jdeb</goal></goals><configuration>
-        <skip>${jars.only}</skip>
-        <skipPOMs>false</skipPOMs>
-        <verbose>false</verbose>
-        <deb>${project.build.directory}/minos_${project.version}_all.deb</deb>
-        <dataSet>
-          <data><type>archive</type><src>${project.build.directory}/minos-${project.version}.tar.gz</src>
-            <mapper><type>perm</type><strip>1</strip><prefix>/usr/share/minos</prefix></mapper></data>
-          <data><type>link</type><linkName>/usr/bin/minos</linkName><linkTarget>../share/minos/minos</linkTarget></data>
-          <data><type>link</type><linkName>/usr/share/bash-completion/completions/minos</linkName><linkTarget>../../minos/completion/minos.bash</linkTarget></data>
-          <data><type>link</type><linkName>/usr/share/doc/minos/copyright</linkName><linkTarget>../../minos/LICENSE</linkTarget></data>
-        </dataSet>
-      </configuration></execution></executions></plugin>
   </plugins></build>
+  <profiles><profile>
+    <id>release</id>
+    <build><plugins>
+      <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version>
+        <executions><execution><goals><goal>makeBom</goal></goals><configuration>
+          <projectType>application</projectType>
+          <outputFormat>json</outputFormat>
+          <skipAttach>true</skipAttach>
+          <skipNotDeployed>false</skipNotDeployed>
+        </configuration></execution></executions></plugin>
+    </plugins></build>
+  </profile></profiles>
 </project>

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.4.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>minos-junit</artifactId>
   <name>Minos for JUnit</name>
   <description>Tests that judge a key-value store.</description>
@@ -48,9 +48,24 @@
             <fileset dir="${project.basedir}/../../nemesis/target/classes" includes="**/*.class"/>
             <fileset dir="${project.basedir}/../store-api/target/classes" includes="**/*.class"/>
           </sync>
+          <!-- The package gets this jar without itself, and its `minos install` puts the two together. -->
+          <jar destfile="${package}/maven/minos-junit-classes.jar" modificationtime="${project.build.outputTimestamp}">
+            <fileset dir="${contents}" excludes="io/minos/junit/distribution.zip*"/>
+          </jar>
         </target></configuration></execution>
       </executions></plugin>
     <plugin><artifactId>maven-jar-plugin</artifactId><configuration><classesDirectory>${contents}</classesDirectory></configuration></plugin>
     <plugin><artifactId>maven-javadoc-plugin</artifactId><configuration><excludePackageNames>io.minos.junit.port,io.minos.junit.harness,*.internal,*.internal.*</excludePackageNames></configuration></plugin>
   </plugins></build>
+  <profiles>
+    <!-- A package needs only the classes. -->
+    <profile>
+      <id>package</id>
+      <properties><maven.test.skip>true</maven.test.skip></properties>
+      <build><plugins>
+        <plugin><artifactId>maven-antrun-plugin</artifactId><executions><execution><id>embed</id><phase>none</phase></execution></executions></plugin>
+        <plugin><artifactId>maven-jar-plugin</artifactId><executions><execution><id>default-jar</id><phase>none</phase></execution></executions></plugin>
+      </plugins></build>
+    </profile>
+  </profiles>
 </project>

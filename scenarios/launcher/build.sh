@@ -7,6 +7,7 @@ Usage: ./minos build
        ./minos test [--all [--strict] | --remaining [--strict] | [--deep] MAVEN ARGS]
        ./minos package [MAVEN ARGS]
        ./minos install [MAVEN ARGS]
+       ./minos release
 
 build:   builds what changed; every command does, when needed.
 test:    builds, and runs the tests that need only a JDK and Maven: at most 10 minutes on two cores.
@@ -18,10 +19,12 @@ test:    builds, and runs the tests that need only a JDK and Maven: at most 10 m
          --strict fails if a test was skipped that .ci/expected-skips.txt does not list.
          --deep runs only the comparisons with oracles, at full size and with a fresh seed, which
          -Dminos.seed=N repeats. It needs root, xfs_io and etcd 3.4.23. Without other arguments it then
-         builds and tests the image of Minos, which needs debootstrap and Podman.
+         builds and tests the image of Minos, which needs debootstrap and Podman, and compares two releases.
 package: makes minos-VERSION.tar.gz and a .deb, in scenarios/distribution/target. They need Java and nothing else.
 install: puts the jars into the local Maven repository, with their sources. Their groupId is io.minos.
          `./minos install javadoc:jar` adds the Javadoc.
+release: builds the last commit from scratch, and writes the packages, the schemas, a bill of materials, a Maven
+         repository and their checksums to target/release. The version ends in -SNAPSHOT unless the commit has its tag.
 
 Examples:
   ./minos test
@@ -154,7 +157,7 @@ check_maven() {
 show_progress() {
   local shown='' now
   while sleep 1 >/dev/null 2>&1 && kill -0 $$ 2>/dev/null; do
-    now=$(sed -n 's/^\[INFO\] Building \([^ ]*\) .*\[\([0-9]*\)\/\([0-9]*\)\]$/module \2 of \3: \1/p' "$1" | tail -n 1)
+    now=$(sed -n 's/^\[INFO\] Building \(.*\) [^ ][^ ]*  *\[\([0-9]*\)\/\([0-9]*\)\]$/module \2 of \3: \1/p' "$1" | tail -n 1)
     [ "$now" = "$shown" ] || say "$now"
     shown=$now
   done
@@ -173,11 +176,16 @@ quiet_maven() {
   check_maven
 }
 
-build() {
+# lock_checkout: waits for any other build, and holds the lock until the file descriptor 9 is closed
+lock_checkout() {
   local why; why=$({ mkdir -p "$state" && : >>"$state/lock"; } 2>&1) ||
     fail "this checkout must be built, and nothing can be written to $state (${why##*: }): change that, or copy the checkout to where you may write"
   exec 9>"$state/lock"
   if command -v flock >/dev/null; then attend flock 9; fi
+}
+
+build() {
+  lock_checkout
   if ! is_built; then
     say "building (once; a few minutes the first time)"
     local what when; what=$(contents) when=$(listing)   # of the start: what changes meanwhile is built next time

@@ -69,6 +69,12 @@ run_deep_tests() {
   [ ${#others[@]} = 0 ] || return 0
   test_arm64
   test_image
+  test_release
+}
+
+test_release() {
+  attend "$home/scenarios/distribution/test-release"
+  [ "$ended" = 0 ] || fail "the test of the release failed; scenarios/distribution/test-release repeats it"
 }
 
 test_arm64() {

@@ -1,8 +1,9 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>io.minos</groupId><artifactId>minos</artifactId><version>0.4.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>store-api</artifactId>
+  <name>Minos store API</name>
   <description>What a plug-in implements so that Minos can start a store and talk to it.</description>
   <dependencies>
     <dependency><groupId>io.minos</groupId><artifactId>checker</artifactId></dependency>

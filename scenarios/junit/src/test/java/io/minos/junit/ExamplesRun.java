@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.scenarios.store.Executables;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -22,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Execution(ExecutionMode.CONCURRENT)
 class ExamplesRun {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
+    private static final String VERSION = System.getProperty("minos.version");
+    private static final Path LAUNCHER = ROOT.resolve("scenarios/distribution/target/minos-" + VERSION + "/minos");
     private static final int MINUTES_MAX = 10;
     /** Two Mavens that download the same files can fail each other. Gradle runs offline, beside them. */
     private static final String DOWNLOADS = "downloads";
@@ -40,10 +48,8 @@ class ExamplesRun {
     @Test
     @ResourceLock(DOWNLOADS)
     void the_maven_project_that_init_writes_passes_with_its_own_store_and_model() throws Exception {
-        Path launcher = ROOT.resolve("scenarios/distribution/target/minos-" + System.getProperty("minos.version"))
-                .resolve("minos");
         Path project = Files.createDirectories(directory.resolve("my stores/totals"));
-        assertThat(execute(project, "env", "CI=true", launcher.toString(), "init", ".", "--language", "maven"))
+        assertThat(execute(project, "env", "CI=true", LAUNCHER.toString(), "init", ".", "--language", "maven"))
                 .contains("pom.xml");
 
         assertThat(execute(project, "mvn", "-B", "-ntp", "-Dmaven.repo.local=" + installed(), "test"))
@@ -69,6 +75,35 @@ class ExamplesRun {
         assertThat(directory.resolve("gradle/build/minos")).isDirectoryRecursivelyContaining("glob:**/report.html");
     }
 
+    @Test
+    void the_jar_that_a_checkout_installs_has_the_same_files_as_the_one_of_the_package() throws Exception {
+        Path ofPackage = installed().resolve("io/minos/minos-junit/" + VERSION + "/minos-junit-" + VERSION + ".jar");
+        Map<String, Long> ofCheckout = checksums(Path.of(System.getProperty("minos.jar")));
+
+        assertThat(ofCheckout).containsKeys("io/minos/junit/MinosTest.class", "lib/version")
+                .containsExactlyInAnyOrderEntriesOf(checksums(ofPackage));
+    }
+
+    /** Returns the CRC of each file in a jar and in the package that it carries, apart from the jar's own metadata. */
+    private static Map<String, Long> checksums(Path jar) throws IOException {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(jar))) {
+            return checksums(new ZipInputStream(in));
+        }
+    }
+
+    private static Map<String, Long> checksums(ZipInputStream zip) throws IOException {
+        Map<String, Long> checksums = new HashMap<>();
+        for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+            if (entry.getName().endsWith("/distribution.zip")) {
+                checksums.putAll(checksums(new ZipInputStream(zip)));
+            } else if (!entry.getName().matches(".*/|.*\\.zip\\.sha256|META-INF/(MANIFEST\\.MF|maven/.*)")) {
+                zip.closeEntry(); // The CRC may follow the content.
+                checksums.put(entry.getName(), entry.getCrc());
+            }
+        }
+        return checksums;
+    }
+
     private static String build(String name, String... command) throws Exception {
         Path project = directory.resolve(name);
         copy(ROOT.resolve("examples").resolve(name), project);
@@ -92,16 +127,15 @@ class ExamplesRun {
         return Files.readString(said);
     }
 
-    /** The user's repository with this library in it, which the user's own does not get. */
-    private static synchronized Path installed() throws IOException {
+    /** The user's repository with what the package installs, which the user's own does not get. */
+    private static synchronized Path installed() throws Exception {
         Path repository = directory.resolve("repository");
         if (!Files.exists(repository)) {
             Path users = Path.of(System.getProperty("minos.repository"));
             link(users, repository, "io");
             link(users.resolve("io"), repository.resolve("io"), "minos");
-            install("minos", ROOT.resolve("pom.xml"), "pom", repository);
-            install("minos-junit", ROOT.resolve("scenarios/junit/pom.xml"), "pom", repository);
-            install("minos-junit", Path.of(System.getProperty("minos.jar")), "jar", repository);
+            assertThat(execute(directory, LAUNCHER.toString(), "install", "-Dmaven.repo.local=" + repository))
+                    .contains("Installed io.minos:minos-junit:" + VERSION);
         }
         return repository;
     }
@@ -114,13 +148,6 @@ class ExamplesRun {
                 Files.createSymbolicLink(to.resolve(entry.getFileName()), entry);
             }
         }
-    }
-
-    private static void install(String artifact, Path file, String type, Path repository) throws IOException {
-        assertThat(file).isRegularFile();
-        String version = System.getProperty("minos.version"); // an example that names another finds nothing
-        Path place = Files.createDirectories(repository.resolve(Path.of("io", "minos", artifact, version)));
-        Files.createSymbolicLink(place.resolve(artifact + "-" + version + "." + type), file.toAbsolutePath());
     }
 
     private static void copy(Path from, Path to) throws IOException {

@@ -168,13 +168,13 @@ class LauncherBuildTest {
     void a_long_build_shows_its_progress_and_a_failed_one_its_errors() throws Exception {
         Files.writeString(checkout.home().resolve("pom.xml"), MadeUpCheckout.POM + "changed");
         ProcessBuilder launcher = checkout.launcher("exit 100", "run").redirectError(checkout.home().resolve("console").toFile());
-        launcher.environment().put("MAVEN_DOES", "echo '[INFO] Building checker 7.8  [2/16]'; echo '[ERROR] no such class';"
+        launcher.environment().put("MAVEN_DOES", "echo '[INFO] Building Minos checker 7.8  [2/16]'; echo '[ERROR] no such class';"
                 + " timeout 20 sh -c 'until grep -q checker console; do sleep 0.1; done'; exit 1");
 
         assertThat(MadeUpCheckout.end(launcher.start()).code()).isEqualTo(Cli.HARNESS_FAILED);
 
         assertThat(checkout.home().resolve("console")).content()
-                .contains("minos: module 2 of 16: checker\n[ERROR] no such class\n").doesNotContain("[INFO]");
+                .contains("minos: module 2 of 16: Minos checker\n[ERROR] no such class\n").doesNotContain("[INFO]");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.minos.scenarios.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.scenarios.cli.Cli;
+import io.minos.scenarios.cli.internal.setup.MavenInstall;
 import io.minos.scenarios.launcher.MadeUpCheckout.Ended;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,9 +50,18 @@ class PackagedLauncherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"build", "test", "package", "install"})
+    @ValueSource(strings = {"build", "test", "package", "release"})
     void what_needs_sources_says_so_in_one_line(String command) throws Exception {
         assertThat(minos.run("exit 100", command)).isEqualTo(new Ended(Cli.USAGE, "", "minos: \"" + command + "\" needs a checkout of Minos, and this is a package\n"));
+    }
+
+    @Test
+    void it_installs_its_jars_with_java_alone_and_never_ends_as_a_verdict() throws Exception {
+        assertThat(minos.run("exit 0", "install", "-Dmaven.repo.local=a b")).isEqualTo(new Ended(0, "", ""));
+        assertThat(minos.javaWords()).endsWith(MavenInstall.class.getName(), "-Dmaven.repo.local=a b");
+        assertThat(minos.builds()).isEmpty();
+
+        assertThat(minos.run("exit 1", "install").code()).isEqualTo(Cli.HARNESS_FAILED);
     }
 
     @Test

@@ -35,6 +35,7 @@ final class Completion {
                         .addSubcommand("restore", flags(restore).addPositional(PositionalParamSpec.builder().index("0").paramLabel("FILE").type(Path.class).build()))
                         .addSubcommand("backup", flags(backup)));
         minos.addSubcommand("setup", CommandSpec.create().addOption(OptionSpec.builder("--prefix").type(Path.class).build()));
+        minos.addSubcommand("install", CommandSpec.create());
         new CommandLine(new Main()).getSubcommands().forEach(minos::addSubcommand);
         // picocli has a space before the first name of a file, which then matches nothing
         return AutoComplete.bash("minos", new CommandLine(minos)).replace("${commands} ${positionals}", "${commands}${commands:+ }${positionals}");

@@ -70,7 +70,7 @@ import picocli.CommandLine.Spec;
 public final class Main implements Runnable {
     static final int USAGE = ExitCodes.USAGE;
     static final int HARNESS_FAILED = ExitCodes.HARNESS_FAILED;
-    private static final List<String> LAUNCHER_COMMANDS = List.of("node", "setup", "build", "test", "package", "install");
+    private static final List<String> LAUNCHER_COMMANDS = List.of("node", "setup", "build", "test", "package", "install", "release");
 
     @Spec
     private CommandSpec spec;

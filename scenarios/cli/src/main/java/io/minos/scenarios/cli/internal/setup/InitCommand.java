@@ -120,8 +120,8 @@ public final class InitCommand extends Subcommand {
         terminal().println("Try it as it is, then put your store in place of the placeholder, and try again:");
         String classPath = null;
         if (language == Language.MAVEN) {
-            terminal().println("  " + new RunLine("mvn -q").with("-f", directory).argument("test")
-                    + "    # after ./minos install in a checkout of Minos");
+            terminal().println("  " + new RunLine("install", null) + "    # once for each version of Minos");
+            terminal().println("  " + new RunLine("mvn -q").with("-f", directory).argument("test"));
             classPath = Stream.of("classes", "test-classes", "dependency/*")
                     .map(part -> directory.resolve("target").resolve(part).toString()).collect(Collectors.joining(":"));
         }
