@@ -1,14 +1,28 @@
-# Minos as an image, with all that its faults need; see docs/image.md. The context is the directory with the .deb:
-#   docker build -t minos -f examples/Dockerfile scenarios/distribution/target
+# Minos as an image, with all that its faults need; see docs/image.md. The context is a clone of Minos:
+#   docker build -t minos -f examples/Dockerfile .
+# A directory with the .deb of Minos is a context too, and then nothing is compiled.
 # The base must have the packages of Debian 13.
 ARG BASE=debian:13-slim
-FROM $BASE
 
+FROM $BASE AS package
+ARG BUILD_TOOLS="default-jdk-headless git maven"
+WORKDIR /context
+COPY . .
+# Slim images lack a directory in which Java's package makes links.
+RUN mkdir -p /package /usr/share/man/man1 \
+ && if [ -f pom.xml ]; then \
+      apt-get update \
+      && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends $BUILD_TOOLS \
+      && ./minos package \
+      && cd scenarios/distribution/target; \
+    fi \
+ && mv minos_*_all.deb /package
+
+FROM $BASE
 ARG JAVA="default-jre-headless"
 ARG FAULT_TOOLS="dnsmasq-base e2fsprogs iproute2 nftables perl procps strace xfsprogs"
 ARG CONTAINER_TOOLS="docker.io docker-cli docker-buildx docker-compose kubectl tini"
 ARG CLIENT_TOOLS="ca-certificates curl openssh-client python3"
-# Slim images lack a directory in which Java's package makes links.
 RUN mkdir -p /usr/share/man/man1 \
  && apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends \
@@ -18,7 +32,7 @@ RUN mkdir -p /usr/share/man/man1 \
 
 # Each container would otherwise make the reference node's class-data archive anew.
 ENV LANG=C.UTF-8 XDG_CACHE_HOME=/var/cache
-RUN --mount=type=bind,target=/mnt dpkg --install /mnt/minos_*_all.deb \
+RUN --mount=type=bind,from=package,source=/package,target=/mnt dpkg --install /mnt/minos_*_all.deb \
  && install -m 755 /usr/share/minos/lib/image/* /usr/local/bin \
  && minos node --help >/dev/null
 
