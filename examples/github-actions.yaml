@@ -18,8 +18,9 @@ jobs:
       # Build your store here, and name it in the targets of suite.yaml and policy.yaml.
       - name: Allow power cuts, I/O faults, clock faults and full disks
         run: sudo sysctl --ignore kernel.yama.ptrace_scope=0 kernel.apparmor_restrict_unprivileged_userns=0
-      - uses: OWNER/minos/.ci/action@main
+      - uses: OWNER/minos/.ci/action@v0.4.0
         with:
+          version: 0.4.0
           args: campaign suite.yaml --shard auto --time-limit 2h
           out: campaign
           artifact: shard-${{ matrix.shard }}
@@ -36,14 +37,16 @@ jobs:
       # This job needs the same build of your store as the shards, since --candidate compares its files.
       - uses: actions/download-artifact@v8
         with: {pattern: shard-*, path: shards}
-      - uses: OWNER/minos/.ci/action@main
+      - uses: OWNER/minos/.ci/action@v0.4.0
         continue-on-error: true    # the gate decides: a missing run holds the release back, a waived violation does not
         with:
+          version: 0.4.0
           args: merge shards
           out: whole
           artifact: whole
-      - uses: OWNER/minos/.ci/action@main
+      - uses: OWNER/minos/.ci/action@v0.4.0
         with:
+          version: 0.4.0
           args: gate policy.yaml whole --candidate suite.yaml
           out: gate
           artifact: gate

@@ -19,7 +19,7 @@ jobs:
           apt-get install --yes --no-install-recommends ca-certificates git openjdk-17-jdk-headless maven \
             python3 perl etcd-server e2fsprogs xfsprogs debootstrap podman runc netavark aardvark-dns iptables iproute2 \
             docker.io nftables busybox catatonit postgresql redis-server zookeeper
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: |                               # Debian 12 has only Compose 1.
           micromamba create -y -p /opt/compose --override-channels -c conda-forge docker-compose
           echo /opt/compose/bin >>"$GITHUB_PATH"

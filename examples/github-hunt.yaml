@@ -20,11 +20,11 @@ jobs:
           restore-keys: hunt-
       - name: Allow power cuts, I/O faults, clock faults and full disks
         run: sudo sysctl --ignore kernel.yama.ptrace_scope=0 kernel.apparmor_restrict_unprivileged_userns=0
-      - uses: OWNER/minos/.ci/action@main
+      - uses: OWNER/minos/.ci/action@v0.4.0
         with:
+          version: 0.4.0
           args: hunt --target etcd:./my-store --extend 2h
           baseline: ci/baseline.yaml
-          package: ${{ vars.MINOS_PACKAGE }}
       - uses: actions/cache/save@v6
         if: always()
         with:

@@ -12,8 +12,8 @@ jobs:
       - run: make my-store    # your build, which ci/pull-request.yaml names as its target
       - name: Allow power cuts, I/O faults, clock faults and full disks
         run: sudo sysctl --ignore kernel.yama.ptrace_scope=0 kernel.apparmor_restrict_unprivileged_userns=0
-      - uses: OWNER/minos/.ci/action@main
+      - uses: OWNER/minos/.ci/action@v0.4.0
         with:
+          version: 0.4.0
           args: campaign ci/pull-request.yaml
           baseline: ci/baseline.yaml
-          package: ${{ vars.MINOS_PACKAGE }}    # without it, the job builds Minos

@@ -1,13 +1,14 @@
 # Tests your store at each push, and hunts in scheduled pipelines, on GitLab CI.
-# Copy this file to .gitlab-ci.yml, and replace OWNER/minos by a copy of Minos on your GitLab. See docs/ci.md.
+# Copy this file to .gitlab-ci.yml, and replace OWNER/minos: in the include by a copy of Minos on your GitLab, and in
+# the URL by the repository that publishes its releases. See docs/ci.md.
 include:
   - project: OWNER/minos
-    ref: main
+    ref: v0.4.0
     file: .ci/gitlab.yml
 
 variables:
-  MINOS_URL: $CI_SERVER_URL/OWNER/minos.git    # set MINOS_PACKAGE instead, and no job builds Minos
-  MINOS_REF: main
+  MINOS_VERSION: 0.4.0
+  MINOS_RELEASES: https://github.com/OWNER/minos/releases/download
   MINOS_BASELINE: ci/baseline.yaml
 
 # Your build, in your own image. The program must run in the image of the next jobs.
@@ -35,7 +36,7 @@ hunt:
   timeout: 3 hours
   cache:
     key: minos-hunt
-    paths: [.minos/, verdict/]
+    paths: [verdict/]
   script:
     - apt-get update -q && apt-get install -qy e2fsprogs xfsprogs    # for read-only disks
     - minos hunt --target etcd:./my-store --extend 2h --out verdict

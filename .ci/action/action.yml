@@ -6,8 +6,16 @@ inputs:
       A command of Minos without --out, such as "run --target etcd:./my-store". Quotes group words, and nothing is
       expanded. If it is empty, the action only puts minos on the PATH of later steps.
     default: ""
+  version:
+    description: The release of Minos to download, such as 0.4.0. Without it and without a package, the action builds Minos.
+    default: ""
+  releases:
+    description: >-
+      The URL under which a release's files lie, as URL/vVERSION/FILE. If it is empty, they come from the releases of
+      the action's own repository.
+    default: ""
   package:
-    description: The path or URL of the tar.gz that "./minos package" makes. If it is empty, the action builds Minos.
+    description: The path or URL of the tar.gz that "./minos package" makes, in place of a version.
     default: ""
   baseline:
     description: The file with the accepted findings, which the command gets as --baseline.
@@ -21,28 +29,39 @@ inputs:
 outputs:
   exit-code:
     description: The exit code of Minos. 0 is a pass, 1 a finding, 2 UNKNOWN, 254 wrong usage, and 255 a failure of Minos.
-    value: ${{ steps.run.outputs.exit-code || steps.install.outputs.exit-code }}
+    value: ${{ steps.run.outputs.exit-code || steps.download.outputs.exit-code || steps.install.outputs.exit-code }}
 runs:
   using: composite
   steps:
+    # This step is the first, so that no nested action can have changed github.action_repository.
+    - id: download
+      if: inputs.version != ''
+      shell: bash
+      env:
+        VERSION: ${{ inputs.version }}
+        RELEASES: ${{ inputs.releases }}
+        PACKAGE: ${{ inputs.package }}
+        REPOSITORY: ${{ github.action_repository || github.repository }}
+      run: bash "$GITHUB_ACTION_PATH/step" download
     - id: sources
-      if: inputs.package == ''
+      if: inputs.version == '' && inputs.package == ''
       shell: bash
       run: bash "$GITHUB_ACTION_PATH/step" identify
     - uses: actions/cache/restore@v6
       id: cache
-      if: inputs.package == ''
+      if: inputs.version == '' && inputs.package == ''
       with:
         path: ${{ runner.temp }}/minos
         key: ${{ steps.sources.outputs.key }}
     - id: install
+      if: inputs.version == ''
       shell: bash
       env:
         PACKAGE: ${{ inputs.package }}
       run: bash "$GITHUB_ACTION_PATH/step" install
     # Saved at once, because the cache action saves nothing after a job that failed.
     - uses: actions/cache/save@v6
-      if: inputs.package == '' && steps.cache.outputs.cache-hit != 'true'
+      if: inputs.version == '' && inputs.package == '' && steps.cache.outputs.cache-hit != 'true'
       with:
         path: ${{ runner.temp }}/minos
         key: ${{ steps.sources.outputs.key }}

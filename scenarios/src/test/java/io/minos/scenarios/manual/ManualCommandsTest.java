@@ -43,9 +43,10 @@ class ManualCommandsTest {
     private static final Map<String, String> NOT_RUN = table(
             "git clone ", "this is a clone; SetupTest installs a small package",
             "./minos build", "builds everything; LauncherBuildTest builds a small checkout",
-            "(\\.|minos)/minos test", "runs this test",
+            "./minos test", "runs this test",
             "./minos (package|install)", "builds everything; PackagedLauncherTest runs a small package",
             "(tar|sudo apt-get|docker|minos) ", "unpacks, installs or runs the package; PackagedLauncherTest",
+            "grep .* SHA256SUMS ", "installs a download; ReleaseDownloadTest",
             "alias minos=", "runs the image; .ci/containers/test-minos-image",
             "./minos levels .*--(target|attach) ", "runs a database at each level; StoreLevelsTest",
             "./minos shrink ", "runs clusters for minutes; ShrinkRunCommandTest, ShrinkingTest",
