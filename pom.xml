@@ -210,6 +210,8 @@
                  A small metaspace costs a full collection each time it grows.
                  Huge pages save a tenth of the processor time in a virtual machine. Only Linux has that option. -->
             <argLine>-Xmx2g -XX:TieredStopAtLevel=${surefire.tier} -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${surefire.flags}</argLine>
+            <!-- No test may use the Knossos that a developer has installed. -->
+            <environmentVariables><MINOS_KNOSSOS>off</MINOS_KNOSSOS></environmentVariables>
             <trimStackTrace>true</trimStackTrace>
           </configuration></plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>

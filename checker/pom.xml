@@ -25,7 +25,7 @@
     </resource>
   </resources><plugins>
     <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
-    <!-- BridgeTest loads Clojure as users do, apart from its own class path. -->
+    <!-- BridgeTest and SetupKnossosTest load Clojure as users do, apart from their own class path. -->
     <plugin><artifactId>maven-dependency-plugin</artifactId>
       <executions><execution><phase>process-test-resources</phase><goals><goal>copy</goal></goals><configuration>
         <skip>${skipTests}</skip>
@@ -34,18 +34,12 @@
           <artifactItem><groupId>org.clojure</groupId><artifactId>clojure</artifactId><version>1.12.4</version></artifactItem>
           <artifactItem><groupId>org.clojure</groupId><artifactId>spec.alpha</artifactId><version>0.5.238</version></artifactItem>
           <artifactItem><groupId>org.clojure</groupId><artifactId>core.specs.alpha</artifactId><version>0.4.74</version></artifactItem>
-          <artifactItem><groupId>org.clojure</groupId><artifactId>tools.logging</artifactId><version>1.3.0</version></artifactItem>
+          <artifactItem><groupId>org.clojure</groupId><artifactId>tools.logging</artifactId><version>1.3.1</version></artifactItem>
         </artifactItems>
       </configuration></execution></executions></plugin>
   </plugins></build>
 
   <profiles>
-    <profile>
-      <!-- brings the tests of the engine Knossos to life, and fetches it for users (docs/reference/models.md) -->
-      <id>knossos</id>
-      <repositories><repository><id>clojars</id><url>https://repo.clojars.org</url></repository></repositories>
-      <dependencies><dependency><groupId>knossos</groupId><artifactId>knossos</artifactId><version>0.3.15</version><scope>runtime</scope></dependency></dependencies>
-    </profile>
     <!-- whether the tests notice when the code is wrong: see README.md; not part of CI -->
     <profile>
       <id>mutation</id>

@@ -8,6 +8,7 @@ import io.minos.checker.internal.plan.PlanAccount;
 import io.minos.checker.internal.state.PlayedRound;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.SegmentedJudgement;
+import io.minos.checker.linear.internal.check.CrossCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
@@ -33,6 +34,8 @@ public final class Caveats {
 
     /** The fact of a run that names the shapes of keys and values that its workloads did not send. */
     public static final String SKIPPED_SHAPES = "skippedShapes";
+    /** The topic of the sentence that says how many histories a second engine judged. */
+    public static final String CROSS_CHECK = "cross-check";
     private static final int LOST_WRITES_NAMED_MAX = 3;
     static final String STACK_TRACES = "stack traces";
     static final String LOGS = "logs";
@@ -51,6 +54,7 @@ public final class Caveats {
                 errors.forEach(sentence -> caveats.add(new Caveat(LOGS, String.valueOf(sentence))));
             }
         }
+        CrossCheck.in(judgement.checks()).forEach(second -> caveats.add(new Caveat(CROSS_CHECK, second.sentence())));
         Optional.ofNullable(judgement.run().get(Judge.FAIL_FAST))
                 .ifPresent(sentence -> caveats.add(new Caveat("fail-fast", String.valueOf(sentence))));
         Optional.ofNullable(judgement.run().get(PlayedRound.FACT))

@@ -3,6 +3,7 @@ package io.minos.reports;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.internal.assertion.AssertionCoverage;
 import io.minos.checker.internal.excuse.Excuse;
+import io.minos.checker.linear.internal.check.CrossCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.SkippedCheck;
@@ -61,7 +62,7 @@ record ChecksSection(Markup page, Judgement judgement) {
         messages("This run met or reached these assertions:", check.facts().get(AssertionCoverage.MET));
         page.open("p", "class", "figures");
         check.facts().forEach((name, value) -> {
-            if (SHOWN_ELSEWHERE.contains(name)) return;
+            if (SHOWN_ELSEWHERE.contains(name) || CrossCheck.FACTS.contains(name)) return;
             page.open("span").text(Fact.label(name) + " ").leaf("b", Fact.text(name, value)).close().text(" ");
         });
         page.open("span").text("took ").leaf("b", check.millis() == 0 ? "<1 ms" : Units.millis(check.millis())).close();

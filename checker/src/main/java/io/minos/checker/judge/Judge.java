@@ -11,6 +11,8 @@ import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.evidence.MissingEvidence;
 import io.minos.checker.internal.relaxation.RelaxationSearch;
 import io.minos.checker.linear.Budget;
+import io.minos.checker.linear.Engine;
+import io.minos.checker.linear.internal.check.RegisterCrossCheck;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.registry.CheckSelection;
@@ -60,6 +62,7 @@ public final class Judge {
     public static final String FAIL_FAST = "failFast";
 
     private static final int OPERATIONS_PER_BUDGET = 100_000;
+    private static final Duration CROSS_CHECK_TIME = Duration.ofSeconds(5);
     /** For the cache of one search: half a GiB, or a quarter of a small heap, since two searches may run at a time. */
     private static final long WORDS_MAX = Math.min(64L << 20, Runtime.getRuntime().maxMemory() / Long.BYTES / 4);
 
@@ -69,6 +72,7 @@ public final class Judge {
     private final boolean growing;
     private final List<String> proofs;
     private final List<WorkloadDefinition> workloads;
+    private final Optional<Supplier<Engine>> knossos;
 
     /**
      * @param executor where checks run; {@code Runnable::run} runs them one after the other on the caller's thread
@@ -80,32 +84,44 @@ public final class Judge {
 
     /** @param wordsMax for the cache of one search, in words of 8 bytes */
     public Judge(Executor executor, Duration timePerCheck, long wordsMax) {
-        this(executor, timePerCheck, wordsMax, false, List.of(), List.of());
+        this(executor, timePerCheck, wordsMax, false, List.of(), List.of(), Optional.empty());
     }
 
     private Judge(Executor executor, Duration timePerCheck, long wordsMax, boolean growing, List<String> proofs,
-            List<WorkloadDefinition> workloads) {
+            List<WorkloadDefinition> workloads, Optional<Supplier<Engine>> knossos) {
         this.executor = executor;
         this.timePerCheck = timePerCheck;
         this.wordsMax = wordsMax;
         this.growing = growing;
         this.proofs = proofs;
         this.workloads = workloads;
+        this.knossos = knossos;
     }
 
     /** Returns a judge that gives each check this one's time for every 100,000 operations that a history has begun. */
     public Judge growing() {
-        return new Judge(executor, timePerCheck, wordsMax, true, proofs, workloads);
+        return new Judge(executor, timePerCheck, wordsMax, true, proofs, workloads, knossos);
     }
 
     /** Returns a judge for which each of these checks is UNKNOWN if it only finds no anomaly, or does not run. */
     public Judge requiringProofs(List<String> checks) {
-        return new Judge(executor, timePerCheck, wordsMax, growing, List.copyOf(checks), workloads);
+        return new Judge(executor, timePerCheck, wordsMax, growing, List.copyOf(checks), workloads, knossos);
     }
 
     /** Returns a judge that takes models and checkers from these workloads, and not from a history's description. */
     public Judge withWorkloads(List<WorkloadDefinition> definitions) {
-        return new Judge(executor, timePerCheck, wordsMax, growing, proofs, List.copyOf(definitions));
+        return new Judge(executor, timePerCheck, wordsMax, growing, proofs, List.copyOf(definitions), knossos);
+    }
+
+    /**
+     * Returns a judge that has Knossos judge the small register histories of a run too, for at most five seconds. A
+     * disagreement is a harness failure, so the run is not VALID.
+     *
+     * @param loader is asked only if a run has such a history; a {@code HarnessFailure} of it is reported, and leaves
+     *     the verdict as it is
+     */
+    public Judge crossCheckedBy(Supplier<Engine> loader) {
+        return new Judge(executor, timePerCheck, wordsMax, growing, proofs, workloads, Optional.of(loader));
     }
 
     /** The verdict is the gravest of the checks'; no check at all, a history without operations, or a run that was aborted, is UNKNOWN. */
@@ -122,9 +138,16 @@ public final class Judge {
         UnaryOperator<CheckResult> dated = result -> Preludes.addedTo(List.of(Calls.of(result, history)), history, context.logs()).get(0);
         List<CheckResult> named = !checked.isViolated() ? checked.results() : guarded("relaxations", checked.results(),
                 results -> RelaxationSearch.name(results, history, budget(history), dated));
-        return compose(checked, guarded(Certification.NAME, named,
-                results -> Certification.addTo(results, history, checked.main(), lines, budget(history), dated)),
+        List<CheckResult> certified = guarded(Certification.NAME, named,
+                results -> Certification.addTo(results, history, checked.main(), lines, budget(history), dated));
+        return compose(checked, guarded("cross-check", certified, results -> crossChecked(results, checked.main())),
                 context.logs(), LostUnderHint.of(checked, selection.checks(), this::run));
+    }
+
+    private List<CheckResult> crossChecked(List<CheckResult> results, History history) {
+        Duration time = timePerCheck.compareTo(CROSS_CHECK_TIME) < 0 ? timePerCheck : CROSS_CHECK_TIME;
+        return knossos.map(loader -> RegisterCrossCheck.addTo(results, history, loader,
+                () -> new Budget(System::nanoTime, time.toNanos(), wordsMax))).orElse(results);
     }
 
     /** If a stage crashes, the violations stand, and neither the run nor a baseline passes. */

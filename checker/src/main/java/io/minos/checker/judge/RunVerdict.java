@@ -18,6 +18,7 @@ import io.minos.checker.internal.service.ServiceSummary;
 import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.checker.internal.state.PlayedRound;
 import io.minos.checker.internal.state.StateReach;
+import io.minos.checker.linear.internal.check.CrossCheck;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment.Abort;
@@ -103,6 +104,9 @@ final class RunVerdict {
                         .flatMap(fault -> fault.warning().stream()),
                 history.notes(F.HARNESS_FAILURE).stream().map(Event::value).filter(Objects::nonNull)
                         .map(note -> "The run ended early: " + note.path("reason").asText()),
+                results.stream().filter(result -> CrossCheck.of(result).filter(CrossCheck::isDisputed).isPresent())
+                        .map(result -> "In " + result.check() + ", two checkers of linearizability disagree: please report "
+                                + "that, with the history."),
                 results.stream().filter(CheckResult::crashed)
                         .map(result -> "In " + result.check() + ", " + result.reason())).flatMap(all -> all).toList();
     }

@@ -6,6 +6,7 @@ import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.internal.assertion.AssertionCoverage;
 import io.minos.checker.internal.excuse.Excuse;
 import io.minos.checker.internal.logs.NodeLogs;
+import io.minos.checker.linear.internal.check.CrossCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Crash;
@@ -42,6 +43,7 @@ final class SegmentedCheck {
     private String doubt = "";
     private final List<String> lostWrites = new ArrayList<>();
     private final AssertionCoverage assertions = new AssertionCoverage();
+    private Optional<CrossCheck> crossCheck = Optional.empty();
     private long lostWriteCount;
     private boolean allProved = true;
     private final Set<CheckResult.Basis> bases = EnumSet.noneOf(CheckResult.Basis.class);
@@ -69,6 +71,7 @@ final class SegmentedCheck {
         anomalyCount += result.anomalyCount();
         millis += result.millis();
         assertions.add(result);
+        CrossCheck.of(result).ifPresent(next -> crossCheck = Optional.of(crossCheck.map(sum -> sum.plus(next)).orElse(next)));
         allProved &= result.proved();
         result.basis().ifPresent(bases::add);
         result.whySearchGaveUp().ifPresent(why -> gaveUp = why + " in segment " + segment);
@@ -137,6 +140,7 @@ final class SegmentedCheck {
     CheckResult result() {
         Map<String, Object> facts = new LinkedHashMap<>(Map.of(SegmentEnd.SEGMENTS, segments));
         facts.putAll(assertions.facts());
+        crossCheck.ifPresent(sum -> facts.putAll(sum.facts()));
         if (!excuses.isEmpty()) {
             facts.put(Excuse.FACT, List.copyOf(excuses));
         }

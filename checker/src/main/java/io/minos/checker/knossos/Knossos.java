@@ -24,7 +24,7 @@ public final class Knossos implements Engine {
     /** Its two searches: Wing and Gong's with Lowe's cache, and Lowe's just-in-time one. */
     public enum Algorithm { WGL, LINEAR }
 
-    private static final String WHAT_TO_DO = "give its jars (Clojure's and its libraries' too) or source directories with --knossos-classpath";
+    private static final String WHAT_TO_DO = "install it with `minos setup-knossos`, or give all its jars with --knossos-classpath";
     private static final long POLL_MILLIS = 50;
     /** How long a search may take to see that it shall stop. */
     private static final long STOPPING_POLLS_MAX = 200;
@@ -103,7 +103,7 @@ public final class Knossos implements Engine {
                 if (answer != null) return answer;
                 if (!budget.spend(0, STEPS_PER_POLL)) return stopped(search);
             }
-        } catch (RuntimeException e) {
+        } catch (Exception | AssertionError | LinkageError e) { // Clojure throws checked exceptions without declaring them.
             throw new HarnessFailure("Knossos itself failed: " + innermost(e), e);
         } finally {
             thread.setContextClassLoader(before);

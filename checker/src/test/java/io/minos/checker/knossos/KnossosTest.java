@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Against Knossos itself, which the build does not bring along: {@code -Dminos.knossos.classpath=…} (its jars or its sources,
- * Clojure, and what Knossos needs) or the profile {@code knossos}.
+ * Clojure, and what Knossos needs), such as the jars that {@code minos setup-knossos} has installed.
  */
 class KnossosTest {
     private static final String CLASS_PATH = System.getProperty("minos.knossos.classpath", "");
@@ -42,13 +42,9 @@ class KnossosTest {
 
     @BeforeAll
     static void knossos_is_there() {
-        assumeTrue(!CLASS_PATH.isEmpty() || onOurClassPath(), "Knossos is not on the class path: -Dminos.knossos.classpath=…");
+        assumeTrue(!CLASS_PATH.isEmpty(), "Knossos is not on the class path: -Dminos.knossos.classpath=…");
         wgl = Knossos.load(CLASS_PATH, Algorithm.WGL);
         linear = Knossos.load(CLASS_PATH, Algorithm.LINEAR);
-    }
-
-    private static boolean onOurClassPath() {
-        return KnossosTest.class.getClassLoader().getResource("knossos/wgl.clj") != null;
     }
 
     private static Engine engine(Algorithm algorithm) {

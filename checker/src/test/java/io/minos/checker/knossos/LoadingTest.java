@@ -21,7 +21,7 @@ class LoadingTest {
     void without_clojure_it_says_what_to_do() {
         assumeFalse(LoadingTest.class.getClassLoader().getResource("clojure/core.clj") != null, "Clojure is on the class path");
         assertThatThrownBy(() -> Knossos.load("", Algorithm.WGL)).isInstanceOf(HarnessFailure.class)
-                .hasMessage("Knossos needs Clojure, which is not on the class path: give its jars (Clojure's and its libraries' too) or source directories with --knossos-classpath.");
+                .hasMessage("Knossos needs Clojure, which is not on the class path: install it with `minos setup-knossos`, or give all its jars with --knossos-classpath.");
     }
 
     @Test

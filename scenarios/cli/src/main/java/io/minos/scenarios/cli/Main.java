@@ -23,6 +23,7 @@ import io.minos.scenarios.cli.internal.setup.DoctorCommand;
 import io.minos.scenarios.cli.internal.setup.FaultsCommand;
 import io.minos.scenarios.cli.internal.setup.InitCommand;
 import io.minos.scenarios.cli.internal.setup.ScenariosCommand;
+import io.minos.scenarios.cli.internal.setup.SetupKnossosCommand;
 import io.minos.scenarios.cli.internal.setup.TargetsCommand;
 import io.minos.scenarios.cli.internal.sim.SimCommand;
 import io.minos.scenarios.console.internal.Console;
@@ -49,7 +50,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "minos",
         mixinStandardHelpOptions = true,
         versionProvider = Main.MinosVersion.class,
-        subcommands = {RunCommand.class, CampaignCommand.class, HuntCommand.class, SweepCommand.class, RecoverCommand.class, SimCommand.class, ScenariosCommand.class, FaultsCommand.class, TargetsCommand.class, InitCommand.class, DoctorCommand.class, MergeCommand.class, RecheckCommand.class, ShrinkRunCommand.class, RegressionCommand.class, CheckCommand.class, LevelsCommand.class, MaelstromCommand.class, CompareCommand.class, AcceptCommand.class, GateCommand.class, ServeCommand.class, BenchCommand.class, CommandLine.HelpCommand.class},
+        subcommands = {RunCommand.class, CampaignCommand.class, HuntCommand.class, SweepCommand.class, RecoverCommand.class, SimCommand.class, ScenariosCommand.class, FaultsCommand.class, TargetsCommand.class, InitCommand.class, DoctorCommand.class, SetupKnossosCommand.class, MergeCommand.class, RecheckCommand.class, ShrinkRunCommand.class, RegressionCommand.class, CheckCommand.class, LevelsCommand.class, MaelstromCommand.class, CompareCommand.class, AcceptCommand.class, GateCommand.class, ServeCommand.class, BenchCommand.class, CommandLine.HelpCommand.class},
         synopsisSubcommandLabel = "COMMAND",
         description = "Runs a workload against a cluster, injects faults, and checks the recorded history for "
                 + "consistency violations.",

@@ -25,7 +25,7 @@ class MainTest {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "run", "campaign", "merge", "sim", "scenarios", "faults", "targets", "init", "doctor", "recheck", "accept", "shrink", "check", "compare", "gate", "serve", "bench"})
+    @ValueSource(strings = {"", "run", "campaign", "merge", "sim", "scenarios", "faults", "targets", "init", "doctor", "setup-knossos", "recheck", "accept", "shrink", "check", "compare", "gate", "serve", "bench"})
     void every_command_helps_with_examples(String command) {
         assertThat(command.isEmpty() ? execute("--help") : execute(command, "--help")).isZero();
         assertThat(out.toString()).contains("Usage: minos").contains("Examples:");

@@ -21,6 +21,7 @@ import io.minos.reports.Reports;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.maelstrom.run.MaelstromJudge;
+import io.minos.scenarios.runner.internal.InstalledKnossos;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ final class JudgePhase {
         ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
         try {
             History history = history(directory, Reports.history(directory));
-            var judge = new Judge(threads, timePerCheck).growing().withWorkloads(workloads);
+            Judge judge = InstalledKnossos.addTo(new Judge(threads, timePerCheck).growing().withWorkloads(workloads));
             Judgement judgement = judge(directory, history, logs, judge);
             StoredCertificate.write(history, directory);
             return new Result(judgement, history.events());

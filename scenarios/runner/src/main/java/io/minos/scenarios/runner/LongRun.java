@@ -13,6 +13,7 @@ import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.runner.internal.InstalledKnossos;
 import io.minos.scenarios.runner.internal.RunEvent;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.runner.internal.schedule.RunClock;
@@ -206,7 +207,8 @@ public final class LongRun {
 
     /** The checks share one thread, so that they take no more than one processor from the nodes. */
     private SegmentJudge newJudge(ObjectNode facts) {
-        return new SegmentJudge(options.directory(), facts, new Judge(Runnable::run, options.timePerCheck()).growing(), console);
+        return new SegmentJudge(options.directory(), facts,
+                InstalledKnossos.addTo(new Judge(Runnable::run, options.timePerCheck()).growing()), console);
     }
 
     /** Records the end of a segment, and returns whether the next one takes the cluster over. */

@@ -241,7 +241,7 @@ public final class LinearJudge {
         return values instanceof Finding.Linearizable ? "revision-order" : "nonlinearizable";
     }
 
-    private static <S, A> List<Span<A>> byValue(List<Span<A>> spans, Model<S, A> model) {
+    static <S, A> List<Span<A>> byValue(List<Span<A>> spans, Model<S, A> model) {
         return spans.stream().map(span -> new Span<>(span.id(), span.invoked(), span.returned(), model.withoutRevisions(span.action()))).toList();
     }
 

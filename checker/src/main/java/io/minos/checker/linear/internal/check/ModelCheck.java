@@ -4,6 +4,7 @@ import io.minos.checker.check.Check;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Quantity;
+import io.minos.checker.knossos.Knossos;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Counterexample;
 import io.minos.checker.linear.Crew;
@@ -87,7 +88,7 @@ public final class ModelCheck<S, A> implements Check {
             if (part.refutation.isPresent()) judge.refuted(part.name, part.spans, part.refutation.get(), part.model);
             else judge.rule(part.name, part.spans, part.reduced, part.finding, part.model);
         }
-        if (second.isPresent()) compare(parts, ruling);
+        second.ifPresent(other -> compare(parts, other, ruling));
         judge.summary();
         long operations = parts.stream().mapToLong(part -> part.spans.size()).sum();
         if (operations == 0) ruling.doubt("no response shows anything of the state, so there was nothing to check");
@@ -109,18 +110,25 @@ public final class ModelCheck<S, A> implements Check {
     private void decide(List<Part<S, A>> parts, Budget budget) {
         Groups.share(parts.size(), budget, crew, (share, i) -> {
             Part<S, A> part = parts.get(i);
-            if (engine instanceof UniqueValues) part.refutation = SupersededReads.refute(part.spans, part.model);
-            part.finding = part.refutation.isPresent() ? part.refutation.get().finding()
-                    : engine.check(part.reduced, part.model, second.isPresent() ? share.share(2) : share);
-            second.ifPresent(other -> part.second = other.check(part.spans, part.model, share.share(1)));
+            // A part is tried again if one engine ran out of time. What the other has decided must not get lost then.
+            if (part.finding instanceof Finding.Undecided) {
+                if (engine instanceof UniqueValues) part.refutation = SupersededReads.refute(part.spans, part.model);
+                part.finding = part.refutation.isPresent() ? part.refutation.get().finding()
+                        : engine.check(part.reduced, part.model, second.isPresent() ? share.share(2) : share);
+            }
+            if (part.second instanceof Finding.Undecided) {
+                second.ifPresent(other -> part.second = other.check(part.spans, part.model, share.share(1)));
+            }
             return !(part.finding instanceof Finding.Undecided || second.isPresent() && part.second instanceof Finding.Undecided);
         });
     }
 
-    private void compare(List<Part<S, A>> parts, Ruling ruling) {
-        ruling.fact("cross-checked", parts.stream().filter(part -> !(part.second instanceof Finding.Undecided)).count());
+    private void compare(List<Part<S, A>> parts, Engine other, Ruling ruling) {
+        long judged = parts.stream()
+                .filter(part -> !(part.finding instanceof Finding.Undecided || part.second instanceof Finding.Undecided)).count();
         List<Part<S, A>> disputed = parts.stream().filter(Part::disputed).toList();
-        ruling.fact(DISAGREEMENTS, (long) disputed.size());
+        new CrossCheck(other instanceof Knossos ? CrossCheck.KNOSSOS : "The second engine", parts.size(), judged,
+                disputed.size(), 0, "").facts().forEach(ruling::fact);
         disputed.forEach(part -> ruling.doubt("the engines contradict each other on " + part.name));
     }
 }

@@ -77,6 +77,34 @@ class ModelCheckTest {
         assertThat(check(Map.of("x", WRONG), new Wgl(), Optional.of(YES)).facts()).containsEntry(ModelCheck.DISAGREEMENTS, 1L);
     }
 
+    /** Answers as the given engines do, one after the other, and then as the last. */
+    private static Engine inTurn(Engine... engines) {
+        return new Engine() {
+            private int calls;
+
+            @Override
+            public <S, A> Finding check(List<Span<A>> spans, Model<S, A> model, Budget budget) {
+                return engines[Math.min(calls++, engines.length - 1)].check(spans, model, budget);
+            }
+        };
+    }
+
+    @Test
+    void a_contradiction_is_not_forgotten_when_an_object_is_tried_again() {
+        CheckResult result = check(new TreeMap<>(Map.of("x", WRONG, "y", RIGHT)), inTurn(NOBODY, YES),
+                Optional.of(inTurn(new Wgl(), new Wgl(), NOBODY)));
+
+        assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(result.facts()).containsEntry(ModelCheck.DISAGREEMENTS, 1L);
+    }
+
+    @Test
+    void an_object_that_only_one_engine_decided_is_no_agreement() {
+        assertThat(List.of(check(Map.of("x", RIGHT), NOBODY, Optional.of(YES)), check(Map.of("x", RIGHT), YES, Optional.of(NOBODY))))
+                .extracting(result -> CrossCheck.of(result).orElseThrow().sentence())
+                .containsOnly("The second engine judged 0 of 1 history; 1 was not decided in time.");
+    }
+
     @Test
     void a_crew_that_works_in_another_order_comes_to_the_same() {
         Crew backwards = new Crew() {

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import io.minos.checker.internal.plan.PlanAccount;
+import io.minos.checker.linear.internal.check.CrossCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Experiment;
@@ -73,6 +74,7 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
                         judgement.faults().stream().filter(FaultRecord::effective).count(), "fault")
                 : findings.stream().map(Triage.Item::id).collect(joining(", ", "again ", ""))));
         brief.alert("degraded", judgement.availability().degradation().orElse(""));
+        crossCheck(brief);
         unhealed(brief);
         shortLimits(brief);
     }
@@ -86,6 +88,7 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
         long passed = judgement.checks().stream().filter(check -> check.verdict() == Verdict.VALID).count();
         long proved = judgement.checks().stream().filter(check -> check.basis().equals(Optional.of(CheckResult.Basis.PROVED))).count();
         brief.row("checked", operations() + "; " + Units.count(passed, "check") + " passed, " + proved + " by proof");
+        crossCheck(brief);
         brief.items("faults", countByKind(FaultRecord::effective).entrySet().stream()
                 .map(kind -> kind.getKey() + (kind.getValue() == 1 ? "" : " (" + kind.getValue() + ")")).toList());
         unhealed(brief);
@@ -112,6 +115,7 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
             brief.row("note", "If you wrote the adapter, check that this error is definite: docs/adapters.md#errors");
         }
         hypothesis(brief);
+        crossCheck(brief);
         unhealed(brief);
         shortLimits(brief);
         report(brief);
@@ -159,6 +163,10 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
         Optional.ofNullable(judgement.experiment().hypothesis()).ifPresent(stated -> brief.row("stated",
                 "\"" + stated.text() + "\" " + stated.ended()
                         + (stated.outcome() == Verdict.VALID ? "." : ": " + stated.why())));
+    }
+
+    private void crossCheck(Brief brief) {
+        CrossCheck.in(judgement.checks()).forEach(second -> brief.row("note", second.sentence()));
     }
 
     private void unhealed(Brief brief) {
@@ -236,6 +244,7 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
     private Limit limit(Caveats.Caveat caveat) {
         return switch (caveat.topic()) {
             case "storm", "network", "shapes", "settings" -> Limit.whole(""); // Part of the reach, or no limit.
+            case Caveats.CROSS_CHECK -> Limit.whole(""); // It has a row of its own.
             case "plan" -> new Limit(caveat.sentence(), departures().contains(caveat.sentence())
                     ? "" : PassLimit.CHANGED_PLAN);
             case "excused" -> new Limit(caveat.sentence(), PassLimit.EXCUSED_VIOLATIONS);

@@ -3,6 +3,7 @@ package io.minos.scenarios.console.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.judge.Judge;
+import io.minos.checker.linear.internal.check.CrossCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.CheckResult;
@@ -72,6 +73,17 @@ final class ScreenTest {
                 new Judgement.Availability(List.of(), List.of(), List.of()),
                 new Judgement.Counts(1200, 1200, 0, 0, Map.of()),
                 List.of(), Experiment.NONE, skipped, ApiCoverage.NONE);
+    }
+
+    @Test
+    void a_pass_says_once_what_knossos_judged() {
+        var registers = new CheckResult("linearizable-register", "", Verdict.VALID, "", List.of(), 0,
+                new CrossCheck("Knossos", 5, 3, 0, 1, "").facts(), 0);
+
+        Conclusion.print(out, judgement(registers, Map.of(), List.of(), KILL), RUN);
+
+        assertThat(words()).containsOnlyOnce("Knossos judged 3 of 5 histories and agreed with Minos on each; "
+                + "1 was too large; 1 was not decided in time.");
     }
 
     private static Judgement failure(String summary) {

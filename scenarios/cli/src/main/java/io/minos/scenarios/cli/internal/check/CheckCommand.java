@@ -37,6 +37,7 @@ import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.maelstrom.run.MaelstromJudge;
 import io.minos.scenarios.runner.ProgressPrinter;
 import io.minos.scenarios.runner.Workers;
+import io.minos.scenarios.runner.internal.InstalledKnossos;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -76,8 +77,7 @@ import picocli.CommandLine.Parameters;
             "  minos check runs/mine --consistency-model causal    # a run at another level",
             "  minos check store/*/history.edn.gz --model list-append",
             "  minos check history.edn --model register --out report    # write HTML reports",
-            "  minos check jepsen.log --model cas-register --cross-check knossos \\",
-            "      --knossos-classpath 'knossos/*'",
+            "  minos check jepsen.log --model cas-register --cross-check knossos",
             "  minos check --to json history.edn > history.json",
             "  minos check --models",
             "",
@@ -253,7 +253,8 @@ public final class CheckCommand extends StoreCommand {
     }
 
     private Function<Path, CheckedFile> byAll() {
-        Judge judge = options.judge(new ForkJoinPool(options.jobs())).requiringProofs(options.proofs(Optional.empty()));
+        Judge judge = InstalledKnossos.addTo(options.judge(new ForkJoinPool(options.jobs())))
+                .requiringProofs(options.proofs(Optional.empty()));
         return file -> whole(file, judge);
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.minos.checker.linear.internal.check.CrossCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Verdict;
@@ -52,6 +53,7 @@ record CheckText(List<CheckedFile> files, String model, String engine) {
             lines.add("         note: " + PlainText.line(Caveats.lostWrites(result)));
         }
         result.anomalies().stream().limit(1).forEach(first -> lines.add("         " + PlainText.line(ViolationHeadline.of(result, first).sentence())));
+        CrossCheck.of(result).ifPresent(second -> lines.add("         " + PlainText.line(second.sentence())));
         if (checked.disputed()) {
             lines.add("         one of the two engines is wrong: please report it, with the file");
         }

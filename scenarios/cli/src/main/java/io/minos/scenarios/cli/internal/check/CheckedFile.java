@@ -3,7 +3,7 @@ package io.minos.scenarios.cli.internal.check;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.minos.checker.interop.Format;
 import io.minos.checker.interop.Recording;
-import io.minos.checker.linear.internal.check.ModelCheck;
+import io.minos.checker.linear.internal.check.CrossCheck;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
@@ -49,7 +49,7 @@ record CheckedFile(String file, @Nullable String format, @Nullable Verdict verdi
 
     /** Whether two engines said contrary things: then one of them is wrong. */
     boolean disputed() {
-        return result != null && result.facts().get(ModelCheck.DISAGREEMENTS) instanceof Number number && number.longValue() > 0;
+        return CrossCheck.in(checks != null ? checks : Stream.ofNullable(result).toList()).stream().anyMatch(CrossCheck::isDisputed);
     }
 
     Optional<String> whySearchGaveUp() {
@@ -68,9 +68,10 @@ record CheckedFile(String file, @Nullable String format, @Nullable Verdict verdi
                 .orElse(verdict == Verdict.VALID ? "Every check passed." : "The report says why.");
     }
 
+    /** In a whole run, a violation stands beside a failure of Minos. */
     int exitCode() {
         boolean crashed = verdict != Verdict.INVALID
                 && (result != null ? result.crashed() : checks != null && checks.stream().anyMatch(CheckResult::crashed));
-        return disputed() || crashed ? ExitCodes.HARNESS_FAILED : verdict == null ? ExitCodes.USAGE : verdict.exitCode();
+        return (disputed() && (result != null || verdict != Verdict.INVALID)) || crashed ? ExitCodes.HARNESS_FAILED : verdict == null ? ExitCodes.USAGE : verdict.exitCode();
     }
 }

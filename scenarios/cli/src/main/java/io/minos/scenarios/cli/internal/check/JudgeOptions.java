@@ -14,6 +14,7 @@ import io.minos.checker.linear.justintime.JustInTime;
 import io.minos.checker.linear.zones.UniqueValues;
 import io.minos.checker.model.Model;
 import io.minos.checker.registry.CheckRegistry;
+import io.minos.scenarios.runner.internal.InstalledKnossos;
 import io.minos.scenarios.scenario.Overrides;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.time.Duration;
@@ -45,7 +46,8 @@ final class JudgeOptions {
     private @Nullable String crossCheck;
 
     @Option(names = "--knossos-classpath", paramLabel = "PATH", defaultValue = "",
-            description = "Class path of Knossos, Clojure and their dependencies: JARs, source directories or DIR/*.")
+            description = "Class path of Knossos, Clojure and their dependencies for --engine and --cross-check: JARs, "
+                    + "source directories or DIR/* (default: what minos setup-knossos has installed).")
     private String knossosClassPath;
 
     @Option(names = "--time-limit", paramLabel = "TIME",
@@ -136,8 +138,11 @@ final class JudgeOptions {
     }
 
     private Knossos knossos(Knossos.Algorithm algorithm) {
+        boolean isOnOwnClassPath = Knossos.class.getResource("/knossos/wgl.clj") != null;
+        String classPath = !knossosClassPath.isEmpty() || isOnOwnClassPath ? knossosClassPath
+                : InstalledKnossos.find().orElseThrow(() -> new ScenarioException(InstalledKnossos.whyMissing())).classPath();
         try {
-            return Knossos.load(knossosClassPath, algorithm);
+            return Knossos.load(classPath, algorithm);
         } catch (HarnessFailure e) {
             throw new ScenarioException(e.getMessage());
         }

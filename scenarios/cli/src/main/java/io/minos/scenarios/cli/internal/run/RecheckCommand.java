@@ -6,6 +6,8 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.custom.CustomChecks;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.linear.internal.check.CrossCheck;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.reports.LongRunReports;
@@ -24,6 +26,7 @@ import io.minos.scenarios.launch.internal.Destination;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.runner.Run;
+import io.minos.scenarios.runner.internal.InstalledKnossos;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.segment.SegmentJudge;
@@ -111,9 +114,10 @@ public final class RecheckCommand extends StoreCommand {
     }
 
     private Judgement checkInPlace(boolean isLong, List<WorkloadDefinition> workloads) throws IOException {
+        requireKnossosIfDisputed();
         ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
         try (var progress = ProgressLine.of(CHECKING, terminal())) {
-            Judge judge = new Judge(threads, checkTime.time()).growing();
+            Judge judge = InstalledKnossos.addTo(new Judge(threads, checkTime.time()).growing());
             if (isLong) {
                 return SegmentJudge.recheck(directory, judge, line -> terminal().println(PlainText.line(line)));
             }
@@ -128,10 +132,25 @@ public final class RecheckCommand extends StoreCommand {
         }
     }
 
+    /** Minos alone would replace a result that Knossos has contradicted with a pass. */
+    private void requireKnossosIfDisputed() {
+        Judgement stored;
+        try {
+            stored = JudgementFile.read(directory.resolve(Reports.RESULT));
+        } catch (HarnessFailure missingOrDamaged) {
+            return;
+        }
+        if (CrossCheck.in(stored.checks()).stream().anyMatch(CrossCheck::isDisputed) && InstalledKnossos.find().isEmpty()) {
+            throw new ScenarioException("Knossos contradicted Minos in " + directory + ", so a recheck needs it. "
+                    + InstalledKnossos.whyMissing());
+        }
+    }
+
     /** A gate reads the run's result, which must stay that of the guarantees that the run stated. */
     private int checkBeside(List<WorkloadDefinition> workloads, Baseline baseline) throws IOException {
         RunHistory run = new RunHistory(directory, guarantees);
-        Judge judge = new Judge(ForkJoinPool.commonPool(), checkTime.time()).growing().withWorkloads(workloads);
+        Judge judge = InstalledKnossos.addTo(new Judge(ForkJoinPool.commonPool(), checkTime.time()).growing())
+                .withWorkloads(workloads);
         Path reports = out == null ? null : Destination.empty(out);
         Judgement judgement;
         try (var progress = ProgressLine.of(CHECKING, terminal())) {

@@ -1,0 +1,2 @@
+(ns knossos.memory)
+(defn on-low-mem! [f] (fn []))

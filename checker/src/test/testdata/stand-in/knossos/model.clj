@@ -1,0 +1,3 @@
+(ns knossos.model)
+(defprotocol Model (step [model op]))
+(defn inconsistent [message] ::inconsistent)

@@ -1,0 +1,2 @@
+(ns knossos.search)
+(defprotocol Search (abort! [search cause]) (results [search timeout otherwise]))
