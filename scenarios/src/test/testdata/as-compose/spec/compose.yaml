@@ -14,6 +14,7 @@ services:
   probe:
     <<: *script
     extends: {file: base.yaml, service: base}
+    image: localhost/with-volume
     command: sh /services.sh probe
     depends_on: {gate: {condition: service_healthy}, sub: {condition: service_completed_successfully}}
     hostname: own-name
@@ -24,7 +25,8 @@ services:
     ulimits: {nofile: 900, nproc: 4000}
     tmpfs: [/scratch]
     environment: {DOLLAR: "a$$b $${c} `id`", FROM_DOT_ENV: "${GREETING}"}
-    volumes: ["./services.sh:/services.sh:ro", "order:/order", "./probe.env:/a b/$$x:ro", "./static:/static"]
+    volumes: ["./services.sh:/services.sh:ro", "order:/order", "./probe.env:/a b/$$x:ro", "./static:/static",
+      "./certificates:/etc/secrets"]
     configs:
       - {source: inline, target: /etc/app.conf, mode: 0600}
       - {source: inline, target: /etc/new directory/größe.conf, uid: "65534", gid: "65534"}

@@ -27,6 +27,7 @@ probe() {
   done
   echo "saw mount /scratch: $(stat -f -c %T /scratch)"
   echo "saw mount /static: $(writable /static/page)"
+  echo "saw mount in a volume of the image: $(cat /etc/secrets/ca), $(writable /etc/secrets/ca)"
   echo "saw own name: $(hostname)"
   for name in own-name elsewhere gate spec-gate-1 door.of-the-stack.EXAMPLE sub web; do
     echo "saw name $name: $(resolves $name)"

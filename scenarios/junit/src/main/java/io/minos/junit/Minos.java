@@ -43,10 +43,6 @@ final class Minos {
 
     /** With classes of its own. */
     static synchronized Harness anotherHarness(ExtensionContext context) {
-        String system = System.getProperty("os.name");
-        if (!system.equals("Linux")) {
-            throw new MinosException("Minos runs on Linux only, and this is " + system + ": run this test in a container or in CI", null);
-        }
         Path unpacked = home == null ? Distribution.cache().map(Distribution::home).orElseGet(() -> Distribution.temporary("the user has no home directory")) : home;
         home = unpacked;
         return loaded(unpacked, ReportDirectories.of(context).parent(), context.getRequiredTestClass().getClassLoader());
@@ -54,7 +50,7 @@ final class Minos {
 
     private static Harness loaded(Path home, Path reports, ClassLoader tests) {
         try {
-            var loader = new URLClassLoader("minos", classPath(home), new Border());
+            var loader = new WithoutNativeTransport(classPath(home));
             return (Harness) loader.loadClass(ENTRANCE).getConstructor(Path.class, Path.class, ClassLoader.class)
                     .newInstance(home, reports, tests);
         } catch (InvocationTargetException e) {
@@ -76,6 +72,30 @@ final class Minos {
 
     private static URL url(Path jar) throws MalformedURLException {
         return jar.toUri().toURL();
+    }
+
+    /**
+     * gRPC loads Netty's native library if it finds the classes for epoll, although Minos uses only NIO. Java 24 and
+     * newer warn of that, and both the flag and the property against it would change the tests' whole JVM.
+     */
+    private static final class WithoutNativeTransport extends URLClassLoader {
+        private static final String EPOLL = "io.grpc.netty.shaded.io.netty.channel.epoll.";
+
+        static {
+            registerAsParallelCapable();
+        }
+
+        WithoutNativeTransport(URL[] classPath) {
+            super("minos", classPath, new Border());
+        }
+
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+            if (name.startsWith(EPOLL)) {
+                throw new ClassNotFoundException(name);
+            }
+            return super.findClass(name);
+        }
     }
 
     /** Lets the JDK and this library's types pass, and keeps back the side of Minos, which has to be loaded with Minos. */

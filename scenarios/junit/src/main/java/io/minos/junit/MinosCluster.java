@@ -12,6 +12,8 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -27,9 +29,11 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  *
  * <p>It runs for each test, or in a static field for all tests of the class. When they have ended, all faults are healed, everything is
  * read back, and the calls that were recorded are judged: the test fails if the verdict is not VALID. {@link StoreClient},
- * {@link Nemesis} and {@link History} can be parameters of test methods. Thread-safe.
+ * {@link Nemesis} and {@link History} can be parameters of test methods. On a system other than Linux, the tests are
+ * skipped. Thread-safe.
  */
-public final class MinosCluster implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
+public final class MinosCluster implements ExecutionCondition, BeforeAllCallback, BeforeEachCallback,
+        AfterEachCallback, AfterAllCallback, ParameterResolver {
     private static final Namespace STORE = Namespace.create(MinosCluster.class);
 
     private final ClusterPlan plan;
@@ -199,6 +203,11 @@ public final class MinosCluster implements BeforeAllCallback, BeforeEachCallback
     }
 
     @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        return SupportedSystems.CLUSTER.condition();
+    }
+
+    @Override
     public void beforeAll(ExtensionContext context) throws Exception {
         begin(context);
     }
@@ -212,6 +221,7 @@ public final class MinosCluster implements BeforeAllCallback, BeforeEachCallback
         if (running != null) {
             return;
         }
+        SupportedSystems.CLUSTER.assume();
         owner = context.getUniqueId();
         verdict = null;
         String test = ReportDirectories.name(context);

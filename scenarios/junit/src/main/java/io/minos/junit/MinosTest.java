@@ -15,6 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>It stands alone, in place of {@code @Test}, or beside {@code @RepeatedTest} or {@code @ParameterizedTest}, whose arguments can
  * take the place of what is said here: see {@link Vary}. What is not said here is as the scenario says.
+ *
+ * <p>On a system other than Linux the test is skipped, except that macOS runs a {@link #simulated} one.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

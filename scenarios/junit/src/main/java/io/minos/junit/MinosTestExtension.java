@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -30,7 +32,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** What {@link MinosTest} does. The run is a part of the method's call, so that time-outs count it, and interrupt it. */
-final class MinosTestExtension implements TestTemplateInvocationContextProvider, InvocationInterceptor, ParameterResolver {
+final class MinosTestExtension
+        implements ExecutionCondition, TestTemplateInvocationContextProvider, InvocationInterceptor, ParameterResolver {
     private static final Namespace STORE = Namespace.create(MinosTest.class);
     private static final String SEED = "seed";
 
@@ -58,6 +61,17 @@ final class MinosTestExtension implements TestTemplateInvocationContextProvider,
         public String getDisplayName(int invocation) {
             return name;
         }
+    }
+
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        return AnnotationSupport.findAnnotation(context.getTestMethod(), MinosTest.class)
+                .map(test -> systems(new RunPlan(said(test)), test.simulated()).condition())
+                .orElseGet(() -> ConditionEvaluationResult.enabled("it is no @MinosTest"));
+    }
+
+    private static SupportedSystems systems(RunPlan plan, boolean simulated) {
+        return simulated && plan.of("hunt").isEmpty() ? SupportedSystems.SIMULATION : SupportedSystems.CLUSTER;
     }
 
     /** Beside another template, such as {@code @RepeatedTest}, that one says how often. */
@@ -115,8 +129,10 @@ final class MinosTestExtension implements TestTemplateInvocationContextProvider,
     }
 
     private static Judged run(RunPlan plan, boolean simulated, ExtensionContext context) throws Exception {
+        SupportedSystems systems = systems(plan, simulated);
+        systems.assume();
         Path directory = ReportDirectories.of(context).fresh(ReportDirectories.name(context));
-        if (!simulated || plan.of("hunt").isPresent()) {
+        if (systems == SupportedSystems.CLUSTER) {
             return Minos.harness(context).run(plan, directory);
         }
         // a bug would be in all simulations of one harness

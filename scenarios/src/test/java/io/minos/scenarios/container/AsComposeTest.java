@@ -62,6 +62,7 @@ class AsComposeTest {
             STARTED.get(name).run(0, """
                     cp -r "$ROOT/scenarios/src/test/testdata/as-compose/." .
                     "$ROOT/.ci/containers/image" localhost/shell sh busybox getent
+                    "$ROOT/.ci/containers/image" localhost/with-volume --change 'VOLUME /etc/secrets' sh busybox getent
                     cp "$ROOT"/{scenarios/src/test/testdata/sweep/group_commit.py,examples/mistakes/adapter.py} two-volumes
                     """ + (DEEP ? "\"$ROOT/.ci/containers/example-images\" postgres redis zookeeper" : ""));
         }

@@ -41,7 +41,9 @@ class ContainerCanariesTest {
     void with_sys_ptrace_all_canaries_pass_that_need_no_mount() {
         assertThat(minos(List.of("--ptrace"), "doctor"))
                 .contains("ok seccomp", "ok ptrace", "ok failed syncs", "ok strace", "ok cpu limit", "ok vdso")
-                .contains("FAILED tmpfs needs root", "FAILED loop devices needs root").doesNotContain("its canary");
+                .contains("FAILED tmpfs needs root", "FAILED loop devices needs root")
+                .contains("Minos runs as root, but without all of root's capabilities", "add --privileged")
+                .doesNotContain("its canary", "Try it as root");
     }
 
     @Test

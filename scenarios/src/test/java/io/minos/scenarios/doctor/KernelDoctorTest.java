@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minos.scenarios.cli.Main;
 import io.minos.scenarios.process.Question;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,13 +29,37 @@ class KernelDoctorTest {
                 PATH=${PATH#*:} exec nft "$@"
                 """).toFile().setExecutable(true);
 
-        String said = Question.ask(List.of("sh", "-c", "\"$@\"; echo status $?", "test", "env",
-                "PATH=" + programs + ":" + System.getenv("PATH"),
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-cp",
-                System.getProperty("java.class.path"), Main.class.getName(), "doctor"), 120).text();
+        String said = doctor(programs + ":" + System.getenv("PATH"));
 
-        assertThat(said.replaceAll(" +", " ")).contains("ok veth", "ok nft nat", "ok nft dup", "ok htb", "status 2",
+        assertThat(said).contains("ok veth", "ok nft nat", "ok nft dup", "ok htb", "status 2",
                 "FAILED nft socket needs a kernel with CONFIG_NFT_SOCKET (Error: Could not process rule",
                 "\n for --hosts namespaces and Compose files").containsOnlyOnce("CONFIG_");
+    }
+
+    @Test
+    void without_perl_it_asks_for_perl_and_for_no_other_kernel(@TempDir Path programs) throws IOException {
+        assumeTrue(Question.ask(List.of("unshare", "--net", "true"), 60).succeeded(), "it needs root");
+        for (String directory : System.getenv("PATH").split(":", -1)) {
+            for (File program : Stream.ofNullable(new File(directory).listFiles()).flatMap(Stream::of).toList()) {
+                Path link = programs.resolve(program.getName());
+                if (program.isFile() && !program.getName().equals("perl") && !Files.isSymbolicLink(link)) {
+                    Files.createSymbolicLink(link, program.toPath().toAbsolutePath());
+                }
+            }
+        }
+
+        String said = doctor(programs.toString());
+
+        assertThat(said).contains("status 2", "FAILED seccomp needs perl: apt install perl-base\n")
+                .doesNotContain("Linux 5.19", "as root");
+        boolean lacksMore = said.lines().anyMatch(line -> line.contains("FAILED") && !line.contains("needs perl"));
+        assertThat(said.contains("Only Perl is missing")).as(said).isNotEqualTo(lacksMore);
+    }
+
+    private static String doctor(String path) {
+        return Question.ask(List.of("sh", "-c", "\"$@\"; echo status $?", "test", "env", "PATH=" + path,
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-cp",
+                System.getProperty("java.class.path"), Main.class.getName(), "doctor"), 120).text()
+                .replaceAll(" +", " ");
     }
 }

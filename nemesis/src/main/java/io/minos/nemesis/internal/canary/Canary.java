@@ -60,6 +60,9 @@ public enum Canary {
         void pass() throws IOException;
     }
 
+    /** The {@link Failure#reason} of every canary that lacks Perl. */
+    public static final String NEEDS_PERL = "needs perl: apt install perl-base";
+
     private static final Map<Canary, Optional<Failure>> RESULTS = new ConcurrentHashMap<>();
 
     private final String subject;

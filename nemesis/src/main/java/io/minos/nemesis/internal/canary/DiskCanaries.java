@@ -14,6 +14,8 @@ import io.minos.nemesis.internal.crash.NodePaths;
 import io.minos.nemesis.internal.crash.RecordedDisk;
 import io.minos.nemesis.internal.crash.RecordedDisks;
 import io.minos.nemesis.internal.shell.ShellScripts;
+import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.HostNeed;
 import io.minos.nemesis.process.ProcFs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +38,7 @@ final class DiskCanaries {
     private static final Duration DELAY = Duration.ofMillis(20);
     private static final String ARCHITECTURE = System.getProperty("os.arch");
     private static final String FILE_CALLS = ShellScripts.read(DiskCanaries.class, "file-calls.pl");
-    private static final String RECORDER_NEEDS = "needs perl, Linux 5.19, and user namespaces or permission to debug"
+    private static final String RECORDER_NEEDS = "needs Linux 5.19, and user namespaces or permission to debug"
             + " processes (sysctl kernel.yama.ptrace_scope=0; in a container, --cap-add SYS_PTRACE)";
 
     private final NodeDisks disks;
@@ -77,6 +79,9 @@ final class DiskCanaries {
     static void powerCut() throws IOException {
         if (!List.of("amd64", "aarch64").contains(ARCHITECTURE)) {
             throw new Canary.Unavailable("needs an x86-64 or AArch64 processor");
+        }
+        if (HostNeed.programs("perl").missing(Host.HERE).isPresent()) {
+            throw new Canary.Unavailable(Canary.NEEDS_PERL);
         }
         onDisk(false, canary -> canary.record(canary::cutPower));
     }

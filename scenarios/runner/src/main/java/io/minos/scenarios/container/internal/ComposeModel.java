@@ -3,6 +3,7 @@ package io.minos.scenarios.container.internal;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.internal.format.Typos;
 import io.minos.scenarios.scenario.ScenarioException;
+import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -73,6 +74,20 @@ record ComposeModel(ComposeSection section, JsonNode root, Map<String, ComposeSe
             throw section.refusal("the service " + service.declared() + " has " + what + ", which Minos cannot isolate;"
                     + " list the service under cluster.compose.without, or override that in a second file");
         }));
+    }
+
+    /** @throws ScenarioException if a service uses a secret or a config that is external, or whose file is missing */
+    void requireFiles() {
+        for (String kind : List.of("secrets", "configs")) {
+            services.values().forEach(service -> service.definition().path(kind).forEach(use -> {
+                String name = use.path("source").asText();
+                JsonNode definition = root.path(kind).path(name);
+                String file = ComposeService.text(definition.path("file"));
+                if (definition.path("external").asBoolean() || (!file.isEmpty() && !new File(file).exists())) {
+                    throw section.refusal(kind + "." + name + " has no file on this machine; give it one");
+                }
+            }));
+        }
     }
 
     /** Returns the address ranges of the network in which services have static addresses, if any has one. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,6 +138,7 @@ public final class ComposeStarter {
             one.service.unisolated().ifPresent(what -> note("WARNING: " + one.name() + " has " + what
                     + ", which Minos cannot isolate; override that in a second file."));
         }
+        warnOfRefusals(omitted);
         hit.stream().filter(one -> ServicePort.advertisesOwnMachine(one).isPresent())
                 .collect(Collectors.groupingBy(one -> ServicePort.advertisesOwnMachine(one).orElseThrow(),
                         TreeMap::new, Collectors.mapping(ServiceFacts::name, Collectors.joining(", "))))
@@ -144,6 +146,20 @@ public final class ComposeStarter {
                         + " A client that follows it reaches your own stack, so advertise the service's name in a"
                         + " second file."));
         return this;
+    }
+
+    /** Applies a run's own checks to the services that will run. */
+    private void warnOfRefusals(List<ServiceFacts> omitted) {
+        Map<String, ComposeService> services = new LinkedHashMap<>(model.services());
+        omitted.forEach(one -> services.remove(one.name()));
+        var running = new ComposeModel(model.section(), model.root(), services);
+        for (Runnable check : List.<Runnable>of(running::fixedSubnet, running::requireFiles)) {
+            try {
+                check.run();
+            } catch (ScenarioException refusal) {
+                note("WARNING: A run will refuse " + refusal.getMessage() + ".");
+            }
+        }
     }
 
     private List<ServiceFacts> listed(String field, List<ServiceFacts> services, Optional<String> doubt,
@@ -264,7 +280,7 @@ public final class ComposeStarter {
         return services.flatMap(ComposeService::bindMounts).filter(mount -> !mount.path("read_only").asBoolean()
                         && !new File(mount.path("source").asText()).isFile())
                 .map(mount -> mount.path("target").asText()).distinct()
-                .filter(target -> target.matches("(?=[\\w/.-]+$)(.*data.*|/var/lib/.*|/bitnami.*)")).toList();
+                .filter(IsolatedMounts::isUsualForData).toList();
     }
 
     /** YAML would take {@code 1.10} for a number, and {@code no} for a truth value. */

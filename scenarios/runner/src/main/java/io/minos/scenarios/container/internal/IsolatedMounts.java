@@ -94,8 +94,31 @@ final class IsolatedMounts {
             return Kind.COPY;
         }
         String[] entries = source.list((directory, name) -> !name.matches("\\.(git)?keep|\\.gitignore"));
-        return !source.exists() || (entries != null && entries.length == 0) || model.section().data().contains(target)
-                || imageVolumes.stream().anyMatch(Path.of(target)::startsWith) ? Kind.EMPTY_VOLUME : Kind.READ_ONLY;
+        if (!source.exists() || (entries != null && entries.length == 0) || model.section().data().contains(target)) {
+            return Kind.EMPTY_VOLUME;
+        } else if (imageVolumes.stream().noneMatch(Path.of(target)::startsWith)) {
+            return Kind.READ_ONLY;
+        }
+        // Images declare volumes for certificates and settings too. Only a server makes its directory unreadable.
+        boolean isData = entries == null
+                || (isUsualForData(target) && imageVolumes.stream().map(Path::of).anyMatch(Path.of(target)::equals));
+        return isData ? Kind.EMPTY_VOLUME : Kind.COPY;
+    }
+
+    /** Returns whether stores usually keep their data at this path of a container. */
+    static boolean isUsualForData(String target) {
+        return target.matches("(?=[\\w/.-]+$)(.*data.*|/var/lib/.*|/bitnami.*)");
+    }
+
+    /** Returns whether it is the copy of a directory that the scenario does not list, and that may have data. */
+    private boolean isCopiedByDefault(Mount mount) {
+        return mount.kind() == Kind.COPY && mount.isWritable() && new File(mount.source()).isDirectory()
+                && !model.section().copied().contains(mount.target());
+    }
+
+    private boolean isOfOneMember(Mount mount) {
+        return model.section().members().values().stream().flatMap(member -> of(member).stream())
+                .filter(other -> other.source().equals(mount.source())).count() == 1;
     }
 
     private Mount replacing(ComposeService service, JsonNode mount) {
@@ -147,14 +170,15 @@ final class IsolatedMounts {
      */
     List<Mount> data(String service) {
         List<Mount> own = of(service).stream().filter(mount -> mount.kind() == Kind.EMPTY_VOLUME && mount.isWritable()
-                && model.section().members().values().stream().flatMap(member -> of(member).stream())
-                        .filter(other -> other.source().equals(mount.source())).count() == 1).toList();
+                && isOfOneMember(mount)).toList();
         List<Mount> named = of(service).stream().filter(mount -> model.section().data().contains(mount.target()))
                 .toList();
         if (!named.isEmpty()) {
             // A directory that nodes share is listed there only to be emptied, but one in memory is their data.
             return named.stream().allMatch(mount -> mount.kind() == Kind.EMPTY_VOLUME)
                     ? named.stream().filter(own::contains).toList() : List.of();
+        } else if (of(service).stream().anyMatch(mount -> isCopiedByDefault(mount) && isOfOneMember(mount))) {
+            return List.of();
         }
         Set<Path> ofImage = imageVolumes.apply(model.services().get(service)).stream().map(Path::of)
                 .collect(Collectors.toSet());
@@ -202,6 +226,8 @@ final class IsolatedMounts {
                         "Plain volumes on disk replace those at %s, so their drivers and options are not tested."),
                 remark(mount -> mount.kind() == Kind.EMPTY_VOLUME && isForeign(mount.declared()),
                         "Empty volumes replace the bind mounts and external volumes at %s."),
+                remark(this::isCopiedByDefault, "Private copies replace the bind mounts at %s;"
+                        + " if one has a store's data, list it under cluster.compose.data."),
                 remark(mount -> mount.kind() == Kind.READ_ONLY && mount.isWritable(), "The bind mounts at %s are"
                         + " read-only; if a service writes to one, list it under cluster.compose.data or copied."))
                 .flatMap(Function.identity()).toList();

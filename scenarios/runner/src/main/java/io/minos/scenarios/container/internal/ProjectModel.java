@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.files.Sha256;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +47,7 @@ final class ProjectModel {
 
     /** Returns the model, in which the services still lack the ids of their images. */
     ObjectNode write() throws IOException {
+        stack.model.requireFiles();
         root.put("name", project);
         ObjectNode network = labelled(root.putObject("networks").putObject("default").put("name", project))
                 .put("enable_ipv6", false);
@@ -110,9 +110,7 @@ final class ProjectModel {
             String file = ComposeService.text(definition.path("file"));
             String target = directory.resolve(use.has("target") ? ComposeService.text(use.path("target")) : name)
                     .toString();
-            if (definition.path("external").asBoolean() || (!file.isEmpty() && !new File(file).exists())) {
-                throw stack.model.section().refusal(kind + "." + name + " has no file on this machine; give it one");
-            } else if (!file.isEmpty()) {
+            if (!file.isEmpty()) {
                 mounts.add(mount("bind", file, target, false));
                 continue;
             }

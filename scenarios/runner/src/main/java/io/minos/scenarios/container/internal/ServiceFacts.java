@@ -228,6 +228,11 @@ final class ServiceFacts {
         return pattern.matcher(texts).find() || settings.stream().anyMatch(one -> pattern.matcher(one.name).find());
     }
 
+    /** Returns whether the text has one of its names or static addresses. */
+    boolean isNamedIn(String text) {
+        return address.matcher(text).find();
+    }
+
     List<String> values(String setting) {
         return settings.stream().filter(one -> one.name.equals(setting)).map(Setting::value).toList();
     }

@@ -28,6 +28,9 @@ record ServicePort(int number, Optional<String> doubt) {
     private static final Pattern FOR_OTHERS =
             Pattern.compile(".*(peer|raft|cluster|gossip|metric|jmx|admin|console|master|primary|server_).*");
     private static final Pattern PORT = Pattern.compile("(?:^|:)([1-9]\\d{1,4})(?![\\w.])");
+    /** The names of the settings whose address is the server's own, however it is spelled. */
+    private static final Pattern SURELY_OWN = Pattern.compile("port|.*(listen|bind|advertis|announce).*");
+    private static final Pattern HOST_AND_PORT = Pattern.compile("(?<![\\w.$-])([A-Za-z0-9][\\w.-]*):\\d");
     private static final Pattern CHECKED = Pattern.compile("(?:localhost|127\\.0\\.0\\.1):(\\d{2,5})\\b");
 
     /** @param peers the nodes, of which this is one */
@@ -121,7 +124,34 @@ record ServicePort(int number, Optional<String> doubt) {
                 .flatMap(other -> Stream.concat(service.dials(other).stream(),
                         other.known.stream().filter(row -> !row.equals(service.origin()))
                                 .flatMap(row -> row.ports().stream().limit(1)))).toList();
-        return portsIn(service, LISTENING.asMatchPredicate().and(name)).filter(port -> !ofOthers.contains(port));
+        return service.settings.stream().filter(one -> LISTENING.asMatchPredicate().and(name).test(one.name()))
+                .filter(one -> !leadsElsewhere(one, service, all)).map(Setting::value).flatMap(ServicePort::ports)
+                .filter(port -> !ofOthers.contains(port));
+    }
+
+    /** Returns whether the setting has the port of a server that is neither this one nor a peer, in the file or not. */
+    private static boolean leadsElsewhere(Setting setting, ServiceFacts service, List<ServiceFacts> all) {
+        if (SURELY_OWN.matcher(setting.name()).matches()) {
+            return false;
+        }
+        List<String> hosts = hostsOf(setting, service);
+        if (hosts.isEmpty()) {
+            return setting.name().matches("(.*_)?(db|database)_port") && !service.ports().isEmpty()
+                    && ports(setting.value()).noneMatch(service.ports()::contains);
+        }
+        return hosts.stream().noneMatch(host -> host.matches("localhost|0\\.0\\.0\\.0|127(\\.\\d+){3}")
+                || all.stream().anyMatch(peer -> peer.origin().equals(service.origin()) && peer.isNamedIn(host)));
+    }
+
+    /** Returns the hosts in its value, or else, for {@code DB_PORT}, that of a setting such as {@code DB_HOST}. */
+    private static List<String> hostsOf(Setting setting, ServiceFacts service) {
+        List<String> inValue = HOST_AND_PORT.matcher(setting.value()).results().map(found -> found.group(1)).toList();
+        if (!inValue.isEmpty() || !setting.name().endsWith("_port")) {
+            return inValue;
+        }
+        return Stream.of("host", "hostname", "host_name", "server", "addr", "address")
+                .flatMap(word -> service.values(setting.name().replaceFirst("port$", word)).stream())
+                .filter(host -> host.matches("[A-Za-z0-9][\\w.-]*")).toList();
     }
 
     private static Stream<Integer> portsIn(ServiceFacts service, Predicate<String> name) {

@@ -94,8 +94,40 @@ class ComposeModelTest {
                 "services: {a: {volumes: " + mounts + "}}"), service -> List.of("/declared/"));
 
         assertThat(isolated.of("a")).extracting(mount -> mount.kind().name())
-                .containsExactly("EMPTY_VOLUME", "EMPTY_VOLUME", "EMPTY_VOLUME", "COPY", "COPY", "READ_ONLY");
+                .containsExactly("EMPTY_VOLUME", "EMPTY_VOLUME", "COPY", "COPY", "COPY", "READ_ONLY");
         assertThat(isolated.data("a")).map(IsolatedMounts.Mount::target).containsExactly("/named");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /etc/kafka/secrets  | /etc/kafka/secrets   |                            | COPY
+            /mnt/shared/config  | /mnt/shared/config   |                            | COPY
+            /data               | /data/certificates   |                            | COPY
+            /var/lib/kafka/data | /var/lib/kafka/data/ |                            | EMPTY_VOLUME
+            /store              | /store               | data: [/store]             | EMPTY_VOLUME
+            /data               | /data                | copied: [/data]            | COPY
+            """)
+    void files_that_are_mounted_in_a_volume_of_the_image_are_copied_unless_they_are_data(String volume, String target,
+            String listed, IsolatedMounts.Kind kind) throws IOException {
+        var model = model("nodes: [a], " + (listed == null ? "" : listed),
+                "services: {a: {volumes: [{type: bind, source: DIR, target: " + target + "}]}}");
+
+        assertThat(new IsolatedMounts(model, any -> List.of(volume)).of("a").get(0).kind()).isEqualTo(kind);
+    }
+
+    @Test
+    void a_copy_that_may_have_data_is_announced_and_keeps_faults_from_the_other_volume() throws IOException {
+        String resolved = "services: {a: {volumes: [{type: bind, source: DIR, target: /wal}]}}";
+        List<String> volumes = List.of("/wal", "/data");
+
+        var unlisted = new IsolatedMounts(model("nodes: [a]", resolved), any -> volumes);
+        assertThat(unlisted.remarks()).singleElement().asString()
+                .startsWith("Private copies replace the bind mounts at /wal;");
+        assertThat(unlisted.data("a")).isEmpty();
+
+        var listed = new IsolatedMounts(model("nodes: [a], copied: [/wal]", resolved), any -> volumes);
+        assertThat(listed.remarks()).isEmpty();
+        assertThat(listed.data("a")).map(IsolatedMounts.Mount::target).containsExactly("/data");
     }
 
     @Test

@@ -22,9 +22,13 @@ class ComposeStarterTest {
     @TempDir
     Path directory;
 
-    /** Returns the lines without the comments that only explain a field. */
     private List<String> linesFor(String services) throws IOException {
-        JsonNode root = new YAMLMapper().readTree(("name: p\nservices:\n" + services.indent(2))
+        return linesFor(services, "");
+    }
+
+    /** Returns the lines without the comments that only explain a field. */
+    private List<String> linesFor(String services, String otherSections) throws IOException {
+        JsonNode root = new YAMLMapper().readTree(("name: p\nservices:\n" + services.indent(2) + otherSections)
                 .replace("DIR", directory.toString()));
         root.path("services").forEach(service -> resolve((ObjectNode) service));
         var compose = new ContainerEngine(List.of("false"), List.of("sh", "-c", "printf %s \"$0\"", root.toString()));
@@ -80,6 +84,42 @@ class ComposeStarterTest {
     @ValueSource(strings = {"[1]", "[1, 2, 3]", "[1, 0]", "[1, two]", "65536"})
     void a_section_needs_one_valid_port_for_each_node(String port) {
         assertThatThrownBy(() -> parsed("nodes: [a, b]\nport: " + port)).hasMessageContaining("cluster.compose.port");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DB_HOST: orders, DB_PORT: 5432", "DB_PORT: 5432", "CACHE_ADDR: 'cache.example:6379'",
+        "REDIS_SERVER: 192.0.2.7, REDIS_PORT: 6379", "PG_HOST: host.docker.internal, PG_PORT: 5432"})
+    void the_port_of_a_server_outside_the_file_is_not_that_of_the_nodes(String variables) throws IOException {
+        assertThat(linesFor("a: {image: shop, scale: 3, expose: [8080], environment: {" + variables + "}}"))
+                .containsExactly("nodes: [a-1, a-2, a-3]", "port: 8080");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KV_HOST: 0.0.0.0, KV_PORT: 7000", "KV_HOST: a-1, KV_PORT: 7000", "HTTP_ADDR: 'a:7000'",
+        "DB_PORT: 7000", "HOST: kv.example, PORT: 7000", "LISTEN: 'eth0:7000'", "HTTP_ADDR: '$$HOSTNAME:7000'"})
+    void a_port_at_a_node_s_own_address_is_that_of_the_nodes(String variables) throws IOException {
+        assertThat(linesFor("a: {image: kv, scale: 3, environment: {" + variables + "}}"))
+                .contains("port: 7000 # GUESS: a-1 does not declare it");
+    }
+
+    @Test
+    void static_addresses_that_a_run_refuses_get_a_warning_unless_their_service_does_not_run() throws IOException {
+        String node = "a: {image: etcd, networks: {lab: {ipv4_address: 192.0.2.11}}}";
+
+        assertThat(linesFor(node, "networks: {lab: {external: true}}")).last().asString()
+                .startsWith("# WARNING: A run will refuse compose.yaml: there are static addresses in lab");
+        assertThat(linesFor(node, "networks: {lab: {ipam: {config: [{subnet: 192.0.2.0/24}]}}}"))
+                .noneMatch(line -> line.contains("WARNING"));
+        String tool = node.replace("etcd", "adminer");
+        assertThat(linesFor("b: {image: etcd}\n" + tool, "networks: {lab: {external: true}}"))
+                .contains("without: [a]").noneMatch(line -> line.contains("WARNING"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"external: true", "file: DIR/missing"})
+    void a_secret_that_a_run_refuses_gets_a_warning(String secret) throws IOException {
+        assertThat(linesFor("a: {image: etcd, secrets: [{source: key}]}", "secrets: {key: {" + secret + "}}")).last()
+                .asString().startsWith("# WARNING: A run will refuse compose.yaml: secrets.key has no file");
     }
 
     @Test

@@ -91,10 +91,7 @@ public final class DoctorCommand extends StoreCommand {
         all.forEach(this::print);
         boolean isComplete = all.stream().allMatch(one -> one.status() == Diagnosis.Status.OK);
         terminal().println();
-        terminal().println(isComplete ? "The kernel has all that faults use."
-                : "Faults that need none of the missing features still work."
-                        + (NamespacePrivileges.areHeld() ? ""
-                                : " Try it as root, or in a container with --privileged."));
+        terminal().println(isComplete ? "The kernel has all that faults use." : KernelProbes.advice(all));
         terminal().println("To try your store, give its scenario FILE, or --target.");
         return isComplete ? 0 : Verdict.UNKNOWN.exitCode();
     }

@@ -6,6 +6,8 @@ import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.doctor.Diagnosis;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -48,6 +50,28 @@ final class KernelProbes {
         Stream<Probe> others = Stream.of(Canary.values()).map(KernelProbes::canary)
                 .filter(probe -> OF_NETWORKS.stream().noneMatch(listed -> listed.feature().equals(probe.feature())));
         return Stream.concat(ofNetworks(), others.map(Probe::perform));
+    }
+
+    /** Returns what the user can do about these diagnoses, of which at least one is not OK. */
+    static String advice(List<Diagnosis> all) {
+        if (all.stream().allMatch(one -> one.status() == Diagnosis.Status.OK
+                || one.text().startsWith(Canary.NEEDS_PERL))) {
+            return "Only Perl is missing. Install it, and try again.";
+        }
+        String others = "Faults that need none of the missing features still work.";
+        if (NamespacePrivileges.areHeld()) {
+            return others;
+        }
+        return others + (isRoot() ? "\nMinos runs as root, but without all of root's capabilities."
+                + " In a container, add --privileged." : " Try it as root, and in a container add --privileged.");
+    }
+
+    private static boolean isRoot() {
+        try {
+            return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
     private static Probe canary(Canary canary) {
