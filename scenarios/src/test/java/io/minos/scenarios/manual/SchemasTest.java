@@ -179,6 +179,7 @@ class SchemasTest {
             SCENARIO | {name: a, workloads: [{kind: set}], promises: {reads: %s}}         | eventual | weak
             SCENARIO | {name: a, workloads: [{kind: set}], faults: [{kind: %s}]}         | kill     | kil
             SCENARIO | {name: a, workloads: [{kind: set}], faults: [{kind: kill, target: %s}]} | leader | leadr
+            SCENARIO | {name: a, workloads: [{kind: set}], faults: [{kind: kill, at: 5s}], limits: {p99: %s}} | 1m30s | 90
             SUITE    | {scenarios: [smoke], %s: 1}                                        | seeds    | retries
             SUITE    | {scenarios: [smoke], seeds: %s}                                    | 1..5     | 1-5
             SUITE    | {scenarios: [smoke], seeds: 1, retries: %s}                        | 5        | 6

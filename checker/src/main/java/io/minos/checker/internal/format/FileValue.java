@@ -2,6 +2,7 @@ package io.minos.checker.internal.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Collection;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
@@ -45,6 +46,12 @@ public record FileValue(String file, String path, JsonNode node, Complaints comp
     /** Returns an entry of a mapping whose names the user chooses. {@link Mapping#at} returns a declared one. */
     public FileValue entry(String name) {
         return new FileValue(file, path.isEmpty() ? name : path + "." + name, node.path(name), complaints, lenient);
+    }
+
+    /** As {@link #entry}, but capital letters make no difference, as in a declared key. */
+    public FileValue entryInAnyCase(String name) {
+        return entry(node.has(name) ? name : node.propertyStream().map(Map.Entry::getKey)
+                .filter(name::equalsIgnoreCase).findFirst().orElse(name));
     }
 
     public FileValue element(int index) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -133,10 +134,16 @@ public final class Types {
     }
 
     public static <V> ValueType<V> choice(List<V> choices, Function<V, String> spelling) {
+        return choice(choices, spelling, (text, place) -> place.unknown(text, choices.stream().map(spelling).toList()));
+    }
+
+    /** @param complaint refuses a word that is none of the choices */
+    public static <V> ValueType<V> choice(List<V> choices, Function<V, String> spelling,
+            BiFunction<String, FileValue, RuntimeException> complaint) {
         List<String> words = choices.stream().map(spelling).toList();
         return new ScalarType<String>("`" + String.join("`, `", words) + "`", "", Map.of("enum", words), text -> text,
                 text -> text).mapAt((text, place) -> {
-                    if (!words.contains(text)) throw place.unknown(text, words);
+                    if (!words.contains(text)) throw complaint.apply(text, place);
                     return choices.get(words.indexOf(text));
                 }, spelling);
     }

@@ -1,5 +1,6 @@
 package io.minos.checker.internal.service;
 
+import io.minos.checker.internal.format.Quantities;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
  * @param relative whether the value is a factor of the same figure before the first fault
  */
 public record ServiceLimit(Figure figure, String text, double value, boolean relative) {
-    private static final Pattern FORM = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,6})?) ?(%|x|ms|s|/s)");
+    private static final Pattern FORM = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,6})?) ?(%|x|/s)");
 
     public enum Figure {
         ERRORS(0), P50(500), P90(900), P95(950), P99(990), P999(999), THROUGHPUT(0);
@@ -48,7 +49,7 @@ public record ServiceLimit(Figure figure, String text, double value, boolean rel
     /** @throws IllegalArgumentException if the text is none of the figure's {@linkplain Figure#forms forms} */
     public static ServiceLimit parse(Figure figure, String text) {
         Matcher form = FORM.matcher(text);
-        if (!form.matches()) throw new IllegalArgumentException(text);
+        if (!form.matches()) return latency(figure, text);
         double number = Double.parseDouble(form.group(1));
         String unit = form.group(2);
         String written = form.group(1) + unit;
@@ -58,9 +59,14 @@ public record ServiceLimit(Figure figure, String text, double value, boolean rel
             return new ServiceLimit(figure, written, number, true);
         } else if (number > 0 && figure == Figure.THROUGHPUT && (unit.equals("%") || unit.equals("/s"))) {
             return new ServiceLimit(figure, written, unit.equals("%") ? number / 100 : number, unit.equals("%"));
-        } else if (number > 0 && figure.permille > 0 && (unit.equals("ms") || unit.equals("s"))) {
-            return new ServiceLimit(figure, written, number * (unit.equals("s") ? 1e9 : 1e6), false);
         }
         throw new IllegalArgumentException(text);
+    }
+
+    private static ServiceLimit latency(Figure figure, String text) {
+        String written = text.replaceFirst("(?<=\\d) (?=m?s$)", "");
+        long nanos = Quantities.parseDuration(written).toNanos();
+        if (figure.permille == 0 || nanos == 0) throw new IllegalArgumentException(text);
+        return new ServiceLimit(figure, written, nanos, false);
     }
 }

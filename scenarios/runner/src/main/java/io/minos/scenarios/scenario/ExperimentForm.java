@@ -86,7 +86,8 @@ final class ExperimentForm {
     private static <T> List<Key<ServiceLimit>> figures(Section<T> section, Function<T, List<ServiceLimit>> limits) {
         return Stream.of(Figure.values()).<Key<ServiceLimit>>map(figure -> section.key(figure.key(),
                 Types.parsed("bound", figure.forms(), text -> ServiceLimit.parse(figure, text), ServiceLimit::text)
-                        .keywords(Map.of("type", "string")).pattern(Quantities.NUMBER + " ?(%|x|ms|s|/s)"),
+                        .keywords(Map.of("type", "string"))
+                        .pattern(Quantities.NUMBER + " ?(%|x|ms|s|/s)|" + Quantities.DURATION),
                 meaning(figure)).needsValue().fromOptional(whole ->
                         limits.apply(whole).stream().filter(limit -> limit.figure() == figure).findAny())).toList();
     }

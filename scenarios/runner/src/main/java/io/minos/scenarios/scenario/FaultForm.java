@@ -107,6 +107,11 @@ final class FaultForm {
         Map<String, String> values = new TreeMap<>(fault.get(PARAMETERS));
         beside.forEach(key -> fault.find(key).ifPresent(line -> values.put(key.name(), line)));
         for (Parameter<?> parameter : fault.get(KIND).parameters()) {
+            String given = fault.at(PARAMETERS).node().properties().stream().map(Map.Entry::getKey)
+                    .filter(parameter.name()::equalsIgnoreCase).findFirst().orElse(parameter.name());
+            if (values.containsKey(given) && !values.containsKey(parameter.name())) {
+                values.put(parameter.name(), values.remove(given));
+            }
             if (List.of("true", "false").contains(parameter.otherwise())) { // A fault knows only these two spellings.
                 values.computeIfPresent(parameter.name(),
                         (name, text) -> Types.truth(text).map(String::valueOf).orElse(text));

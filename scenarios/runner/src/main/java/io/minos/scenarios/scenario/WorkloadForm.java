@@ -154,7 +154,7 @@ final class WorkloadForm {
         if (!workload.node().isObject()) {
             throw workload.wrong("must be a mapping with a kind, such as {kind: register}");
         }
-        FileValue place = workload.entry(KIND);
+        FileValue place = workload.entryInAnyCase(KIND);
         String kind = place.node().isNull() ? "" : place.node().asText();
         if (kind.contains(".")) {
             try {
@@ -166,7 +166,7 @@ final class WorkloadForm {
         Optional<WorkloadDefinition> known = named(kind);
         Set<String> parameters = known.map(one -> Components.of((Record) one).keySet()).orElse(Set.of());
         return AdapterWorkload.DEFINING_FIELDS.stream()
-                .anyMatch(field -> workload.node().has(field) && !parameters.contains(field))
+                .anyMatch(field -> !workload.entryInAnyCase(field).node().isMissingNode() && !parameters.contains(field))
                 ? AdapterWorkload.defaults() : known.orElseThrow(() -> place.unknown(kind, kinds()));
     }
 

@@ -15,6 +15,15 @@ class ExperimentLimitsTest {
     private static final String FAULTY = CALM + "faults: [{kind: kill, at: 5s, for: 1s}]\n";
 
     @Test
+    void a_latency_is_spelt_like_every_other_duration() {
+        Scenario scenario = ScenarioFile.parse("f.yaml", FAULTY + "limits: {p50: 200 ms, p90: 1s500ms, p99: 1m30s}");
+
+        assertThat(scenario.experiment().serviceLimits().during()).extracting(ServiceLimit::value)
+                .containsExactly(2e8, 1.5e9, 9e10);
+        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
+    }
+
+    @Test
     void limits_are_read_and_survive_in_a_stored_scenario() {
         Scenario scenario = ScenarioFile.parse("f.yaml", FAULTY
                 + "limits: {writesAgain: 5s, errors: 2.5 %, p99: 1.5s, throughput: 50/s, after: {within: 3s, p50: 2x, throughput: 80%}}");
@@ -32,6 +41,7 @@ class ExperimentLimitsTest {
             {errors: 5}                  | limits.errors must be a share of the requests below 100%
             {errors: 100%}               | limits.errors must be a share
             {p99: 50%}                   | limits.p99 must be a duration such as 200ms
+            {errors: 1m}                 | limits.errors must be a share
             {p99: 0ms}                   | limits.p99 must be a duration
             {throughput: 2s}             | limits.throughput must be a rate such as 100/s
             {throughput: 101/s}          | limits.throughput is 101/s, and the clients send only 100 requests a second

@@ -42,7 +42,8 @@ class PromisesSectionTest {
             {except: [kill, powercut]}        | promises.except[1] cannot be "powercut"
             {faults: [kill], except: [pause]} | are mutually exclusive
             {lostUnder: [kill]}               | promises.lostUnder needs durable: false
-            {durable: false, lostUnder: [-kill]} | and at least one kind of fault
+            {durable: false, lostUnder: [-kill]} | a minus only takes out a kind that the list has through a trait
+            {durable: false, lostUnder: [end-process]} | (did you mean ends-process?); allowed are the kinds of fault
             {durable: false, lostUnder: []}   | and at least one kind of fault
             {durable: false, lostUnder: [x]}  | promises.lostUnder[0] cannot be "x"
             {survives: [x]}                   | promises.survives[0] cannot be "x"

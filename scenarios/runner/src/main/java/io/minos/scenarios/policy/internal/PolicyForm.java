@@ -55,7 +55,7 @@ public final class PolicyForm {
             runs -> runs.values().stream().allMatch(count -> count == 1), RUNS_BY_NAME);
     private static final ScalarType<Duration> AGE = Types.parsed("duration", "", Quantities::parseDuration,
             age -> age.toDays() + "d").within("at least 1h", age -> age.toHours() >= 1)
-            .wanted("an age such as 14d or 36h").pattern(Quantities.DURATION);
+            .wanted("an age such as 14d or 36h, of at least 1h").pattern(Quantities.DURATION);
 
     public static final Section<Policy> SECTION = new Section<>("policy", top -> read(top, check -> false));
     public static final Key<Map<String, Integer>> SCENARIOS = SECTION.key("scenarios",

@@ -1,5 +1,6 @@
 package io.minos.scenarios.scenario.internal;
 
+import io.minos.checker.internal.format.Types;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -25,10 +26,9 @@ public record StoreAge(boolean aged, Optional<Path> state) {
 
     /** Reads the key's value. A path is relative to the directory of the scenario's file. */
     public static StoreAge parse(String text, Path file) {
-        if (text.equalsIgnoreCase("true")) return AGED_IN_RUN;
-        if (text.equalsIgnoreCase("false")) return EMPTY;
         if (text.isBlank()) throw new IllegalArgumentException(text);
-        return from(file.toAbsolutePath().resolveSibling(text).normalize());
+        return Types.truth(text).map(aged -> aged ? AGED_IN_RUN : EMPTY)
+                .orElseGet(() -> from(file.toAbsolutePath().resolveSibling(text).normalize()));
     }
 
     /** Returns the key's value. */

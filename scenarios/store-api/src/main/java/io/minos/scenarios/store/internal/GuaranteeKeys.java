@@ -38,7 +38,7 @@ public final class GuaranteeKeys {
             + " [may undo recent writes](guarantees.md#writes-that-are-not-durable).")
             .orElse(true).from(Guarantees::durable).always();
     private static final Key<List<String>> LOST_UNDER = SECTION.key("lostUnder",
-            Types.list(Types.lazy(() -> Types.choice(KindNames.words(), word -> word)))
+            Types.list(Types.lazy(KindNames::word))
                     .map(KindNames::resolve, kinds -> kinds).described("list of [fault kinds](faults.md#kinds)"
                             + " and [traits](history.md#events-of-the-nemesis)", Map.of()),
             "With `durable: false`, only these faults may lose writes. A trait stands for every kind that always has"
@@ -62,7 +62,8 @@ public final class GuaranteeKeys {
             throw stated.wrong(EXCEPT, "and faults are mutually exclusive; keep one of them");
         }
         if (stated.has(LOST_UNDER) && (stated.get(DURABLE) || stated.get(LOST_UNDER).isEmpty())) {
-            throw stated.wrong(LOST_UNDER, "needs durable: false and at least one kind of fault");
+            throw stated.wrong(LOST_UNDER, "needs durable: false and at least one kind of fault"
+                    + (stated.get(DURABLE) ? "" : "; a minus only takes out a kind that the list has through a trait"));
         }
         Reads reads = stated.get(READS);
         return new Guarantees(reads, stated.find(ISOLATION).orElse(reads.defaultIsolation()), stated.get(DURABLE),

@@ -1,6 +1,9 @@
 package io.minos.scenarios.store.internal;
 
 import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.format.Types;
+import io.minos.checker.internal.format.Typos;
+import io.minos.checker.internal.format.ValueType;
 import io.minos.nemesis.fault.FaultKind;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +19,15 @@ public final class KindNames {
     private static final String WITHOUT = "-";
 
     private KindNames() {}
+
+    /** Returns the type of one of {@link #words}. Its complaint lists only the traits, because there are many kinds. */
+    static ValueType<String> word() {
+        List<String> words = words();
+        List<String> traits = words.stream().filter(word -> FaultTrait.named(word).isPresent()).toList();
+        return Types.choice(words, word -> word, (word, at) -> at.wrong("cannot be \"" + word + "\""
+                + Typos.hint(word, words) + "; allowed are the kinds of fault, also with a minus, and the traits that"
+                + " some kind always has: " + String.join(", ", traits)));
+    }
 
     /** Returns the names of all kinds and of all traits that some kind always has, and then the kinds with a minus. */
     public static List<String> words() {
