@@ -73,7 +73,8 @@ public final class Caveats {
         });
         judgement.checks().stream().map(check -> check.facts().get(ShapeEvidence.UNREACHED))
                 .filter(shapes -> shapes != null && judgement.verdict() == Verdict.VALID)
-                .forEach(shapes -> caveats.add(new Caveat("shapes", "The store acknowledged no write with these kinds of key or value: " + shapes + ".")));
+                .forEach(shapes -> caveats.add(new Caveat("shapes", "These kinds of key or value were not tested, because no write"
+                        + " with them was both sent and acknowledged: " + shapes + ".")));
         if (judgement.run().containsKey(Judge.RECORDED_WITH)) {
             caveats.add(new Caveat(PROMISES, "The command line replaced the guarantees that the run stated, "
                     + "so this is not the run's own result."));
