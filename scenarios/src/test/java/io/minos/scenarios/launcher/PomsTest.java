@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 class PomsTest {
     private static final Pattern MINOS_VERSION = Pattern.compile("io\\.minos(?::[a-z-]+:"
             + "|</groupId>\\s*<artifactId>[a-z-]+</artifactId>\\s*<version>)(\\d[\\w.-]*)");
+    private static final Pattern JUNIT_VERSION = Pattern.compile("org\\.junit[.a-z]*(?::[a-z-]+:"
+            + "|</groupId>\\s*<artifactId>[a-z-]+</artifactId>\\s*<version>)(\\d[\\w.-]*)");
 
     @Test
     void every_pom_and_example_names_the_snapshot_that_a_release_replaces() {
@@ -26,6 +28,20 @@ class PomsTest {
         assertThat(Version.MINOS).endsWith("-SNAPSHOT");
         assertThat(named).contains("examples/gradle/build.gradle " + Version.MINOS,
                 "examples/java-store/pom.xml " + Version.MINOS).allMatch(line -> line.endsWith(" " + Version.MINOS));
+    }
+
+    /** JUnit finds no tests if its launcher is older than its engine. */
+    @Test
+    void the_examples_name_no_other_junit_than_minos_junit_brings() {
+        String version = Pattern.compile("<junit\\.version>(.+?)<").matcher(Manual.text(Path.of("pom.xml")))
+                .results().findFirst().orElseThrow().group(1);
+
+        List<String> named = Manual.files().stream().filter(file -> file.startsWith("examples"))
+                .filter(file -> file.endsWith("pom.xml") || file.endsWith("build.gradle"))
+                .flatMap(file -> JUNIT_VERSION.matcher(Manual.text(file)).results().map(found -> found.group(1)))
+                .toList();
+
+        assertThat(named).containsOnly(version);
     }
 
     /** Maven's central repository demands both, and a module does not inherit a name. */
