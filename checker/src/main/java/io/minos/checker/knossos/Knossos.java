@@ -104,6 +104,10 @@ public final class Knossos implements Engine {
                 if (!budget.spend(0, STEPS_PER_POLL)) return stopped(search);
             }
         } catch (Exception | AssertionError | LinkageError e) { // Clojure throws checked exceptions without declaring them.
+            if (e instanceof InterruptedException) {
+                thread.interrupt();
+                return null;
+            }
             throw new HarnessFailure("Knossos itself failed: " + innermost(e), e);
         } finally {
             thread.setContextClassLoader(before);

@@ -27,6 +27,10 @@
 ; them it never comes back, and does not heed abort!. The verdict does not depend on it.
 (alter-var-root #'analysis/final-paths-for-config (constantly (fn [_ _ _] #{})))
 
+; Before a search it applies every operation to each of up to 1,024 states, and does not heed abort! meanwhile. With unique
+; values that is a million steps for a thousand operations. Above this limit it searches without that table.
+(some-> (resolve 'knossos.model.memo/max-state-space) (alter-var-root (constantly 32)))
+
 (def cannot-be (model/inconsistent "no such answer in this state"))
 
 ; Compared by value, or its caches hold nothing.
@@ -70,4 +74,6 @@
           (let [result (search/results search millis ::none)]
             (when-not (identical? result ::none) (answer result))))
         (abort [_] (search/abort! search :stopped))
-        (close [_] (forget))))))
+        (close [_]
+          (search/abort! search :closed)
+          (forget))))))

@@ -7,11 +7,9 @@ import io.minos.checker.linear.Budget;
 import io.minos.checker.linear.Finding;
 import io.minos.checker.linear.Span;
 import io.minos.checker.linear.Wgl;
-import io.minos.checker.model.Cell;
 import io.minos.checker.model.Register;
 import io.minos.checker.model.Register.Action;
 import java.io.File;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeAll;
@@ -59,13 +57,19 @@ class BridgeTest {
 
     @Test
     void a_search_that_exceeds_its_budget_is_aborted() {
-        List<Span<Action>> spans = new ArrayList<>();
-        for (int i = 0; i < 40; i++) {
-            spans.add(new Span<>(i, i, 100 + i, new Action.Write("w" + i, 0, null)));
-        }
-        spans.add(new Span<>(50, 200, 201, new Action.Read(Cell.of("never written"))));
+        var budget = new Budget(System::nanoTime, 100_000_000, Long.MAX_VALUE);
 
-        assertThat(knossos.check(spans, REGISTER, new Budget(System::nanoTime, 100_000_000, Long.MAX_VALUE)))
-                .isInstanceOf(Finding.Undecided.class);
+        assertThat(knossos.check(KnossosTest.endless(), REGISTER, budget)).isInstanceOf(Finding.Undecided.class);
+    }
+
+    /** A hunt interrupts its run at the time limit. */
+    @Test
+    void an_interrupt_ends_the_wait_and_reaches_the_caller() {
+        Thread.currentThread().interrupt();
+
+        Finding finding = knossos.check(KnossosTest.endless(), REGISTER, Budget.unlimited());
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(finding).isInstanceOf(Finding.Undecided.class);
     }
 }

@@ -15,11 +15,14 @@ import io.minos.checker.linear.Span;
 import io.minos.checker.linear.Wgl;
 import io.minos.checker.model.AppendRegister;
 import io.minos.checker.model.Cell;
+import io.minos.checker.model.Model;
 import io.minos.checker.model.Register;
 import io.minos.checker.model.Register.Action;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,10 +109,29 @@ class KnossosTest {
     @ParameterizedTest
     @EnumSource(Algorithm.class)
     void out_of_time_nothing_goes_on_working(Algorithm algorithm) throws InterruptedException {
+        assertThat(engine(algorithm).check(endless(), REGISTER, new Budget(System::nanoTime, 300_000_000, Long.MAX_VALUE))).isInstanceOf(Finding.Undecided.class);
+        expectNoSearch();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Algorithm.class)
+    void after_an_interrupt_nothing_goes_on_working(Algorithm algorithm) throws InterruptedException {
+        Thread.currentThread().interrupt();
+        Finding finding = engine(algorithm).check(endless(), REGISTER, seconds(120));
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(finding).isInstanceOf(Finding.Undecided.class);
+        expectNoSearch();
+    }
+
+    static List<Span<Action>> endless() {
         List<Span<Action>> spans = new ArrayList<>();
         for (int i = 0; i < 40; i++) spans.add(new Span<>(i, i, 100 + i, new Action.Write("w" + i, 0, null)));
         spans.add(new Span<>(50, 200, 201, new Action.Read(Cell.of("never written"))));
-        assertThat(engine(algorithm).check(spans, REGISTER, new Budget(System::nanoTime, 300_000_000, Long.MAX_VALUE))).isInstanceOf(Finding.Undecided.class);
+        return spans;
+    }
+
+    private static void expectNoSearch() throws InterruptedException {
         // It has given its answer, and may still be on its way out.
         for (int i = 0; i < 200 && !working().isEmpty(); i++) Thread.sleep(50);
         assertThat(working()).isEmpty();
@@ -120,6 +142,23 @@ class KnossosTest {
         return Thread.getAllStackTraces().entrySet().stream()
                 .filter(thread -> Stream.of(thread.getValue()).anyMatch(frame -> frame.getClassName().startsWith("knossos.")))
                 .map(thread -> thread.getKey().getName()).toList();
+    }
+
+    /** Knossos cannot be stopped while it tabulates the states, which would take two million steps here. */
+    @Test
+    @SuppressWarnings("unchecked")
+    void unique_values_are_not_tabulated() {
+        var steps = new AtomicLong();
+        var counting = (Model<Object, Action>) Proxy.newProxyInstance(Model.class.getClassLoader(),
+                new Class<?>[] {Model.class}, (proxy, method, arguments) -> {
+                    steps.incrementAndGet();
+                    return method.invoke(REGISTER, arguments);
+                });
+        List<Span<Action>> spans = new ArrayList<>();
+        for (int i = 0; i < 1000; i++) spans.add(new Span<>(i, 2 * i, 2 * i + 1, new Action.Write("w" + i, 0, null)));
+
+        assertThat(wgl.check(spans, counting, seconds(120))).isInstanceOf(Finding.Linearizable.class);
+        assertThat(steps.get()).isBetween(1000L, 10_000L);
     }
 
     @Test
