@@ -55,6 +55,11 @@ class RunCrossCheckTest {
         return judge(Notation.history(line), knossos);
     }
 
+    private static ObjectNode promises(History history) {
+        return ((ObjectNode) history.run()).putObject("promises").put("reads", "linearizable")
+                .put("isolation", "strict-serializable").put("settleMillis", 1000);
+    }
+
     private static CheckResult registers(Judgement judgement) {
         return judgement.checks().stream().filter(check -> check.check().equals("linearizable-register")).findFirst()
                 .orElseThrow();
@@ -157,9 +162,9 @@ class RunCrossCheckTest {
         String line = "facts target=mine | 0 w y 1 | 0 r y 1 | +9000 | 0 w x 1 | 0 w x 2 | fault f1 kill n1 | active f1"
                 + " | %s";
         History lost = Notation.history(line.formatted("healed f1 true | +9000 | 0 r x 1"));
-        ((ObjectNode) lost.run()).putObject("promises").put("durable", false).putArray("except");
+        promises(lost).put("durable", false).putArray("except");
         History excused = Notation.history(line.formatted("0 r x 1 | healed f1 true"));
-        ((ObjectNode) excused.run()).putObject("promises").putArray("except").add("kill");
+        promises(excused).put("durable", true).putArray("except").add("kill");
 
         Judgement byLoss = judge(lost, Wgl::new);
         Judgement byExcuse = judge(excused, Wgl::new);

@@ -17,6 +17,7 @@ import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.NextCommands;
 import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.runner.internal.StoredDispute;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -105,6 +106,7 @@ public final class SegmentJudge {
         if (judgement.verdict() != Verdict.INVALID && SegmentEnd.of(history).isEmpty() && wasLonger(number, judgement)) {
             throw new HarnessFailure("The history " + file + " has lost its end.");
         }
+        StoredDispute.requireJudgedAgain(directory, judgement);
         Segment segment = whole.add(history, judgement);
         console.accept(String.format(Locale.ROOT, "segment %d of %d is %s (%s so far): %s%s", number, whole.planned(),
                 segment.verdict(), whole.soFar(), segment.reason(),

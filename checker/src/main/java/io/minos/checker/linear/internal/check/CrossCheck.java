@@ -68,6 +68,11 @@ public record CrossCheck(String engine, long histories, long judged, long disagr
         return disagreements > 0;
     }
 
+    /** Returns whether the engine has judged every history that was not too large for it. */
+    public boolean isComplete() {
+        return judged + tooLarge == histories;
+    }
+
     /** Says how many histories the engine judged, whether it agreed, and what became of the others. */
     public String sentence() {
         String outcome = isDisputed() ? " and contradicted Minos on " + disagreements

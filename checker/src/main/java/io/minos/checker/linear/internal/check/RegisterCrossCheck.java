@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  * that of each key. Minos's own search then answers the same question as Knossos.
  */
 public final class RegisterCrossCheck {
-    /** Knossos prepares a history in quadratic time, and cannot be stopped meanwhile. */
+    /** Knossos cannot be stopped while it prepares a history. */
     static final int OPERATIONS_MAX = 1_000;
     /** One history gets this part of the time that is left, so that a hard one does not starve the others. */
     private static final int SHARES = 4;
@@ -82,7 +82,7 @@ public final class RegisterCrossCheck {
 
     private void compareAll(List<String> keys, Engine knossos, Budget budget) {
         for (String key : keys) {
-            if (!budget.lasts()) return;
+            if (!budget.lasts() || Thread.currentThread().isInterrupted()) return;
             var model = new Register(key);
             List<Span<Register.Action>> spans = LinearJudge.byValue(registers.get(key), model);
             Finding ours = claimsEveryKey ? new Finding.Linearizable(List.of(), 0)
@@ -96,7 +96,9 @@ public final class RegisterCrossCheck {
     }
 
     private CheckResult with(CrossCheck crossCheck) {
-        Map<String, Object> facts = new LinkedHashMap<>(result.facts());
+        // A disputed pass is no longer a proof.
+        CheckResult kept = crossCheck.isDisputed() ? result.resting(CheckResult.Basis.NO_ANOMALY_FOUND) : result;
+        Map<String, Object> facts = new LinkedHashMap<>(kept.facts());
         facts.putAll(crossCheck.facts());
         Verdict verdict = result.verdict();
         String reason = result.reason();

@@ -6,8 +6,6 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.custom.CustomChecks;
 import io.minos.checker.judge.Judge;
-import io.minos.checker.judge.JudgementFile;
-import io.minos.checker.linear.internal.check.CrossCheck;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.reports.LongRunReports;
@@ -27,6 +25,7 @@ import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.runner.internal.InstalledKnossos;
+import io.minos.scenarios.runner.internal.StoredDispute;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.segment.SegmentJudge;
@@ -114,7 +113,6 @@ public final class RecheckCommand extends StoreCommand {
     }
 
     private Judgement checkInPlace(boolean isLong, List<WorkloadDefinition> workloads) throws IOException {
-        requireKnossosIfDisputed();
         ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
         try (var progress = ProgressLine.of(CHECKING, terminal())) {
             Judge judge = InstalledKnossos.addTo(new Judge(threads, checkTime.time()).growing());
@@ -124,25 +122,12 @@ public final class RecheckCommand extends StoreCommand {
             History history = Run.history(directory, Reports.history(directory));
             Judgement judgement = SweepCheck.restore(directory, Run.judge(directory, history,
                     RunLogs.in(directory), judge.withWorkloads(workloads)));
+            StoredDispute.requireJudgedAgain(directory, judgement);
             StoredCertificate.write(history, directory);
             Run.report(directory, judgement, RunLogs.in(directory), history.events());
             return judgement;
         } finally {
             threads.shutdownNow();
-        }
-    }
-
-    /** Minos alone would replace a result that Knossos has contradicted with a pass. */
-    private void requireKnossosIfDisputed() {
-        Judgement stored;
-        try {
-            stored = JudgementFile.read(directory.resolve(Reports.RESULT));
-        } catch (HarnessFailure missingOrDamaged) {
-            return;
-        }
-        if (CrossCheck.in(stored.checks()).stream().anyMatch(CrossCheck::isDisputed) && InstalledKnossos.find().isEmpty()) {
-            throw new ScenarioException("Knossos contradicted Minos in " + directory + ", so a recheck needs it. "
-                    + InstalledKnossos.whyMissing());
         }
     }
 

@@ -141,9 +141,15 @@ class SetupKnossosTest {
         Files.write(installedJar(), standIn(NEVER_VALID));
         expect(minos(recheck), 255, "UNKNOWN", "and contradicted Minos on");
         assertThat(run.resolve("junit.xml")).content().contains("contradict each other");
+        Files.write(installedJar(), standIn(source -> source.replace(":valid? true", ":valid? :unknown")));
+        expect(minos(recheck), 254, "Knossos contradicted Minos", "not decided in time");
         variable = "off";
         expect(minos(recheck), 254, "Knossos contradicted Minos", "MINOS_KNOSSOS=off");
+        assertThat(run.resolve("junit.xml")).content().contains("contradict each other");
         variable = "elsewhere";
         expect(minos("check " + home.relativize(run)), 0, "Knossos judged 0 of", "install it with `minos setup-knossos`");
+        variable = "";
+        Files.write(installedJar(), standIn(UnaryOperator.identity()));
+        expect(minos(recheck), 0, "and agreed with Minos");
     }
 }
