@@ -483,7 +483,7 @@ public final class Hunt implements AutoCloseable {
         HuntState hunt = directory.state();
         OptionalLong again = hunt.runs().stream()
                 .filter(run -> run.ending() == Ending.MISSING || run.ending() == Ending.FAILED)
-                .mapToLong(HuntedRun::seed).filter(seed -> !tried.contains(seed)).findFirst();
+                .mapToLong(HuntedRun::seed).filter(seed -> !tried.contains(seed) && directory.isLeft(seed)).findFirst();
         if (again.isPresent() || hunt.runs().size() >= limits.runs()) {
             return again;
         }

@@ -175,6 +175,11 @@ final class HuntDirectory implements AutoCloseable {
                 && !Files.exists(place(seed).resolve(RunFeatures.FILE))).toList();
     }
 
+    /** Returns whether the run of this seed is to be done again. */
+    boolean isLeft(long seed) {
+        return campaign.left().contains(CampaignRun.drawnName(seed));
+    }
+
     boolean isJudged(long seed) {
         return Files.exists(place(seed).resolve(Reports.RESULT));
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.judge.BoundedJson;
 import io.minos.checker.judge.JudgementFile;
+import io.minos.checker.linear.internal.check.CrossCheck;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.FileProblem;
@@ -60,6 +61,8 @@ public final class CampaignDirectory implements AutoCloseable {
     private final CampaignFindings findings;
     /** The runs that were repeated after an undecided attempt. */
     private final Set<String> retried = new TreeSet<>();
+    /** The runs in which Knossos contradicted Minos. A rerun has another history, and would hide that. */
+    private final Set<String> disputed = new TreeSet<>();
     /** By judged run, the faults that it could not have, with the reasons. */
     private final Map<String, Map<String, String>> untested = new TreeMap<>();
     private CampaignState campaign;
@@ -209,6 +212,9 @@ public final class CampaignDirectory implements AutoCloseable {
             if (Files.exists(place.resolve(FIRST_ATTEMPT))) {
                 retried.add(run.name());
             }
+            if (CrossCheck.in(judgement.checks()).stream().anyMatch(CrossCheck::isDisputed)) {
+                disputed.add(run.name());
+            }
             untested.put(run.name(), untestedIn(place, judgement));
             return findings.judged(run, judgement);
         } else if (run.ending() == Ending.INVALID) {
@@ -257,7 +263,8 @@ public final class CampaignDirectory implements AutoCloseable {
 
     /** The names of this campaign's runs that have no judgement yet. */
     public Set<String> left() {
-        return campaign.runs().stream().filter(run -> run.ending() == Ending.MISSING || run.ending() == Ending.FAILED).map(CampaignRun::name).collect(Collectors.toSet());
+        return campaign.runs().stream().filter(run -> run.ending() == Ending.MISSING || run.ending() == Ending.FAILED)
+                .map(CampaignRun::name).filter(name -> !disputed.contains(name)).collect(Collectors.toSet());
     }
 
     /** Records that a run begins, and returns its new directory, in place of what was left when it was broken off. */

@@ -15,6 +15,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.internal.assertion.AssertionCoverage;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.linear.internal.check.CrossCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.KnownBug;
@@ -153,6 +154,18 @@ class HuntTest extends HuntFixture {
 
         assertThat(hunt(runs(10))).isEqualTo(255);
         assertThat(printed()).contains("Minos itself failed in 1 of 10 runs");
+    }
+
+    @Test
+    void a_run_in_which_knossos_contradicted_minos_is_not_replaced_when_the_hunt_goes_on() throws Exception {
+        runner.behaviours.put(2L, (directory, seed) -> FakeHuntRunner.judge(directory, seed, Verdict.UNKNOWN, List.of(),
+                Map.of("harnessFailures", List.of("Two checkers disagree")),
+                new CrossCheck("Knossos", 1, 1, 1, 0, "").facts()));
+        assertThat(hunt(runs(2))).isEqualTo(255);
+        runner.behaviours.clear();
+
+        assertThat(hunt(runs(3))).isEqualTo(255);
+        assertThat(runner.performed).containsExactly(1L, 2L, 3L);
     }
 
     @Test
