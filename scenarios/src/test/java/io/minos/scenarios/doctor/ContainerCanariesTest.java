@@ -42,7 +42,7 @@ class ContainerCanariesTest {
         assertThat(minos(List.of("--ptrace"), "doctor"))
                 .contains("ok seccomp", "ok ptrace", "ok failed syncs", "ok strace", "ok cpu limit", "ok vdso")
                 .contains("FAILED tmpfs needs root", "FAILED loop devices needs root")
-                .contains("Minos runs as root, but without all of root's capabilities", "add --privileged")
+                .contains("\nMinos runs as root, but without all of root's capabilities", "add --privileged")
                 .doesNotContain("its canary", "Try it as root");
     }
 

@@ -49,6 +49,9 @@ class KernelDoctorTest {
         }
 
         String said = doctor(programs.toString());
+        for (File link : programs.toFile().listFiles()) { // JUnit would log a warning for each link that it deletes.
+            Files.delete(link.toPath());
+        }
 
         assertThat(said).contains("status 2", "FAILED seccomp needs perl: apt install perl-base\n")
                 .doesNotContain("Linux 5.19", "as root");

@@ -91,7 +91,11 @@ public final class DoctorCommand extends StoreCommand {
         all.forEach(this::print);
         boolean isComplete = all.stream().allMatch(one -> one.status() == Diagnosis.Status.OK);
         terminal().println();
-        terminal().println(isComplete ? "The kernel has all that faults use." : KernelProbes.advice(all));
+        if (isComplete) {
+            terminal().println("The kernel has all that faults use.");
+        } else {
+            KernelProbes.advice(all).forEach(terminal()::println);
+        }
         terminal().println("To try your store, give its scenario FILE, or --target.");
         return isComplete ? 0 : Verdict.UNKNOWN.exitCode();
     }

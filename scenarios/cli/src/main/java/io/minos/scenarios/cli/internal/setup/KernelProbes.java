@@ -52,18 +52,19 @@ final class KernelProbes {
         return Stream.concat(ofNetworks(), others.map(Probe::perform));
     }
 
-    /** Returns what the user can do about these diagnoses, of which at least one is not OK. */
-    static String advice(List<Diagnosis> all) {
+    /** Returns lines that say what the user can do about these diagnoses, of which at least one is not OK. */
+    static List<String> advice(List<Diagnosis> all) {
         if (all.stream().allMatch(one -> one.status() == Diagnosis.Status.OK
                 || one.text().startsWith(Canary.NEEDS_PERL))) {
-            return "Only Perl is missing. Install it, and try again.";
+            return List.of("Only Perl is missing. Install it, and try again.");
         }
         String others = "Faults that need none of the missing features still work.";
         if (NamespacePrivileges.areHeld()) {
-            return others;
+            return List.of(others);
         }
-        return others + (isRoot() ? "\nMinos runs as root, but without all of root's capabilities."
-                + " In a container, add --privileged." : " Try it as root, and in a container add --privileged.");
+        return List.of(others, isRoot()
+                ? "Minos runs as root, but without all of root's capabilities. In a container, add --privileged."
+                : "Try it as root, and in a container add --privileged.");
     }
 
     private static boolean isRoot() {
