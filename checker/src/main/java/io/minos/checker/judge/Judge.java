@@ -146,8 +146,16 @@ public final class Judge {
 
     private List<CheckResult> crossChecked(List<CheckResult> results, History history) {
         Duration time = timePerCheck.compareTo(CROSS_CHECK_TIME) < 0 ? timePerCheck : CROSS_CHECK_TIME;
-        return knossos.map(loader -> RegisterCrossCheck.addTo(results, history, loader,
-                () -> new Budget(System::nanoTime, time.toNanos(), wordsMax))).orElse(results);
+        return knossos.map(loader -> RegisterCrossCheck.addTo(results, history, loader, () -> untilInterrupted(time)))
+                .orElse(results);
+    }
+
+    /** Returns a budget that also ends with an interrupt, by which a hunt stops its last run. */
+    private Budget untilInterrupted(Duration time) {
+        Thread judging = Thread.currentThread();
+        long nanos = time.toNanos();
+        return new Budget(() -> System.nanoTime() + (judging.isInterrupted() ? nanos : 0),
+                judging.isInterrupted() ? 1 : nanos, wordsMax);
     }
 
     /** If a stage crashes, the violations stand, and neither the run nor a baseline passes. */

@@ -82,7 +82,7 @@ public final class RegisterCrossCheck {
 
     private void compareAll(List<String> keys, Engine knossos, Budget budget) {
         for (String key : keys) {
-            if (!budget.lasts() || Thread.currentThread().isInterrupted()) return;
+            if (!budget.lasts()) return;
             var model = new Register(key);
             List<Span<Register.Action>> spans = LinearJudge.byValue(registers.get(key), model);
             Finding ours = claimsEveryKey ? new Finding.Linearizable(List.of(), 0)
