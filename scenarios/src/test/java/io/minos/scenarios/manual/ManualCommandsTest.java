@@ -81,6 +81,7 @@ class ManualCommandsTest {
             "curl ", "needs the server of the line before; NodeTest, MembersTest",
             "kubectl ", "needs Kubernetes",
             "mvn ", "is Maven, which runs this test",
+            "unshare .* mvn ", "is Maven, which runs this test",
             "PIT=", "is Maven, for an hour",
             "\\$PIT ", "is Maven, for an hour");
 
