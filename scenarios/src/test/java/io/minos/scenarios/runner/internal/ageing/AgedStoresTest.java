@@ -2,6 +2,7 @@ package io.minos.scenarios.runner.internal.ageing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.F;
@@ -9,6 +10,7 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.disk.Devices;
 import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cli.Cli;
@@ -129,6 +131,20 @@ class AgedStoresTest {
         assertThat(replay(elsewhere.resolve(ScenarioCopy.FILE), directory.resolve("fixed")).verdict()).as(printed)
                 .isEqualTo(Verdict.VALID);
         assertThat(age("fixed").path("from").asText()).isEqualTo("kept-state");
+    }
+
+    @Test
+    void a_power_cut_on_ext4_leaves_the_copy_of_a_kept_state() throws IOException {
+        assumeTrue(Devices.missing().isEmpty(), "there is no ext4 on a device that can fail");
+        store("segments-by-name", true, "");
+        states = Optional.of(new StateCollection(directory));
+        run("first", "aged: true\n");
+
+        Judgement cut = run("second",
+                "aged: true\nfaults: [{kind: power-cut, parameters: {state: ext4}, at: 0ms, for: 50ms}]\n");
+
+        assertThat(age("second").path("from").asText()).isEqualTo("kept-state");
+        assertThat(cut.verdict()).as(printed).isEqualTo(Verdict.VALID);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.minos.scenarios.runner.internal.ageing;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -144,7 +145,8 @@ final class StateFiles {
     }
 
     /**
-     * Fills the empty data directories of nodes that have not started.
+     * Fills the empty data directories of nodes that have not started. All is synced, because a store does not sync
+     * its old files again, and a power cut must not take them.
      *
      * @param allocates whether the zeros are written too. A store that has reserved space relies on it when the disk
      *     fills up.
@@ -166,6 +168,16 @@ final class StateFiles {
         }
         for (int i = entries.size() - 1; i >= 0; i--) { // A directory's entries change its time.
             applyAttributes(entries.get(i), place(entries.get(i).name(), directories));
+        }
+        for (Entry entry : entries) {
+            if (entry.type() == Type.DIRECTORY) syncDirectory(place(entry.name(), directories));
+        }
+        for (Path top : directories.values()) syncDirectory(top);
+    }
+
+    private static void syncDirectory(Path directory) throws IOException {
+        try (var channel = FileChannel.open(directory)) {
+            channel.force(true);
         }
     }
 
@@ -205,6 +217,7 @@ final class StateFiles {
                 out.write(ZEROS, 0, (int) Math.min(CHUNK_BYTES, entry.bytes() - at));
             }
             out.setLength(entry.bytes());
+            out.getFD().sync();
         }
     }
 
