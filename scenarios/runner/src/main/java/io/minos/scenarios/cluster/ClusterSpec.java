@@ -11,6 +11,7 @@ import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.store.Backends;
 import io.minos.scenarios.store.StoreProgram;
+import io.minos.scenarios.store.internal.ProgramProfile;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,20 +55,24 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
     /** Describes the cluster that a scenario and its faults need. */
     public ClusterSpec(StoreProgram program, Scenario scenario, Path directory, Optional<URI> toxiproxy,
             RandomGenerator random) {
-        this(program, scenario.cluster(), directory, toxiproxy, random, kinds(scenario),
+        this(program, scenario.cluster(), directory, toxiproxy, random, kinds(program, scenario),
                 scenario.allFaults().stream().anyMatch(FaultSpec::fillsQuota), Optional.empty(),
                 imposedFlags(program, scenario), scenario.definitions());
     }
 
-    private static Set<FaultKind> kinds(Scenario scenario) {
+    private static Set<FaultKind> kinds(StoreProgram program, Scenario scenario) {
         Set<FaultKind> kinds = new TreeSet<>(scenario.faultKinds());
         scenario.allFaults().forEach(fault -> kinds.addAll(fault.includedKinds()));
         // A failed sync loses unsynced data, which only a store that bears power cuts has to expect.
         if (scenario.allFaults().stream().anyMatch(ClusterSpec::failsSyncs)
-                && scenario.promises().covers(FaultKind.POWER_CUT.text()) && Canary.RECORDER.passes()) {
+                && scenario.promises().covers(FaultKind.POWER_CUT.text()) && canRecord(program)) {
             kinds.add(FaultKind.POWER_CUT);
         }
         return kinds;
+    }
+
+    private static boolean canRecord(StoreProgram program) {
+        return !ProgramProfile.of(program.profile()).needsAsyncIo() && Canary.RECORDER.passes();
     }
 
     private static boolean failsSyncs(FaultSpec fault) {
@@ -86,7 +91,7 @@ public record ClusterSpec(StoreProgram program, Scenario.Cluster cluster, Path d
     /** Returns whether each node has ext4 on a device that can fail. Such a device also loses power by itself. */
     boolean hasDevices() {
         return faults.stream().anyMatch(FaultKind::needsDevices)
-                || (faults.contains(FaultKind.POWER_CUT) && !Canary.RECORDER.passes());
+                || (faults.contains(FaultKind.POWER_CUT) && !canRecord(program));
     }
 
     boolean hasRecordedDisks() {

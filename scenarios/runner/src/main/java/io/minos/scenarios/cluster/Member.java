@@ -24,6 +24,9 @@ record Member(NodePlace place, StartLine start, NodeProcess process) {
 
     /** What it did instead of what it should, for a person, with what its log tells of the reason. */
     IOException complaint(String what) {
-        return new IOException(name() + " " + what + "; " + process.lastWords());
+        String words = process.lastWords();
+        return new IOException(name() + " " + what + "; " + words
+                + (words.contains("io_setup") || words.contains("io_uring")
+                        ? "; if the store needs asynchronous I/O, write asyncIo: true in its profile" : ""));
     }
 }

@@ -210,7 +210,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
             });
         }
         return offerOfStoreAndPlace(cluster, program).and(new MachineOffer(cluster.hosts(), askHosts))
-                .and(new FullDiskOffer(program.hasQuota(), Canary.SMALL_DISKS::passes));
+                .and(new FullDiskOffer(program.hasQuota(), Canary.SMALL_DISKS::passes)).and(AsyncIoOffer.of(program));
     }
 
     /** Returns what the store and the place would offer on a machine that lacks nothing. */

@@ -81,6 +81,10 @@ public final class ProfileKeys {
             Types.choice("TERM", "INT", "QUIT", "HUP", "USR1", "USR2"),
             "To shut a node down in an orderly way, Minos sends this signal to the node's first process alone.")
             .byDefault("SIGTERM to each process");
+    static final Key<Boolean> ASYNC_IO = SECTION.key("asyncIo", Types.BOOLEAN,
+            "If true, the store needs Linux AIO or `io_uring`, which"
+            + " [the recorder refuses](crash-states.md#what-the-recorder-cannot-do). Power cuts then happen on a real"
+            + " ext4, and there are no sweeps.").orElse(false);
     static final Key<Mapping> PEERS = SECTION.key("peers", PEERING, "This section says how nodes find each other.");
 
     private ProfileKeys() {}

@@ -23,7 +23,7 @@ public record ProgramProfile(StoreProfile whole, StoreSettings settings, Guarant
         boolean isDocumentedByDefault, Map<String, List<String>> strongestWith, String availableWith,
         List<Guarantees.Damage> detectedDamage, List<String> survives, boolean hasSparseRevisions,
         List<String> notJudged, String wal, Optional<String> scenario, Optional<String> stopSignal,
-        boolean hasDirectPeers, boolean waitsForAllPeers) {
+        boolean hasDirectPeers, boolean waitsForAllPeers, boolean needsAsyncIo) {
     private static final ProgramProfile EMPTY = of(StoreProfile.EMPTY);
     /** A process reads each file once, so that all runs of a hunt have the same profile. */
     private static final Map<String, ProgramProfile> BY_FILE = new ConcurrentHashMap<>();
@@ -62,7 +62,7 @@ public record ProgramProfile(StoreProfile whole, StoreSettings settings, Guarant
                 stated.get(ProfileKeys.AVAILABLE_WITH), damage(detects), stated.get(ProfileKeys.SURVIVES),
                 stated.get(ProfileKeys.SPARSE_REVISIONS), stated.get(ProfileKeys.NOT_JUDGED), top.get(ProfileKeys.WAL),
                 top.find(ProfileKeys.SCENARIO), top.find(ProfileKeys.STOP_SIGNAL), peers.get(ProfileKeys.DIRECT),
-                peers.get(ProfileKeys.WAIT_FOR_ALL));
+                peers.get(ProfileKeys.WAIT_FOR_ALL), top.get(ProfileKeys.ASYNC_IO));
     }
 
     /** Keeps the order of the file, on which a hunt's draws depend. */
