@@ -136,7 +136,9 @@ class AgedStoresTest {
     @Test
     void a_power_cut_on_ext4_leaves_the_copy_of_a_kept_state() throws IOException {
         assumeTrue(Devices.missing().isEmpty(), "there is no ext4 on a device that can fail");
-        store("segments-by-name", true, "");
+        // The store syncs its log at each start, so the script adds a file that is synced only once.
+        store("segments-by-name", true, "[ -e $3/identity ] || { echo n1 >$3/identity && sync $3/identity $3; }\n"
+                + "grep -q n1 $3/identity || exit 1");
         states = Optional.of(new StateCollection(directory));
         run("first", "aged: true\n");
 
