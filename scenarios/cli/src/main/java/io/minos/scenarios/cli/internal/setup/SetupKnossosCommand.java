@@ -99,7 +99,15 @@ public final class SetupKnossosCommand extends Subcommand {
     }
 
     private static void requireWorking(Path jars) {
-        Knossos knossos = Knossos.load(jars + File.separator + "*", Knossos.Algorithm.WGL);
+        Knossos knossos;
+        try {
+            knossos = Knossos.load(jars + File.separator + "*", Knossos.Algorithm.WGL);
+        } catch (HarnessFailure e) { // Its own advice is to run this command.
+            Throwable cause = e;
+            while (cause.getCause() != null) cause = cause.getCause();
+            throw new HarnessFailure("the downloaded jars cannot be loaded (" + cause
+                    + "); name another --repository", e);
+        }
         if (!(readAfterWrite(knossos, "written") instanceof Finding.Linearizable
                 && readAfterWrite(knossos, "never written") instanceof Finding.NotLinearizable)) {
             throw new HarnessFailure("the downloaded Knossos does not tell a valid history from an invalid one; "

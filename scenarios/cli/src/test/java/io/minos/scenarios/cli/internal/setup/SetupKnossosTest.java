@@ -120,6 +120,8 @@ class SetupKnossosTest {
         expect(setup(), 255, "nothing was installed", "is damaged");
         repository.publish(KNOSSOS, standIn(NEVER_VALID));
         expect(setup(), 255, "nothing was installed", "does not tell a valid history from an invalid one");
+        repository.publish(KNOSSOS, new byte[] {1, 2, 3});
+        expect(setup(), 255, "the downloaded jars cannot be loaded", "name another --repository");
 
         assertThat(place().toFile().list()).containsExactly(InstalledKnossos.VERSION);
         assertThat(installedJar()).hasBinaryContent(installed);
