@@ -50,8 +50,13 @@ public record FileValue(String file, String path, JsonNode node, Complaints comp
 
     /** As {@link #entry}, but capital letters make no difference, as in a declared key. */
     public FileValue entryInAnyCase(String name) {
-        return entry(node.has(name) ? name : node.propertyStream().map(Map.Entry::getKey)
-                .filter(name::equalsIgnoreCase).findFirst().orElse(name));
+        return entry(spelling(name));
+    }
+
+    /** Returns a name with the capitals that this mapping gives it. An exact match wins, and a missing name stays. */
+    public String spelling(String name) {
+        return node.has(name) ? name
+                : node.propertyStream().map(Map.Entry::getKey).filter(name::equalsIgnoreCase).findFirst().orElse(name);
     }
 
     public FileValue element(int index) {

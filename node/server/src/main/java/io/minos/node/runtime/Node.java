@@ -312,7 +312,7 @@ public final class Node implements AutoCloseable {
 
     // ------------------------------------------------------------------ upkeep
 
-    /** Looks after what nobody asks for: room on the disk, the v2 clock, the peers and their data. */
+    /** Schedules the periodic tasks: the report of free disk space, the v2 clock, peer probes and corruption checks. */
     private void upkeep(Wal wal, CorruptionCheck corruption, ReplicaCalls ways) {
         workers.every("upkeep", Duration.ZERO, UPKEEP, () -> {
             reportDisk(wal);

@@ -107,8 +107,7 @@ final class FaultForm {
         Map<String, String> values = new TreeMap<>(fault.get(PARAMETERS));
         beside.forEach(key -> fault.find(key).ifPresent(line -> values.put(key.name(), line)));
         for (Parameter<?> parameter : fault.get(KIND).parameters()) {
-            String given = fault.at(PARAMETERS).node().properties().stream().map(Map.Entry::getKey)
-                    .filter(parameter.name()::equalsIgnoreCase).findFirst().orElse(parameter.name());
+            String given = fault.at(PARAMETERS).spelling(parameter.name());
             if (values.containsKey(given) && !values.containsKey(parameter.name())) {
                 values.put(parameter.name(), values.remove(given));
             }
