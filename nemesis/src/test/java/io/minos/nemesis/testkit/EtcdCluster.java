@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -234,8 +235,10 @@ public final class EtcdCluster implements ClusterControl, AutoCloseable {
     @Override
     public Set<String> noSpaceAlarms() {
         Set<String> raised = new LinkedHashSet<>();
-        Map<String, String> names = nodes().stream().filter(node -> status(node).isPresent())
-                .collect(Collectors.toMap(node -> status(node).orElseThrow().path("header").path("member_id").asText(), node -> node));
+        Map<String, String> names = new HashMap<>();
+        for (String node : nodes()) {
+            status(node).ifPresent(status -> names.put(status.path("header").path("member_id").asText(), node));
+        }
         for (String node : nodes()) {
             ask(node, "/v3/maintenance/alarm", "{\"action\":0}", STATUS_WITHIN).ifPresent(answer -> answer.path("alarms")
                     .forEach(alarm -> raised.add(names.getOrDefault(alarm.path("memberID").asText(), "?"))));

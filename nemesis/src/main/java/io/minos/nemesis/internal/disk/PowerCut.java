@@ -39,6 +39,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -171,8 +172,9 @@ public final class PowerCut implements Fault {
 
     /** Without power nobody sees a disk fail, and tells others or his log. */
     private void stop(String node) throws IOException {
-        if (cluster.pid(node).isPresent()) {
-            Signal.STOP.send(cluster.pid(node).getAsLong());
+        OptionalLong pid = cluster.pid(node);
+        if (pid.isPresent()) {
+            Signal.STOP.send(pid.getAsLong());
         }
     }
 
