@@ -20,7 +20,7 @@ public final class StoredDispute {
     public static void requireJudgedAgain(Path directory, Judgement again) {
         List<CrossCheck> repeated = CrossCheck.in(again.checks());
         if (repeated.stream().anyMatch(each -> each.isDisputed() || each.isComplete()) || !isIn(directory)) return;
-        throw new HarnessFailure("Knossos contradicted Minos in " + directory + ", so a recheck needs its verdict on "
+        throw new HarnessFailure("Knossos contradicted Minos in " + directory + ", so a pass needs its verdict on "
                 + "every small history. " + (!repeated.isEmpty() ? repeated.get(0).sentence()
                 : InstalledKnossos.find().isEmpty() ? InstalledKnossos.whyMissing() : "It has judged none."));
     }

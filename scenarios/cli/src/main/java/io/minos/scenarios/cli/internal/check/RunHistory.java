@@ -6,9 +6,11 @@ import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.interop.HistoryFile;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
 import io.minos.reports.Reports;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.Run;
+import io.minos.scenarios.runner.internal.StoredDispute;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,8 +44,13 @@ public final class RunHistory {
         return file;
     }
 
+    /** Refuses to pass a run's own history over a disagreement with Knossos that the run's result holds. */
     public Judgement judge(Judge judge) throws IOException {
-        return Run.judge(directory, history, RunLogs.in(directory), judge);
+        Judgement judgement = Run.judge(directory, history, RunLogs.in(directory), judge);
+        if (judgement.verdict() == Verdict.VALID && file.toAbsolutePath().equals(Reports.history(directory))) {
+            StoredDispute.requireJudgedAgain(directory, judgement);
+        }
+        return judgement;
     }
 
     /** Writes the reports, and a history that states the guarantees by which it was judged. */

@@ -149,7 +149,10 @@ class SetupKnossosTest {
         expect(minos(recheck), 254, "Knossos contradicted Minos", "MINOS_KNOSSOS=off");
         assertThat(run.resolve("junit.xml")).content().contains("contradict each other");
         variable = "elsewhere";
-        expect(minos("check " + home.relativize(run)), 0, "Knossos judged 0 of", "install it with `minos setup-knossos`");
+        expect(minos("check " + home.relativize(run)), 254, "Knossos contradicted Minos", "`minos setup-knossos`");
+        expect(minos(recheck + " --reads linearizable"), 254, "Knossos contradicted Minos");
+        Files.copy(run.resolve("history.jsonl"), home.resolve("alone.jsonl"));
+        expect(minos("check alone.jsonl"), 0, "Knossos judged 0 of", "install it with `minos setup-knossos`");
         variable = "";
         Files.write(installedJar(), standIn(UnaryOperator.identity()));
         expect(minos(recheck), 0, "and agreed with Minos");
