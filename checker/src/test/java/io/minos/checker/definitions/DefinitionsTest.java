@@ -132,6 +132,19 @@ class DefinitionsTest {
         }
     }
 
+    /** The store has caught up with the second addition, which follows the first in the order of a client. */
+    @Test
+    void the_final_read_of_a_counter_follows_the_acknowledged_additions_to_the_others() {
+        for (int value : List.of(0, 1)) {
+            assertAgrees("counter.sequential.durable", value == 1,
+                    new SmallTxn(0, "counter-add", Ending.INFO, 1510, 1511, List.of(step(Verb.ADD, 0, 1))),
+                    new SmallTxn(1, "counter-read", Ending.OK, 1550, 1551, List.of(step(Verb.READ, 0, 1))),
+                    new SmallTxn(1, "counter-add", Ending.OK, 1560, 1561, List.of(step(Verb.ADD, 1, 1))),
+                    new SmallTxn(50, "final-read", Ending.OK, 5100, 5101,
+                            List.of(step(Verb.READ, 0, value), step(Verb.READ, 1, 1))));
+        }
+    }
+
     @Test
     void real_time_shows_an_indeterminate_write_to_the_final_state_only_at_a_level_with_snapshots() {
         for (String level : List.of("strong-read-committed", "strong-snapshot-isolation")) {

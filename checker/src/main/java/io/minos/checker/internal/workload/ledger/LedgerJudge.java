@@ -58,6 +58,7 @@ public final class LedgerJudge {
     private int effort = 1;
     private long undecided;
     private boolean inRealTime = true;
+    private boolean hasEarlyFinalRead;
 
     public LedgerJudge(WorkloadOperations operations, History history, LedgerLevel level, Ruling ruling,
             Budget budget) {
@@ -140,6 +141,7 @@ public final class LedgerJudge {
                         + " came late enough for the store to have caught up");
             } else {
                 ledger = marked;
+                hasEarlyFinalRead = true;
             }
         }
         if (finding == null || finding instanceof Refuted) finding = decide(ledger);
@@ -251,6 +253,11 @@ public final class LedgerJudge {
             if (finding instanceof Undecided && needsJointOrder) {
                 ruling.unfinished("each of " + ledgers.size() + " objects is " + level.name()
                         + " by itself, but the search for one order of all gave up");
+            }
+            if (finding instanceof Refuted && hasEarlyFinalRead) {
+                ruling.doubt("the objects have no common order, but their final reads came too early for the store"
+                        + " to have caught up");
+                finding = new Undecided();
             }
             if (finding instanceof Undecided) apart = ", each by itself";
             else lost.clear();

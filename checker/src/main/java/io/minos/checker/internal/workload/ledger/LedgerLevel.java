@@ -70,6 +70,6 @@ public record LedgerLevel(String name, View view, boolean session, boolean realT
     boolean precedes(Posting first, Posting second, Ledger ledger) {
         return orders(first, second) || (first.completed() < second.invoked()
                 && ((first.readsKeyOf(second) && second.losableSince() > ledger.losableUntil(first.completed()))
-                        || (second.isFinal() && second.readsKeyOf(first))));
+                        || (second.isFinal() && first.writes())));
     }
 }

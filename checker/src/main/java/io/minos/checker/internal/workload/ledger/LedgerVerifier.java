@@ -39,6 +39,7 @@ final class LedgerVerifier {
     /** An operation must not complete before the invocation of one that it follows, where the level compares them. */
     private static boolean keepsOrder(Ledger ledger, LedgerLevel level, List<Move> order) {
         long lastInvoked = -1;
+        long lastFinalRead = -1;
         Map<String, Long> lastOfProcess = new HashMap<>();
         // For each key, the invocations of the writes that are in effect.
         List<TreeSet<Long>> writes = ledger.keys().stream().map(key -> new TreeSet<Long>()).toList();
@@ -55,6 +56,8 @@ final class LedgerVerifier {
             long lastOwn = lastOfProcess.merge(posting.operation().process(), posting.invoked(), Math::max);
             if (level.realTime() && posting.completed() < lastInvoked) return false;
             if (level.session() && posting.completed() < lastOwn) return false;
+            if (posting.writes() && posting.completed() < lastFinalRead) return false;
+            if (posting.isFinal()) lastFinalRead = Math.max(lastFinalRead, posting.invoked());
             for (Condition condition : posting.conditions()) {
                 if (writes.get(condition.key()).higher(posting.completed()) != null) return false;
                 if (posting.isFinal()) finallyRead.set(condition.key());

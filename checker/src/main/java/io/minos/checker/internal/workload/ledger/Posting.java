@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param conditions what its response tells of the state before it
  * @param changes none if it only reads
- * @param isFinal whether it must follow every acknowledged write to its keys, and every undo of one
+ * @param isFinal whether it must follow every earlier acknowledged write, and every undo of a write to its keys
  */
 record Posting(Operation operation, List<Condition> conditions, List<Change> changes, boolean isFinal) {
     /** The key's sum lies within the bounds, or, if that is allowed, the key is missing. */
