@@ -14,6 +14,7 @@ final class VerifiedNames {
     private final WeakerGuarantee explanation;
     private final Collection<ObjectHistory> objects;
     private final Map<ObjectHistory, List<String>> byObject = new IdentityHashMap<>();
+    private final Map<String, Boolean> neededByRun = new HashMap<>();
     private final Map<String, Boolean> beyondStaleReads = new HashMap<>();
 
     /**
@@ -34,8 +35,15 @@ final class VerifiedNames {
         return byObject.computeIfAbsent(object, absent -> {
             WeakerGuarantee needed = object.neededOf(explanation);
             return object.verifiedSteps(needed).stream().sorted().filter(needed.names()::contains)
-                    .filter(name -> object.violates(needed.without(name)) && isBeyondStaleReads(name)).toList();
+                    .filter(name -> object.violates(needed.without(name)) && isNeededByRun(name)
+                            && isBeyondStaleReads(name)).toList();
         });
+    }
+
+    /** A relaxation that only a failed search has added would otherwise name objects that the others explain too. */
+    private boolean isNeededByRun(String name) {
+        return neededByRun.computeIfAbsent(name,
+                absent -> objects.stream().anyMatch(object -> object.violates(explanation.without(name))));
     }
 
     /**

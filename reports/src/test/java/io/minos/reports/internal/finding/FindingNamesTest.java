@@ -88,6 +88,13 @@ class FindingNamesTest {
         assertThat(names).contains(deviation);
     }
 
+    /** The search for losses alone gives up on this counter, and stale reads and losses together explain it. */
+    @Test
+    void a_relaxation_that_only_a_failed_search_needs_names_no_other_key() throws IOException {
+        var store = new DeviatingStore(8_342_649_711_720L, "lost-write", List.of("r/", "n/", "s/"));
+        assertThat(ids(store.run().judged(directory))).contains("lost-write").doesNotContain("stale-read");
+    }
+
     @Test
     void a_sum_that_is_too_low_is_never_a_duplicate_write() throws IOException {
         // The leap from 1 to 4 takes a duplicate, although the sum stays far below what was acknowledged.
