@@ -220,20 +220,24 @@ final class PageCache {
         long size = file.durable.size();
         List<DataChange> changes = savedBy(event, file.unsynced);
         long page = (long) Sectors.PER_PAGE * Sectors.BYTES;
-        syncSectors(file, changes, event.offset() / page * Sectors.PER_PAGE,
-                (event.offset() + event.length() + page - 1) / page * Sectors.PER_PAGE, fails);
+        long from = event.offset() / page * Sectors.PER_PAGE;
+        long to = (event.offset() + event.length() + page - 1) / page * Sectors.PER_PAGE;
+        // An append outside the sync's range has no blocks yet, so the journal knows nothing of it.
+        long lastAppendNanos = changes.stream()
+                .filter(change -> change.appends && !change.sectors.subMap(from, to).isEmpty())
+                .mapToLong(change -> change.nanos).max().orElse(Long.MIN_VALUE);
+        syncSectors(file, changes, from, to, fails);
         if (fails) {
             return;
         }
-        boolean appended = file.durable.size() > size && changes.stream().anyMatch(change -> change.appends);
         // The journal is committed up to the file's last change that the sync needs. An append allocates only now,
         // but one within the last block has journaled its size at once.
         long lastBlockEnd = (size + page - 1) / page * page;
         boolean allocates = file.durable.size() > lastBlockEnd
                 && changes.stream().anyMatch(change -> change.appends && change.end > lastBlockEnd);
         long commitNanos = file.isDirectory() || allocates ? event.beganNanos()
-                : changes.stream().filter(change -> change.resizes || (appended && change.appends))
-                        .mapToLong(change -> change.nanos).max().orElse(Long.MIN_VALUE);
+                : changes.stream().filter(change -> change.resizes).mapToLong(change -> change.nanos)
+                        .reduce(file.durable.size() > size ? lastAppendNanos : Long.MIN_VALUE, Math::max);
         // An overwrite journals its time only if the coarse clock has moved on, so its commit is merely likely.
         ext4CommitNanos = (savesInode ? changes : List.<DataChange>of()).stream().mapToLong(change -> change.nanos)
                 .reduce(Math.max(ext4CommitNanos, commitNanos), Math::max);

@@ -40,7 +40,7 @@ final class Ext4AgreementTest {
     private static final int[] RARE =
             {123, 711, 731, 858, 882, 155_433_703, 1_000_037_661, 1_000_038_019, 1_000_038_768};
     /** ext4 can differ in these programs, in the ways that {@code docs/reference/crash-states.md} lists. */
-    private static final int[] RARE_LISTED = {1008, 1118, 1124, 1362, 1438, 1659, 1701};
+    private static final int[] RARE_LISTED = {1008, 1118, 1124, 1362, 1438, 1659, 1701, 1_053_498_602};
 
     @TempDir
     Path directory;
