@@ -485,15 +485,24 @@ final class RaftCluster {
 
     // ------------------------------------------------------------ progress
 
+    /**
+     * Raft §5.6 needs an election timeout well above a round trip, which takes two rounds here. Without that and without
+     * pre-votes, candidates depose most leaders at once. Five such voters take 58 rounds in the median, and 335 at the
+     * 99th percentile, where clusters with a longer timeout take 11 and 38.
+     */
+    private int roundsToRecover() {
+        return electionTicks == 2 && !preVote ? 10 * ROUNDS_TO_RECOVER : ROUNDS_TO_RECOVER;
+    }
+
     private void recover() {
         int round = 0;
         for (; !isElected(); round++) {
-            expect(round < ROUNDS_TO_RECOVER, "no leader although everything is healed: %s", describe());
+            expect(round < roundsToRecover(), "no leader although everything is healed: %s", describe());
             round();
         }
         long target = 0;
         for (; !isConverged(target); round++) {
-            expect(round < ROUNDS_TO_RECOVER, "not converged although everything is healed: %s", describe());
+            expect(round < roundsToRecover(), "not converged although everything is healed: %s", describe());
             if (target == 0 || round % 20 == 0) {
                 target = proposeLast(); // again at times: the leader may have lost its place, and the proposal
             }
@@ -501,7 +510,7 @@ final class RaftCluster {
         }
         long answeredBefore = readsAnswered;
         for (; readsAnswered < answeredBefore + membersInForce().size() || membersInForce().isEmpty(); round++) {
-            expect(round < ROUNDS_TO_RECOVER, "reads are not answered although everything is healed: %s", describe());
+            expect(round < roundsToRecover(), "reads are not answered although everything is healed: %s", describe());
             if (round % 20 == 0) { // again at times: the leader may have lost its place, and the reads
                 answeredBefore = readsAnswered;
                 membersInForce().forEach(this::read);

@@ -61,6 +61,11 @@ final class RaftClusterTest {
     }
 
     @Test
+    void a_cluster_whose_election_timeout_is_one_round_trip_recovers_after_many_leaders() {
+        assertThatCode(new RaftCluster(1_053_501_014)::run).doesNotThrowAnyException();
+    }
+
+    @Test
     void a_member_that_was_added_again_may_confirm_an_earlier_read() {
         assertThatCode(new RaftCluster(155_442_793)::run).doesNotThrowAnyException();
     }
