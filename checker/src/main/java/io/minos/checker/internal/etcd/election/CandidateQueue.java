@@ -115,6 +115,8 @@ final class CandidateQueue {
      * headers may be newer than they are (concurrency/election.go, observe).
      */
     private void observed(Operation stream, List<ElectionAction.Observed> responses) {
+        // A fault may excuse the order of a stream, so the first disorder must not hide what no fault excuses.
+        if (responses.stream().anyMatch(response -> requester(stream, response.seen().kv()) == null)) return;
         Kv previous = null;
         long reached = Told.of(history).newestBefore(stream.index());
         for (ElectionAction.Observed response : responses) {
@@ -149,17 +151,24 @@ final class CandidateQueue {
                 stream.node(), stream.f(), stream.outcome(), stream.action(), null, new Event.Facts(revision, 0, null));
     }
 
-    private void leader(Operation read, @Nullable Kv kv) {
+    /** Returns the candidate who has requested the key, its lease and its value; null after reporting that none has. */
+    private @Nullable Candidacy requester(Operation read, @Nullable Kv kv) {
         Candidacy first = kv == null ? null : byKey.get(kv.key());
         if (kv == null || first == null || first.call.index() > read.completed()) {
             inexcusable(read, "shows no key that a candidate has requested");
-            return;
+            return null;
         }
         if (kv.lease() != first.leaseId || (!kv.value().equals(first.firstValue())
                 && first.proclamations.stream().map(CandidateQueue::value).noneMatch(kv.value()::equals))) {
             inexcusable(read, "shows a lease or a value that no request of the candidate has", first.call);
-            return;
+            return null;
         }
+        return first;
+    }
+
+    private void leader(Operation read, @Nullable Kv kv) {
+        Candidacy first = requester(read, kv);
+        if (kv == null || first == null) return;
         if (!isCreatedAt(first, kv.create()) || !isCurrent(first, kv, read)) {
             wrong("wrong-key", read, "shows a value, version or revision that the candidate's requests do not explain",
                     first.call);

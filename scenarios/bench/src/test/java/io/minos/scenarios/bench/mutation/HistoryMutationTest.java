@@ -295,6 +295,17 @@ class HistoryMutationTest {
         assertThat(copies).isPositive();
     }
 
+    /** The changed key also makes its stream skip a value, which a loss does explain. */
+    @Test
+    void no_loss_explains_an_observed_leader_that_no_request_named() {
+        var killed = new Allowance("except: [kill]", Guarantees.UNSTATED.without("kill"), FaultKind.KILL);
+        List<HistoryMutation> renamed = OF_SERVICES.inexcusableMutations(1_053_497_868).stream()
+                .filter(one -> one.path().startsWith("election-observe") && one.field().equals("Kv.key")).toList();
+
+        assertThat(renamed).anyMatch(one -> one.describe().contains("#1243"));
+        assertThat(OF_SERVICES.survivors(renamed, killed)).isEmpty();
+    }
+
     @Test
     void a_copy_that_a_loss_explains_passes_under_its_excuse() {
         List<HistoryMutation> stale = mutationsOf(CALM).stream()
