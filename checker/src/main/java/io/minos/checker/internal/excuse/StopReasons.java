@@ -64,13 +64,13 @@ final class StopReasons {
             new Reason(Set.of(CHANGES_MEMBERS),
                     error("(?i)removed from (the )?(cluster|group)|no longer a (member|voter)"),
                     "a node may stop when it learns of its removal"));
-    /** The errors of Linux and its resolver, as runtimes name them, and those of gRPC, PostgreSQL and MySQL. */
+    /** The errors of Linux and its resolver, as runtimes name them, and those of gRPC, PostgreSQL, MySQL and hiredis. */
     private static final Predicate<String> OF_LOST_SERVER = error("(?i:connection (refused|reset|timed out)|broken pipe"
             + "|no route to host|network is unreachable|name or service not known|failure in name resolution)"
             + "|no such host|i/o timeout|unexpected EOF"
             + "|E(CONN(REFUSED|RESET|ABORTED)|PIPE|TIMEDOUT|(HOST|NET)UNREACH|NOTFOUND|AI_AGAIN)"
             + "|(Connect|Socket|SocketTimeout|UnknownHost|NoRouteToHost|EOF)Exception|Connection[A-Za-z]*Error"
-            + "|code = Unavailable|server closed the connection unexpectedly|terminating connection due to"
+            + "|code = Unavailable|[Ss]erver closed the connection|terminating connection due to"
             + "|the database system is (starting up|shutting down)|(Can't connect|Lost connection) to MySQL server");
 
     private static final List<Reason> HINTS = List.of(

@@ -30,6 +30,7 @@ class RestartPolicyExcuseTest {
     @CsvSource(delimiter = ';', textBlock = """
             VALID;   n1; kill n1, exit 1;                    send: Broken pipe
             VALID;   n1; kill n1, exit 0;                    send: Broken pipe
+            VALID;   n1; kill n1, exit 1;                    Error: Server closed the connection
             VALID;   n1; pause n1, exit 1;                   read: i/o timeout
             VALID;   n1; partition b1, exit 1;               No route to host
             UNKNOWN; n1; kill n1, exit 1;                    lost the server
