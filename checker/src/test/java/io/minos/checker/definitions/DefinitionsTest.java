@@ -146,6 +146,30 @@ class DefinitionsTest {
     }
 
     @Test
+    void an_early_final_read_leaves_in_doubt_only_what_depends_on_it() {
+        var finalRead = new SmallTxn(50, "final-read", Ending.OK, 5100, 5101,
+                List.of(step(Verb.READ, 0, 2), step(Verb.READ, 1, 1)));
+        var base = new SmallTxn(3, "counter-add", Ending.OK, 1505, 1506, List.of(step(Verb.ADD, 0, 2)));
+        var read = new SmallTxn(1, "counter-read", Ending.OK, 1550, 1551, List.of(step(Verb.READ, 0, 3)));
+        var first = new SmallTxn(0, "counter-add", Ending.INFO, 1510, 1511, List.of(step(Verb.ADD, 0, 1)));
+        var second = new SmallTxn(1, "counter-add", Ending.OK, 1560, 1561, List.of(step(Verb.ADD, 1, 1)));
+        var seesSecond = new SmallTxn(2, "counter-read", Ending.OK, 1570, 1571, List.of(step(Verb.READ, 1, 1)));
+        var missesFirst = new SmallTxn(2, "counter-read", Ending.OK, 1580, 1581, List.of(step(Verb.READ, 0, 2)));
+
+        assertThat(beforeSettling(base, first, read, second, finalRead)).isEqualTo(Verdict.UNKNOWN);
+        assertThat(beforeSettling(base, first, read, second, seesSecond, missesFirst, finalRead))
+                .isEqualTo(Verdict.INVALID);
+    }
+
+    private Verdict beforeSettling(SmallTxn... txns) {
+        GuaranteeCell cell = GuaranteeCell.all().stream()
+                .filter(any -> any.toString().equals("counter.sequential.durable")).findFirst().orElseThrow();
+        var history = new SmallHistory(cell.workload(), List.of(txns), cell.reads(), true, List.of(), 60_000, true);
+        return cell.judge(history, directory).stream().filter(result -> result.check().equals("counter"))
+                .findFirst().orElseThrow().verdict();
+    }
+
+    @Test
     void real_time_shows_an_indeterminate_write_to_the_final_state_only_at_a_level_with_snapshots() {
         for (String level : List.of("strong-read-committed", "strong-snapshot-isolation")) {
             assertAgrees("txn." + level + ".durable", level.endsWith("committed"),

@@ -159,6 +159,12 @@ public final class LedgerJudge {
         record(finding);
     }
 
+    /** Returns the ledger in which the final reads that came too early are ordinary reads. */
+    private Ledger withoutEarlyFinalReads(Ledger ledger) {
+        return ledger.with(ledger.postings().stream().map(one -> new Posting(one.operation(), one.conditions(),
+                one.changes(), finalReads.contains(one.invoked()))).toList());
+    }
+
     private static Set<Long> indices(List<Operation> operations, Predicate<Operation> chosen) {
         return operations.stream().filter(chosen).map(Operation::index).collect(Collectors.toSet());
     }
@@ -254,7 +260,8 @@ public final class LedgerJudge {
                 ruling.unfinished("each of " + ledgers.size() + " objects is " + level.name()
                         + " by itself, but the search for one order of all gave up");
             }
-            if (finding instanceof Refuted && hasEarlyFinalRead) {
+            if (finding instanceof Refuted && hasEarlyFinalRead
+                    && !(search(withoutEarlyFinalReads(joint)) instanceof Refuted)) {
                 ruling.doubt("the objects have no common order, but their final reads came too early for the store"
                         + " to have caught up");
                 finding = new Undecided();
