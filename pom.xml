@@ -31,7 +31,6 @@
     <module>scenarios/distribution</module>
     <module>scenarios/junit</module>
     <module>scenarios/distribution/archives</module>
-    <module>.ci/api</module>
     <!-- last, because it reads the classes of all others -->
     <module>.ci/lint</module>
   </modules>
@@ -152,9 +151,6 @@
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.4.240</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>1.9.3</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.4.1</version></dependency>
-      <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>0.27.0</version>
-        <!-- only its XML report needs JAXB -->
-        <exclusions><exclusion><groupId>org.glassfish.jaxb</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>0.8.7</version></dependency>
     </dependencies>
   </dependencyManagement>

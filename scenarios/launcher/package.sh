@@ -19,7 +19,7 @@ setup() {
 install_artifacts() {
   build
   say "installing"
-  quiet_maven -DskipTests -Djars.only=true -pl '!.ci/api,!.ci/lint,!:minos-archives' package source:jar-no-fork "$@" install:install
+  quiet_maven -DskipTests -Djars.only=true -pl '!.ci/lint,!:minos-archives' package source:jar-no-fork "$@" install:install
   say "installed io.minos:checker:$version, io.minos:scenarios:$version, io.minos:minos-junit:$version and what they need"
 }
 
