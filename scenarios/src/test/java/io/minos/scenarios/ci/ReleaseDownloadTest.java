@@ -159,7 +159,6 @@ class ReleaseDownloadTest {
 
         assertRefused(action(VERSION), 255, message);
         assertRefused(gitlabRelease(VERSION, forge.url()), 255, message);
-        assertRefused(manual("README.md", ".tar.gz"), 1, "sha256sum");
         assertRefused(manual("docs/reference/install.md", ".tar.gz"), 1, "sha256sum");
 
         assertThat(directory.resolve("GITHUB_STEP_SUMMARY")).content().contains("Minos failed", message);
@@ -174,7 +173,7 @@ class ReleaseDownloadTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"README.md, .tar.gz, setup", "docs/reference/install.md, .tar.gz, setup",
+    @CsvSource({"docs/reference/install.md, .tar.gz, setup",
         "docs/reference/install.md, .deb, apt-get install ./minos_" + VERSION + "_all.deb"})
     void the_manual_installs_a_release(String page, String file, String call) throws IOException {
         Question.Ended ended = manual(page, file);

@@ -41,7 +41,6 @@ import picocli.CommandLine;
 class ManualCommandsTest {
     /** How commands begin that are not run, as patterns, and why; the tests named do what they do. */
     private static final Map<String, String> NOT_RUN = table(
-            "git clone ", "this is a clone; SetupTest installs a small package",
             "./minos build", "builds everything; LauncherBuildTest builds a small checkout",
             "./minos test", "runs this test",
             "./minos (package|install)", "builds everything; PackagedLauncherTest runs a small package",

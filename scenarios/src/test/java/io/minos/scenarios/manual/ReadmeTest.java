@@ -44,6 +44,13 @@ class ReadmeTest {
         });
     }
 
+    /** {@code .ci/run} executes this block. */
+    @Test
+    void the_first_block_runs_and_tests_a_clone() {
+        assertThat(Manual.commands().stream().filter(command -> command.page().equals(README)).map(Manual.Command::text))
+                .startsWith("./minos run", "./minos test");
+    }
+
     @Test
     void the_manual_has_every_scenario_and_check() {
         String checks = Manual.text(DOCS.resolve("reference/checks.md")).split("\n## ", 2)[0];
