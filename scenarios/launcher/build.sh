@@ -67,7 +67,7 @@ ensure_build_tools() {
 inputs() (
   cd "$home"
   shopt -s nullglob
-  find pom.xml ./*/pom.xml ./*/src/main {node,reports,scenarios}/*/{pom.xml,src/main} minos scenarios/launcher/build.sh \
+  find pom.xml ./*/pom.xml ./*/src/main {checker,node,reports,scenarios}/*/{pom.xml,src/main} minos scenarios/launcher/build.sh \
     \( -path 'scenarios/distribution/*' -o -path 'scenarios/junit/*' \) -prune -o -type f "$@"
 )
 # Names, sizes and times: quick, and others after a clone, a copy or a cache even where nothing changed.

@@ -114,6 +114,14 @@ class LauncherBuildTest {
     }
 
     @Test
+    void a_change_of_the_verifier_is_built() throws Exception {
+        Files.writeString(checkout.home().resolve("checker/verifier/src/main/Some.java"), "changed");
+
+        assertThat(checkout.run("exit 100", "run").code()).isZero();
+        assertThat(checkout.builds()).hasSize(2);
+    }
+
+    @Test
     void a_deleted_file_is_a_change() throws Exception {
         Files.delete(checkout.home().resolve("node/server/src/main/Some.java"));
 

@@ -43,7 +43,8 @@ public record MadeUpCheckout(Path home) {
     public record Ended(int code, String out, String err) {}
 
     static MadeUpCheckout in(Path home) throws IOException {
-        for (String module : List.of("node/server", "node/mutants", "scenarios", "scenarios/runner", "scenarios/junit")) {
+        for (String module : List.of("checker/verifier", "node/server", "node/mutants", "scenarios", "scenarios/runner",
+                "scenarios/junit")) {
             Files.createDirectories(home.resolve(module).resolve("src/main"));
             Files.writeString(home.resolve(module).resolve("pom.xml"), module);
             Files.writeString(home.resolve(module).resolve("src/main/Some.java"), module);
