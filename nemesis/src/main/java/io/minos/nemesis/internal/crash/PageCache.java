@@ -38,6 +38,8 @@ final class PageCache {
     private final Deque<Inode> unnamed = new ArrayDeque<>();
     /** The unsynced changes in their order, with some committed ones between them. */
     private final Deque<UnsyncedChange> latest = new ArrayDeque<>();
+    /** When each path last had a change that the recorder could not describe, until that change is written back. */
+    private final Map<String, Long> undescribed = new HashMap<>();
     private long ext4CommitNanos = Long.MIN_VALUE;
 
     /** Returns the time of the newest change that is not durable. */
@@ -56,10 +58,20 @@ final class PageCache {
         return List.copyOf(unsynced);
     }
 
+    /** Returns the paths with changes that a crash at this time might undo, if the recorder had described them. */
+    Set<String> undescribed(long nanos) {
+        writeBack(nanos - WRITEBACK_NANOS);
+        return Set.copyOf(undescribed.keySet());
+    }
+
     void apply(DiskEvent event) {
         writeBack(event.nanos() - WRITEBACK_NANOS);
+        if (event.kind() == DiskEvent.Kind.UNSEEN) {
+            undescribed.put(event.path(), event.nanos());
+        }
         switch (event.kind()) {
-            case CREATE, LINK -> name(event.path()).ifPresent(name -> create(event, name));
+            case CREATE, LINK -> name(event.path())
+                    .ifPresentOrElse(name -> create(event, name), () -> createRoot(event));
             case RENAME, EXCHANGE, REMOVE -> move(event);
             case UNNAMED -> addUnnamed(event);
             case SYNC_ALL -> savedBy(event, unsynced).forEach(this::commit);
@@ -102,6 +114,7 @@ final class PageCache {
 
     /** Makes the changes durable that are older than this time. */
     void writeBack(long nanos) {
+        undescribed.values().removeIf(changed -> nanos - changed > 0);
         while (!unsynced.isEmpty() && nanos - unsynced.iterator().next().nanos > 0) {
             commit(unsynced.iterator().next());
         }
@@ -138,6 +151,14 @@ final class PageCache {
         }
         Optional<Inode> file = Optional.ofNullable(inodes.get(event.inode()));
         file.ifPresent(known -> add(new EntryChange(event, known, Map.of(name, file))));
+    }
+
+    /** The directory above the data directory does not lose power, so this creation is durable at once. */
+    private void createRoot(DiskEvent event) {
+        if (event.path().isEmpty() && root.number != event.inode()) {
+            root = newInode(event);
+            inodes.put(event.inode(), root);
+        }
     }
 
     private static Inode newInode(DiskEvent event) {
@@ -370,9 +391,7 @@ final class PageCache {
                 }
                 write(DiskEvent.of(DiskEvent.Kind.CONTENT, nanos, path), file, changed, found.content().size());
             } else if (!found.content().isSameAs(file.cached)) {
-                if (!file.indirect) {
-                    unseen.add(path);
-                }
+                unseen.add(path);
                 List.copyOf(file.unsynced).forEach(this::commit);
                 withPrerequisites(change -> change.file.equals(file) || change.file.isDirectory())
                         .forEach(this::commit);

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One node's data directory through all of the node's lives, with what it has not synced. Thread-safe. */
@@ -33,7 +34,9 @@ public final class RecordedDisk {
     /** The changes before this time are durable, also those that the recorder has yet to report. */
     private OptionalLong durableUntilNanos = OptionalLong.empty();
     private @Nullable DiskRecorder recorder;
-    private Set<String> unseen = Set.of();
+    /** The paths in which the model differed from the real files at the last comparison. */
+    private Set<String> unexplained = Set.of();
+    private List<String> unseen = List.of();
     private boolean recording = true;
     private boolean recordsOneLife;
     private Optional<CrashedDisk> lastCrash = Optional.empty();
@@ -159,9 +162,9 @@ public final class RecordedDisk {
             throw new IOException("the writes of " + node + " cannot be tracked: " + failure);
         }
         DiskImage real = DiskImage.read(directory());
-        unseen = cache.reconcile(real, System.nanoTime());
+        unexplained = cache.reconcile(real, System.nanoTime());
         if (journal != null) {
-            journal.add(real, System.nanoTime(), unseen);
+            journal.add(real, System.nanoTime(), unexplained);
         }
         return real;
     }
@@ -184,9 +187,12 @@ public final class RecordedDisk {
      */
     public synchronized CrashedDisk cutPower(CrashState state, boolean posix, List<String> synced,
             RandomGenerator random) throws IOException {
+        boolean hasLived = recorder != null;
         finishRecorder();
         synchronized (lock) {
             DiskImage real = reconcile();
+            unseen = Stream.concat(hasLived ? unexplained.stream() : Stream.of(),
+                    cache.undescribed(System.nanoTime()).stream()).distinct().sorted().toList();
             synced.forEach(file -> cache.apply(DiskEvent.of(DiskEvent.Kind.FDATASYNC, System.nanoTime(), file)));
             CrashedDisk crashed = draw(state, posix, random);
             if (crashed.image().bytesBeyond(real, ProcFs.pageBytes()) > directory().toFile().getUsableSpace()) {
@@ -254,9 +260,12 @@ public final class RecordedDisk {
         }
     }
 
-    /** Returns the paths that had changed in the node's last life without the recorder seeing how. */
+    /**
+     * Returns the paths whose changes the last power cut had to keep, because the recorder had not seen how they came
+     * about. The data directory's own path is empty.
+     */
     public synchronized List<String> unseen() {
-        return unseen.contains("") ? List.of() : List.copyOf(unseen);
+        return unseen;
     }
 
     /** Forgets how the files of a node that has ended came about, so that its next start finds them durable. */

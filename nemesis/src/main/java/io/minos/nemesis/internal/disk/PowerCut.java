@@ -146,17 +146,25 @@ public final class PowerCut implements Fault {
         CrashedDisk crashed = disk.cutPower(state, CrashParameters.POSIX.in(injection.parameters()), synced,
                 injection.random());
         String lost = crashed.describe(injection.id(), node, cluster.nodes().commandOutputs());
-        if (!disk.wasUsed()) {
+        if (!disk.unseen().isEmpty()) {
+            return unseen(node, disk.unseen()).stating(crashed.facts(node));
+        } else if (!disk.wasUsed()) {
             return Evidence.against("disk", "Minos has not seen " + node + " write to its data directory");
         }
         disk.outside().watchReads();
         lost += disk.outside().changed().map(file -> ". Its files elsewhere, such as " + file + ", did not lose power")
                 .orElse("");
-        List<String> unseen = disk.unseen();
-        return Evidence.proof("disk", unseen.isEmpty() ? lost : lost + ". Minos could not see how "
-                + Quantity.of(unseen.size(), "file") + " changed, such as " + unseen.get(0) + ", and kept the changes")
-                .stating(crashed.facts(node))
+        return Evidence.proof("disk", lost).stating(crashed.facts(node))
                 .with(CrashParameters.DRAWN, List.of(JsonNodeFactory.instance.objectNode().put("state", state.text())));
+    }
+
+    /** Such changes survive whether or not they were synced, so a store that never syncs would pass. */
+    private static Evidence unseen(String node, List<String> paths) {
+        String first = paths.get(0).isEmpty() ? "the data directory" : paths.get(0);
+        return Evidence.malfunction("disk", "Minos could not see how " + first
+                + (paths.size() > 1 ? " and " + Quantity.of(paths.size() - 1, "other file") : "") + " of " + node
+                + " changed, so the power cut kept those changes; let only the node's own processes write there, and"
+                + " move no files in or out, or cut the power with state: ext4");
     }
 
     /** A node that keeps its files elsewhere is only killed, and loses nothing of what it has not synced. */

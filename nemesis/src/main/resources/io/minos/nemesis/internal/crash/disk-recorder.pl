@@ -18,6 +18,7 @@ my ($IOCTL, $PPOLL, $CLOCK_GETTIME, $VM_READV, $PWRITEV2, $RENAMEAT2, $UNLINKAT,
 my ($PIDFD_OPEN, $PIDFD_GETFD, $RECEIVE, $SEND, $SET_FLAGS) = (434, 438, 0xc0502100, 0xc0182101, 0x40082104);
 my ($CWD, $REMOVEDIR, $EXCHANGE, $MS_SYNC, $MAP_SHARED, $PROT_WRITE) = (-100, 0x200, 2, 4, 1, 2);
 my ($O_CREAT, $O_EXCL, $O_TRUNC, $O_APPEND, $O_DSYNC, $O_PATH) = (0x40, 0x80, 0x200, 0x400, 0x1000, 0x200000);
+my ($S_IFMT, $S_IFREG) = (0xf000, 0x8000);
 my ($O_SYNC, $RWF_DSYNC, $RWF_SYNC, $RWF_APPEND) = (0x100000, 2, 4, 16);
 my ($ZEROING, $F_GETFL, $SEEK_DATA, $ENOSYS) = (0x12, 3, 3, 38);
 my ($SENDFILE, $SPLICE, $COPY_FILE_RANGE, $SETXATTR, $REMOVEXATTR, $O_NOFOLLOW)
@@ -45,6 +46,7 @@ my %indirect;     # by inode, a handle of each file that changes without a write
 my %reported;     # by inode and offset, what was last reported of such a file
 my (%mappings, %pidfds, %fd_directories);    # by thread
 my $last_mmap = 0;
+my $may_unprotect;    # whether a file that is open for writing has had a shared mapping without write access
 my %outside;      # when each path outside the directory was last reported
 my @syncs;        # the arguments of `report` for each sync that the current call makes
 my @slow;         # the syncs under way, each [end, start, response, syncs]
@@ -71,6 +73,7 @@ my @CALLS = (
     [85, -1, sub { on_create($CWD, $_[0], $O_TRUNC) }],
     [437, 437, sub { on_create(@_[0, 1], unpack 'q', memory($_[2], 8)) }],                 # openat2
     [83, -1, sub { on_create($CWD, $_[0]) }], [258, 34, sub { on_create(@_[0, 1]) }],      # mkdir
+    [133, -1, sub { on_mknod($CWD, @_) }], [259, 33, \&on_mknod],
     [86, -1, sub { on_link($CWD, $_[1]) }], [265, 37, sub { on_link(@_[2, 3]) }],
     [88, -1, sub { on_create($CWD, $_[1]) }], [266, 36, sub { on_create(@_[1, 2]) }],      # symlink
     [82, -1, sub { on_rename($CWD, $_[0], $CWD, $_[1], 0) }], [264, 38, sub { on_rename(@_[0 .. 3], 0) }],
@@ -78,6 +81,7 @@ my @CALLS = (
     [87, -1, sub { on_remove($CWD, $_[0], 0) }], [84, -1, sub { on_remove($CWD, $_[0], $REMOVEDIR) }],
     [263, 35, \&on_remove],
     [9, 222, \&on_mmap, 3, $MAP_SHARED],
+    [10, 226, \&on_mprotect, 2, $PROT_WRITE], [329, 288, \&on_mprotect, 2, $PROT_WRITE],    # pkey_mprotect
     [40, 71, sub { on_copy($SENDFILE, @_[1, 2, 0], 0, $_[3]) }],
     [275, 76, sub { on_copy($SPLICE, @_) }], [326, 285, sub { on_copy($COPY_FILE_RANGE, @_) }],
     [188, 5, sub { on_attribute(scalar target_at($_[0]), @_[1 .. 4]) }],                   # setxattr
@@ -352,6 +356,12 @@ sub on_create {
     return;
 }
 
+# Pipes and sockets hold no data.
+sub on_mknod {
+    my ($at, $address, $mode) = @_;
+    return ($mode & $S_IFMT || $S_IFREG) == $S_IFREG ? on_create($at, $address) : ();
+}
+
 sub on_link {
     on_create(@_);
     $expected{$thread}[2] = 1 if $expected{$thread} && $expected{$thread}[0] eq path_at(@_);
@@ -396,10 +406,31 @@ sub on_remove {
 
 sub on_mmap {
     ($last_mmap, %mappings) = now();
-    return unless $_[2] & $PROT_WRITE;
-    my $path = readlink "$PROC/$thread/fd/" . int32($_[4]);
-    return if !is_inside($path) && $path =~ m{^/dev/shm/};    # shared memory
-    return is_inside($path) ? on_indirect($_[4]) : report_outside('OUTSIDE_WRITE', $path);
+    my $link = "$PROC/$thread/fd/" . int32($_[4]);
+    if (!($_[2] & $PROT_WRITE)) {
+        $may_unprotect ||= (lstat $link)[2] & oct 200;
+        return;
+    }
+    my $path = readlink $link;
+    return is_inside($path) ? on_indirect($_[4]) : on_outside_mapping($path);
+}
+
+sub on_outside_mapping {
+    my ($path) = @_;
+    return $path =~ m{^/dev/shm/} ? () : report_outside('OUTSIDE_WRITE', $path);    # except shared memory
+}
+
+# Runtimes make this call all the time for their heaps and stacks, so the mappings are read only if one may be meant.
+sub on_mprotect {
+    my ($start, $length) = @_;
+    return unless $may_unprotect;
+    report_creations();
+    for (grep { $_->[0] < $start + $length && $start < $_->[1] } @{shared_mappings()}) {
+        my ($inode, $path) = @$_[3, 4];
+        on_outside_mapping($path) if !is_inside($path);
+        watch_content($inode, $path, $path) if is_inside($path) && (stat $path)[1] == $inode;
+    }
+    return;
 }
 
 sub on_indirect {
@@ -483,8 +514,6 @@ sub on_msync {
             report_outside('OUTSIDE_SYNC', $path);
             next;
         }
-        # An mprotect is not seen either.
-        watch_content($inode, $path, $path) if !$indirect{$inode} && (stat $path)[1] == $inode;
         my ($from, $to) = map { $offset + $_ - $low } $start > $low ? $start : $low, $end < $high ? $end : $high;
         report_content($inode, $from, $to);
         push @syncs, [$kind, $inode, $path, offset => $from, length => $to - $from];

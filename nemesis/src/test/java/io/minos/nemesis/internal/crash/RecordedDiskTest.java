@@ -122,6 +122,67 @@ final class RecordedDiskTest {
     }
 
     @Test
+    void a_mapping_that_becomes_writable_later_needs_a_sync() throws Exception {
+        live("""
+                libc = ctypes.CDLL(None); libc.mmap.restype = libc.mremap.restype = ctypes.c_void_p
+                page = ctypes.c_size_t(mmap.PAGESIZE)
+                def mapped(name, protection):
+                    os.write(file(name), b"old"); os.fsync(file(name))
+                    return libc.mmap(None, page, protection, mmap.MAP_SHARED, file(name), ctypes.c_long(0))
+                def write(address):
+                    assert libc.mprotect(ctypes.c_void_p(address), page, mmap.PROT_READ | mmap.PROT_WRITE) == 0
+                    ctypes.memmove(address, b"new", 3); libc.mprotect(ctypes.c_void_p(address), page, mmap.PROT_READ)
+                write(mapped("readable", mmap.PROT_READ)); write(mapped("guarded", 0))
+                write(libc.mremap(ctypes.c_void_p(mapped("moved", 0)), page, ctypes.c_size_t(1 << 24), 1))
+                address = mapped("old name", 0); os.rename("old name", "renamed"); os.fsync(file("renamed"))
+                write(address)
+                write(mapped("synced", mmap.PROT_READ)); os.fdatasync(file("synced"))
+                """);
+
+        cut(CrashState.NOTHING);
+
+        assertThat(List.of("readable", "guarded", "moved", "renamed"))
+                .allSatisfy(file -> assertThat(read(file)).as(file).isEqualTo("old"));
+        assertThat(read("synced")).isEqualTo("new");
+        assertThat(disk.unseen()).isEmpty();
+    }
+
+    @Test
+    void a_data_directory_that_the_node_makes_anew_loses_its_unsynced_files() throws Exception {
+        live("""
+                os.chdir(".."); os.rmdir("data"); os.mkdir("data"); os.chdir("data")
+                os.mknod("synced"); os.write(file("synced"), b"x"); os.fsync(file("synced")); file("unsynced")
+                """);
+
+        cut(CrashState.NOTHING);
+
+        assertThat(disk.directory().toFile().list()).containsExactly("synced");
+        assertThat(disk.unseen()).isEmpty();
+    }
+
+    @Test
+    void a_data_directory_that_is_moved_into_place_is_named() throws Exception {
+        live("os.mkdir('../new'); os.rename('../new', '../data'); os.chdir(sys.argv[1]); os.write(file('log'), b'x')");
+
+        cut(CrashState.NOTHING);
+
+        assertThat(disk.unseen()).contains("");
+    }
+
+    @Test
+    void a_restart_does_not_hide_a_change_that_was_not_seen_but_a_power_cut_ends_it() throws Exception {
+        live("os.write(file('../new'), b'x'); os.rename('../new', 'table')");
+        Files.writeString(disk.directory().resolve("damaged"), "by a fault, while the node was down");
+        live("");
+
+        cut(CrashState.NOTHING);
+        assertThat(disk.unseen()).containsExactly("table");
+
+        cut(CrashState.NOTHING);
+        assertThat(disk.unseen()).isEmpty();
+    }
+
+    @Test
     void the_events_of_random_calls_explain_the_real_files() throws Exception {
         disk.beginJournal();
         live("""
