@@ -16,6 +16,7 @@ import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.LastingKeys;
 import io.minos.nemesis.internal.NodeHolds;
+import io.minos.nemesis.internal.network.ClientRequests;
 import io.minos.nemesis.internal.trigger.MomentSources;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Network;
@@ -96,12 +97,14 @@ public final class Nemesis {
     public Nemesis(Capabilities cluster, Recorder recorder, RandomGenerator random) {
         moments = new MomentSources(cluster);
         var lastingKeys = new LastingKeys();
+        var requests = new ClientRequests(System::nanoTime);
         if (recorder instanceof HistoryWriter history) {
+            history.tell(requests::observe);
             history.tell(moments::observe);
             history.tell(lastingKeys::observe);
         }
         Capabilities observed = cluster.with(MomentSources.class, moments).with(LastingKeys.class, lastingKeys)
-                .with(BypassCheck.Coverage.class, new BypassCheck.Coverage());
+                .with(ClientRequests.class, requests).with(BypassCheck.Coverage.class, new BypassCheck.Coverage());
         this.cluster = cluster.find(MomentSources.Reporter.class).map(more -> more.stackOn(observed)).orElse(observed);
         journal = new FaultJournal(recorder);
         holds = new NodeHolds(this.cluster);

@@ -2,6 +2,12 @@ package io.minos.nemesis.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.history.Action;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.history.Recorder;
+import io.minos.nemesis.Eventually;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.Nodes;
 import io.minos.nemesis.fault.Evidence.Weight;
@@ -11,8 +17,10 @@ import io.minos.nemesis.testkit.TcpClient;
 import io.minos.nemesis.testkit.TcpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -23,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -136,6 +145,47 @@ final class ClientLinksTest {
         assertThat(fault.effective()).isFalse();
         assertThat(details(fault, Weight.AGAINST)).singleElement().asString()
                 .startsWith("no traffic of a client passed the proxy on [n1→clients]");
+    }
+
+    /** Looks up the node through the proxy all the time, as the clients of brokers do, and records only requests. */
+    @ParameterizedTest
+    @CsvSource({"CLIENT_PARTITION, true", "RESPONSE_LOSS, true", "CLIENT_LATENCY, true", "CLIENT_RESET, true",
+        "RESPONSE_LOSS, false", "CLIENT_LATENCY, false", "CLIENT_RESET, false"})
+    @Tag("long")
+    void background_traffic_at_the_proxy_is_no_evidence(FaultKind kind, boolean bypasses, @TempDir Path directory)
+            throws IOException {
+        try (HistoryWriter history = HistoryWriter.create(directory.resolve("history"), JsonNodeFactory.instance.objectNode())) {
+            nemesis = new Nemesis(Capabilities.of(new OneNode(List.of("n1"))).with(Fabric.class, fabric), history,
+                    new SplittableRandom(1));
+            // A repeated, optional fault does not wait for a hit at its heal.
+            ActiveFault fault = nemesis.inject(new FaultSpec(kind, Target.parse("n1"),
+                    kind == FaultKind.CLIENT_RESET ? Map.of("interval", "1ms") : Map.of(),
+                    new Trigger.Every(Duration.ZERO, Duration.ofSeconds(9)), Duration.ofSeconds(1), true));
+            Recorder proxied = bypasses ? new ListRecorder() : history;
+            Eventually.await().until(() -> !isAnswered(proxied, fabric.clientProxy("n1"))
+                    || kind == FaultKind.CLIENT_LATENCY);
+            for (int i = 0; bypasses && i < 50; i++) {
+                isAnswered(history, server.address());
+            }
+            nemesis.heal(fault);
+
+            assertThat(fault.effective()).as(fault.evidence().toString()).isEqualTo(!bypasses);
+        }
+    }
+
+    /** Sends and records one request. */
+    private static boolean isAnswered(Recorder recorder, InetSocketAddress address) {
+        var write = new Action.Write("key", "value");
+        recorder.record("0", "n1", Event.Type.INVOKE, write.f(), write, null, null);
+        boolean answered;
+        try (TcpClient client = new TcpClient(address)) {
+            client.send("a");
+            answered = !client.silentFor(LATENCY.multipliedBy(4));
+        } catch (IOException e) {
+            answered = false;
+        }
+        recorder.record("0", "n1", answered ? Event.Type.OK : Event.Type.INFO, write.f(), write, null, null);
+        return answered;
     }
 
     @Test

@@ -97,7 +97,7 @@ public final class Cut implements Fault {
         sharesCutLink = it::sharesCutLink;
         this.interference = interference;
         this.blocking = blocking;
-        ownTraffic = new OwnTraffic(it, true);
+        ownTraffic = OwnTraffic.ofCut(it);
     }
 
     OwnTraffic ownTraffic() {

@@ -100,7 +100,7 @@ public final class Delay implements Fault {
         this.probeBytes = probeBytes;
         this.making = making;
         interference = fabric.interference(it.id(), ways);
-        ownTraffic = new OwnTraffic(it, false);
+        ownTraffic = OwnTraffic.ofDelay(it, lateness);
     }
 
     private static List<Way> clientWays(Map<String, String> given, List<String> nodes, List<String> targets) {

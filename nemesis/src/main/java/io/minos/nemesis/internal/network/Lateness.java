@@ -21,7 +21,7 @@ record Lateness(Duration latency, Duration jitter) {
     }
 
     /** What is late takes this long, all of it, or nearly all where the jitter is as large as the latency. */
-    private long leastNanos() {
+    long leastNanos() {
         return Math.max(latency.minus(jitter).toNanos(), latency.toNanos() / LEAST_PART);
     }
 }

@@ -1,5 +1,6 @@
 package io.minos.nemesis.internal.network;
 
+import io.minos.checker.history.Quantity;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.Injection;
@@ -15,12 +16,14 @@ import java.util.function.Consumer;
 /**
  * Counts what nodes or clients themselves send into a network fault. Probes show only that the mechanism works: a fault
  * that none of this traffic ran into has no effect. One way is enough, since two followers may have nothing to say to
- * each other. Thread-safe.
+ * each other. A fault on the clients' links must also show in the history's requests. Thread-safe.
  */
 final class OwnTraffic {
     /** How much longer a fault stays if nothing has run into it. Idle peers of etcd greet each other every 1.7 s. */
     private static final Duration FIRST_WITHIN = Duration.ofSeconds(3);
     private static final long LOOK_MILLIS = 50;
+    /** A request that has waited so long under a fault which lets nothing pass is taken to be stuck in it. */
+    private static final Duration STUCK_AFTER = Duration.ofMillis(50);
     private static final String WHAT = "own-traffic";
 
     private record Count(long bytes, long dials) {}
@@ -31,13 +34,17 @@ final class OwnTraffic {
     private final boolean stopsDials;
     private final boolean isProof;
     private final Duration patience;
+    private final ClientRequests requests;
+    private final ClientRequests.Tally tally;
     private Optional<Count> atStart = Optional.empty();
     private Optional<String> hit = Optional.empty();
     private boolean started;
     private boolean reported;
 
     /** @param stopsDials whether the fault also hits a connection on which nothing is sent */
-    OwnTraffic(Injection it, boolean stopsDials) {
+    private OwnTraffic(Injection it, boolean stopsDials, ClientRequests.Symptom symptom) {
+        requests = it.cluster().get(ClientRequests.class);
+        tally = requests.new Tally(it.targets(), symptom);
         network = it.network();
         ways = List.copyOf(it.ways());
         ofClients = it.isOfClients();
@@ -48,6 +55,25 @@ final class OwnTraffic {
         patience = it.optional() && hasOthers ? Duration.ZERO : FIRST_WITHIN;
     }
 
+    static OwnTraffic ofCut(Injection it) {
+        Duration half = it.duration().dividedBy(2);
+        Duration delay = half.isZero() ? STUCK_AFTER : atMostStuck(half);
+        return new OwnTraffic(it, true, new ClientRequests.Symptom(delay, delay));
+    }
+
+    static OwnTraffic ofResets(Injection it) {
+        return new OwnTraffic(it, false, new ClientRequests.Symptom(STUCK_AFTER, Duration.ZERO));
+    }
+
+    static OwnTraffic ofDelay(Injection it, Lateness lateness) {
+        Duration delay = Duration.ofNanos(lateness.leastNanos());
+        return new OwnTraffic(it, false, new ClientRequests.Symptom(delay, atMostStuck(delay)));
+    }
+
+    private static Duration atMostStuck(Duration delay) {
+        return delay.compareTo(STUCK_AFTER) < 0 ? delay : STUCK_AFTER;
+    }
+
     /** Returns whether this traffic is all the evidence that the fault needs, so that it sends no probes. */
     boolean isProof() {
         return isProof;
@@ -56,11 +82,13 @@ final class OwnTraffic {
     /** The fault hits whatever is sent from now on. */
     synchronized void start() throws IOException {
         started = !ways.isEmpty();
+        if (ofClients && !reported) tally.start();
         atStart = hit.isPresent() ? Optional.empty() : Optional.of(count());
     }
 
     /** The fault is about to let traffic pass, until the next {@link #start}. */
     synchronized void stop() throws IOException {
+        tally.stop();
         isHit();
         atStart = Optional.empty();
     }
@@ -82,14 +110,43 @@ final class OwnTraffic {
         return hit.isPresent();
     }
 
-    /** Reports the first traffic that was hit, once. */
+    private boolean needsRequests() {
+        return ofClients && requests.areRecorded();
+    }
+
+    /** Reports the first traffic that was hit, once. Requests are judged only at the end, when most are known. */
     synchronized void observe(Consumer<Evidence> seen) throws IOException {
-        if (!reported && isHit()) {
-            reported = true;
-            String whose = ofClients ? "the clients'" : "the nodes'";
-            seen.accept(new Evidence(WHAT, "the fault has hit " + hit.orElseThrow() + " of " + whose + " own traffic",
-                    isProof ? Evidence.Weight.FOR : Evidence.Weight.NOTE));
+        if (!reported && isHit() && !needsRequests()) {
+            report(seen, hit.orElseThrow() + " of " + (ofClients ? "the clients'" : "the nodes'") + " own traffic");
         }
+    }
+
+    private synchronized void judge(Consumer<Evidence> seen) throws IOException {
+        observe(seen);
+        ClientRequests.Count count = tally.count();
+        if (!reported && isHit() && count.showsFault()) {
+            report(seen, count.hit() + " of " + Quantity.of(count.requests(), "request") + " in the history");
+        }
+    }
+
+    private void report(Consumer<Evidence> seen, String traffic) {
+        reported = true;
+        seen.accept(new Evidence(WHAT, "the fault has hit " + traffic,
+                isProof ? Evidence.Weight.FOR : Evidence.Weight.NOTE));
+    }
+
+    private synchronized String whyNotHit() {
+        if (!ofClients) {
+            return "the nodes sent nothing on " + ways + " during the fault; aim it at links that they use, or, if"
+                    + " their TCP bypasses the proxies, run with --hosts namespaces";
+        }
+        ClientRequests.Count count = tally.count();
+        String what = hit.isEmpty() ? "no traffic of a client passed the proxy on " + ways
+                : count.requests() == 0 ? "the history has no request during the fault on " + ways
+                : count.missed() + " of " + Quantity.of(count.requests(), "request") + " in the history went past the"
+                        + " fault on " + ways;
+        return what + "; aim the fault at a node that clients use, such as the leader, and let them use only the"
+                + " address that Minos gives them";
     }
 
     /** Gives the last word; to be called while the fault is still in force. */
@@ -100,14 +157,13 @@ final class OwnTraffic {
         try {
             long endNanos = System.nanoTime() + patience.toNanos();
             do {
-                observe(seen);
+                judge(seen);
             } while (isPending() && System.nanoTime() - endNanos < 0 && Deadline.pause(LOOK_MILLIS));
-            giveUp(seen, ofClients ? "no traffic of a client passed the proxy on " + ways + "; aim the fault at a"
-                    + " node that clients use, such as the leader, and let them use only the address that Minos gives"
-                    + " them" : "the nodes sent nothing on " + ways + " during the fault;"
-                    + " aim it at links that they use, or, if their TCP bypasses the proxies, run with --hosts namespaces");
+            giveUp(seen, whyNotHit());
         } catch (IOException | RuntimeException e) {
             giveUp(seen, "cannot count it: " + e.getMessage());
+        } finally {
+            tally.stop();
         }
     }
 

@@ -58,7 +58,7 @@ public final class Reset implements Fault {
         ways = it.ways();
         interval = INTERVAL.in(it.parameters());
         interference = fabric.interference(it.id(), ways);
-        ownTraffic = new OwnTraffic(it, false);
+        ownTraffic = OwnTraffic.ofResets(it);
     }
 
     @Override

@@ -3,23 +3,12 @@ package io.minos.scenarios.plan;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.scenarios.scenario.Scenario;
-import io.minos.scenarios.scenario.ScenarioException;
-import io.minos.scenarios.store.Backends;
-import java.util.List;
-import java.util.stream.Stream;
 
-/** Fits the faults of a scenario to a cluster with {@link Backends}, in which not every node has clients or data. */
+/** Fits the faults of a scenario to a cluster with backends, in which not every node has clients or data. */
 final class BackendFaults {
     private BackendFaults() {}
 
-    /** @throws ScenarioException if a fault names a backend that the cluster does not have */
     static Scenario fitted(Scenario scenario, int count, boolean stateless) {
-        List<String> backends = Backends.names(count);
-        scenario.allFaults().stream().flatMap(fault -> Stream.concat(fault.target().named(), fault.namedNodes().stream()))
-                .filter(node -> Backends.includes(node) && !backends.contains(node)).findFirst().ifPresent(node -> {
-                    throw new ScenarioException(scenario.name() + ": a fault names " + node + ", and the cluster has "
-                            + (count == 0 ? "no backends; its nodes are n1, n2 and so on" : "the backends " + String.join(", ", backends)));
-                });
         scenario.allFaults().stream().filter(fault -> stateless && count > 0)
                 .filter(fault -> fault.kind().needsData() || fault.target().needsLeader())
                 .forEach(fault -> FaultNeeds.requireGroup(scenario, fault, count));

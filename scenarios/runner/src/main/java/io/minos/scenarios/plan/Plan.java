@@ -10,7 +10,6 @@ import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
-import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.internal.canary.Canary;
 import io.minos.nemesis.network.NamespacePrivileges;
 import io.minos.nemesis.process.Placeholders;
@@ -145,16 +144,11 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
                 && !ProgramProfile.of(program.profile()).needsAllNodes());
         Duration election = program.electionTimeout(asked.cluster().flags()).orElse(StormTable.USUAL_ELECTION);
         judged = judged.withFaults(judged.faults().stream().map(fault -> StormTable.fitted(fault, election)).toList());
-        Scenario fitted = BackendFaults.fitted(judged, backends, ClusterShape.of(program).isStateless());
-        if (asked.cluster().nodes() + backends > 1) {
-            return of(fitted, offer);
-        }
-        Plan alone = of(judged, SINGLE_NODE.and(offer));
-        if (alone.scenario().allFaults().stream().anyMatch(fault -> fault.target() instanceof Target.Follower)) {
-            throw new ScenarioException(asked.name() + ": a fault is aimed at a follower, and one node has none;"
-                    + " add nodes, or aim it at the leader");
-        }
-        return alone;
+        boolean stateless = ClusterShape.of(program).isStateless();
+        Plan plan = asked.cluster().nodes() + backends > 1
+                ? of(BackendFaults.fitted(judged, backends, stateless), offer) : of(judged, SINGLE_NODE.and(offer));
+        new TargetNeeds(asked.cluster().nodes(), backends, stateless).require(plan.scenario);
+        return plan;
     }
 
     private static Scenario withDocumentedPromises(Scenario asked, StoreProgram program) {
@@ -348,8 +342,11 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         }
         boolean retargeted = offer.lacks(Capability.LEADER).isPresent()
                 && !left.withoutLeader().equals(left);
-        return new Plan(asked, retargeted ? left.withoutLeader() : left, workloads, faults,
-                SkippedParts.unfoundedChecks(left, offer), retargeted);
+        Scenario aimed = retargeted ? left.withoutLeader() : left;
+        if (asked.cluster().isMaelstrom() || Place.of(asked.cluster()).isAttached()) {
+            new TargetNeeds(asked.cluster().nodes(), 0, false).require(aimed);
+        }
+        return new Plan(asked, aimed, workloads, faults, SkippedParts.unfoundedChecks(left, offer), retargeted);
     }
 
     /** Returns why this scenario can only start from an empty store. */
