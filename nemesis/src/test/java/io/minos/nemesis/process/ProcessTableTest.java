@@ -29,9 +29,7 @@ final class ProcessTableTest {
 
     /** A shell that runs the script, which says a pid for each process it starts, and has to stay. */
     private Process shell(String script, int pids) throws IOException {
-        var builder = new ProcessBuilder("sh", "-c", script);
-        builder.environment().put(ProcessTable.MARK, "test-" + System.nanoTime());
-        Process shell = builder.start();
+        Process shell = new ProcessBuilder("sh", "-c", script).start();
         started.add(shell.toHandle());
         BufferedReader said = shell.inputReader();
         for (int i = 0; i < pids; i++) {
@@ -49,24 +47,6 @@ final class ProcessTableTest {
         Process shell = shell("sh -c 'sleep 60 & echo $!; wait' & echo $!; wait", 2);
 
         assertThat(ProcessTable.now().tree(shell.pid())).startsWith(shell.pid()).containsExactlyInAnyOrder(startedPids());
-    }
-
-    @Test
-    void a_daemon_belongs_to_it_after_leaving_parent_and_session() throws Exception {
-        Process shell = shell("(setsid sh -c 'echo $$; exec sleep 60' &); exec sleep 60", 1);
-        await().until(() -> ProcFs.stat(started.get(1).pid()).filter(stat -> Long.parseLong(stat[1]) != shell.pid()).isPresent());
-
-        assertThat(ProcessTable.now().tree(shell.pid())).containsExactlyInAnyOrder(startedPids());
-    }
-
-    @Test
-    void a_daemon_is_found_while_it_executes_another_program() throws Exception {
-        String again = "exec sh -c \"$0\" \"$0\"";
-        Process shell = shell("(setsid sh -c 'echo $$; exec sh -c \"$0\" \"$0\"' '" + again + "' &); exec sleep 60", 1);
-
-        for (int i = 0; i < 100; i++) {
-            assertThat(ProcessTable.now().tree(shell.pid())).contains(startedPids());
-        }
     }
 
     @Test

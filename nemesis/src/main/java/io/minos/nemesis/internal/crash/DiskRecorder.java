@@ -4,6 +4,7 @@ import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.ProcessorMeter;
 import io.minos.nemesis.process.Commands;
+import io.minos.nemesis.process.OpenWatch;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -25,7 +26,8 @@ final class DiskRecorder {
     private static final long SECONDS_MAX = 30;
     private static final String ARCHITECTURE = System.getProperty("os.arch");
     private static final String RECORDER = ShellScripts.read(DiskRecorder.class, "disk-recorder.pl");
-    private static final String STARTER = ShellScripts.read(DiskRecorder.class, "start-recorded.pl");
+    private static final String STARTER =
+            OpenWatch.FILTER + ShellScripts.read(DiskRecorder.class, "start-recorded.pl");
 
     private static @Nullable String calls;
 
@@ -69,7 +71,7 @@ final class DiskRecorder {
 
     /** Returns a script that does the same with its arguments, for a Perl without modules. */
     static String starter() throws IOException {
-        return STARTER.replace("use strict;", "unshift @ARGV, qw(" + ARCHITECTURE + " " + calls() + ");");
+        return "unshift @ARGV, qw(" + ARCHITECTURE + " " + calls() + ");" + STARTER.replace("use strict;", "");
     }
 
     private static synchronized String calls() throws IOException {

@@ -10,7 +10,6 @@ import io.minos.scenarios.container.internal.ContainerDisks;
 import io.minos.scenarios.container.internal.HealthMonitor;
 import io.minos.scenarios.container.internal.RestartPolicy;
 import io.minos.scenarios.process.Pause;
-import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.TiedProcess;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -19,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -83,8 +81,7 @@ final class ContainerNode extends NodeProcess {
         }
         container = start.filter(StartLine::isJoining).isPresent() ? project.joiningContainer(service)
                 : project.container(service);
-        List<String> words = new ArrayList<>(Tether.words());
-        words.addAll(project.engine().words("start", "--attach", container));
+        List<String> words = project.engine().words("start", "--attach", container);
         Files.writeString(log(), START + service + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         builder.command(words).redirectOutput(ProcessBuilder.Redirect.PIPE);
         // A container that has only lost its client still has its recorder.
@@ -98,7 +95,8 @@ final class ContainerNode extends NodeProcess {
             project.names().add(List.of(service));
             health = project.healthMonitor(service);
             startedNanos = System.nanoTime();
-            TiedProcess attached = TiedProcess.start(builder);
+            TiedProcess attached = TiedProcess.startEngineClient(builder);
+            attached.root().getOutputStream().close();
             ended = CompletableFuture.runAsync(() -> {
                 copyOutput(attached.root());
                 project.names().remove(service);

@@ -4,7 +4,6 @@ import io.minos.nemesis.internal.shell.ShellScripts;
 import io.minos.nemesis.process.Heartbeat;
 import io.minos.nemesis.process.Host;
 import io.minos.nemesis.process.Signal;
-import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.TiedProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -54,12 +54,10 @@ final class HostNode extends NodeProcess {
         // The node must end before its directory expires, or it would crash on its missing files.
         Duration timeout = host.heartbeatTimeout().multipliedBy(2).dividedBy(3);
         String listen = Heartbeat.listener(timeout) + "listen";
-        List<String> there = new ArrayList<>(List.of("sh", "-c", RUN, "minos", pidFile(), listen,
+        List<String> there = new ArrayList<>(List.of("sh", "-c", RUN, "minos", pidFile(), listen, TiedProcess.REAPER,
                 String.join(" ", variables.keySet())));
         there.addAll(builder.command());
-        List<String> words = new ArrayList<>(Tether.words());
-        words.addAll(host.words(there));
-        TiedProcess way = TiedProcess.startWithInput(builder.command(words));
+        TiedProcess way = TiedProcess.startWithInput(builder.command(host.words(there)), Optional.empty());
         try {
             for (String value : variables.values()) {
                 way.root().getOutputStream().write((value + "\n").getBytes(StandardCharsets.UTF_8));

@@ -119,7 +119,7 @@ final class OtherHosts implements Placement {
     @Override
     public NodeProcess process(NodePlace place, StartLine start, Set<String> unset, Path log, BiConsumer<Integer, Boolean> onExit) {
         Seat seat = seats.get(place.name());
-        return new HostNode(place.name(), seat.host(), seat.directory(), start::untied, unset, log, onExit);
+        return new HostNode(place.name(), seat.host(), seat.directory(), start::words, unset, log, onExit);
     }
 
     @Override

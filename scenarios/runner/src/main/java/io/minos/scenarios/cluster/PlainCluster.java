@@ -6,7 +6,6 @@ import io.minos.scenarios.etcd.internal.GatewayProbe;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.process.Pause;
-import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.internal.ShutdownHook;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
@@ -75,8 +74,7 @@ public final class PlainCluster implements Closeable {
             String name = address.name();
             InetSocketAddress client = address.client();
             var place = new NodePlace(name, directory.resolve(name + ".data"), address.peers(), client, peers, OptionalLong.empty());
-            List<String> words = new ArrayList<>(Tether.words());
-            words.addAll(program.command(place, tls ? Map.of("auto-tls", "true") : Map.of()));
+            List<String> words = program.command(place, tls ? Map.of("auto-tls", "true") : Map.of());
             var process = new NodeProcess(name, words, withheld, directory.resolve(name + RunLogs.SUFFIX), (status, wanted) -> {});
             processes.add(process);
             endpoints.add((tls ? "https://" : "http://") + client.getAddress().getHostAddress() + ":" + client.getPort());

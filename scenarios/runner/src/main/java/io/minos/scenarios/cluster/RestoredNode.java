@@ -4,11 +4,10 @@ import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Contents;
 import io.minos.nemesis.fault.Operators;
 import io.minos.nemesis.network.NodeAddress;
-import io.minos.nemesis.process.Commands;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.process.Pause;
-import io.minos.scenarios.process.Tether;
+import io.minos.scenarios.process.Question;
 import io.minos.scenarios.store.Journal;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreNodes;
@@ -44,7 +43,12 @@ record RestoredNode(StoreProgram program, Path directory) {
             Contents original = backUp(cluster, node, backup);
             NodeAddress address = Addresses.free(program, 1).get(0);
             var place = new NodePlace(NAME, files.resolve("data"), address.peers(), address.client(), Map.of(NAME, address.peers()), OptionalLong.empty());
-            Commands.run(Stream.of(Tether.words(), program.restoreTool(), program.restoreArguments(backup, place)).flatMap(List::stream).toList(), WITHIN);
+            Question.Said said = Question.ask(Stream.concat(program.restoreTool().stream(),
+                    program.restoreArguments(backup, place).stream()).toList(), (int) WITHIN.toSeconds());
+            if (!said.succeeded()) {
+                throw new IOException(String.join(" ", program.restoreTool()) + " failed: "
+                        + said.text().strip().replaceAll("\\s*\\R\\s*", "; "));
+            }
             return new Contents.Restored(original, read(place, original.revision()));
         } finally {
             FileTrees.delete(files);

@@ -1,7 +1,6 @@
 package io.minos.scenarios.cluster;
 
 import io.minos.reports.RunFacts;
-import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
@@ -64,13 +63,6 @@ final class StartLine {
         return joins;
     }
 
-    /** Tied to the life of this process. */
-    List<String> words() {
-        List<String> words = new ArrayList<>(Tether.words());
-        words.addAll(untied());
-        return words;
-    }
-
     /** Returns the variables with passwords. The words lack them, since every user can read a command line. */
     synchronized Map<String, String> secrets() {
         Map<String, String> secrets = new HashMap<>(program.environment(place.get(), allFlags()));
@@ -89,7 +81,7 @@ final class StartLine {
         return all;
     }
 
-    synchronized List<String> untied() {
+    synchronized List<String> words() {
         Map<String, String> all = allFlags();
         List<String> words = new ArrayList<>();
         NodePlace now = place.get();

@@ -1,8 +1,8 @@
 package io.minos.scenarios.maelstrom;
 
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.process.OpenWatch;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
-import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.TiedProcess;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -14,7 +14,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,16 +47,16 @@ public final class TalkingProgram implements Closeable {
 
     /** @param log gets what it prints on its standard error, after what is there */
     public static TalkingProgram start(List<String> command, Path log) throws IOException {
-        return start(command, log, Path.of("").toAbsolutePath(), Map.of());
+        return start(command, log, Path.of("").toAbsolutePath(), Map.of(), Optional.empty());
     }
 
-    /** The same in another directory, and with more environment variables. */
-    public static TalkingProgram start(List<String> command, Path log, Path directory, Map<String, String> variables) throws IOException {
-        List<String> tied = new ArrayList<>(Tether.words());
-        tied.addAll(command);
-        ProcessBuilder builder = new ProcessBuilder(tied).directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    /** The same in another directory, with more environment variables, and with a watch for the files that it uses. */
+    public static TalkingProgram start(List<String> command, Path log, Path directory, Map<String, String> variables,
+            Optional<OpenWatch> watch) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(variables);
-        return new TalkingProgram(AssertionCollector.start(builder, log, TiedProcess::startWithInput));
+        return new TalkingProgram(
+                AssertionCollector.start(builder, log, ready -> TiedProcess.startWithInput(ready, watch)));
     }
 
     /** Returns the process that was started. */

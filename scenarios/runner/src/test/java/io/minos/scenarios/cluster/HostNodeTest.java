@@ -30,7 +30,7 @@ class HostNodeTest {
             node.start();
 
             assertThat(exit.get(60, TimeUnit.SECONDS)).isEqualTo("137 false");
-            assertThat(ProcFs.alive(Long.parseLong(Files.readString(directory.resolve("pid-1")).strip()))).isFalse();
+            assertThat(ProcFs.alive(Long.parseLong(Files.readString(directory.resolve("pid-1")).replaceAll("\\D", "")))).isFalse();
         } finally {
             node.abandon();
         }

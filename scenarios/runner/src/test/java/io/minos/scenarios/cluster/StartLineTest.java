@@ -32,7 +32,7 @@ class StartLineTest {
         var exit = new CompletableFuture<Integer>();
         BiConsumer<Integer, Boolean> onExit = (status, wanted) -> exit.complete(status);
         NodeProcess node = remote
-                ? new HostNode("n1", new Host(List.of("env"), false), directory, start::untied, Set.of(), log, onExit)
+                ? new HostNode("n1", new Host(List.of("env"), false), directory, start::words, Set.of(), log, onExit)
                 : new NodeProcess("n1", start::words, Set.of(), log, onExit);
 
         node.startedBy(start).start();
@@ -64,7 +64,7 @@ class StartLineTest {
         var address = new InetSocketAddress("127.0.0.1", 12_345);
         var place = new NodePlace("n1", Path.of("/data"), List.of(address), address, Map.of("n1", List.of(address)),
                 OptionalLong.empty());
-        List<String> words = new StartLine(place, Stores.program("etcd:/bin/true"), Map.of("ETCD_VERIFY", "all")).untied();
+        List<String> words = new StartLine(place, Stores.program("etcd:/bin/true"), Map.of("ETCD_VERIFY", "all")).words();
         assertThat(words).startsWith("env").contains("ETCD_VERIFY=all").noneMatch(word -> word.startsWith("--ETCD"));
     }
 }

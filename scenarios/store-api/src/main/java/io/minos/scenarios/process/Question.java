@@ -58,12 +58,10 @@ public final class Question {
 
     /** Runs a program for at most this time, after which nothing is left of it. */
     public static Ended run(List<String> command, Duration limit) {
-        List<String> tied = new ArrayList<>(Tether.words());
-        tied.addAll(command);
         try {
-            return ended(tied, limit);
+            return ended(command, limit);
         } catch (IOException e) {
-            return new Ended("", OptionalInt.of(NOT_FOUND));
+            return new Ended(String.valueOf(e.getMessage()), OptionalInt.of(NOT_FOUND));
         }
     }
 

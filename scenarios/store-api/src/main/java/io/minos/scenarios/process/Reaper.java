@@ -1,85 +1,173 @@
 package io.minos.scenarios.process;
 
-import io.minos.nemesis.internal.shell.ShellScripts;
-import io.minos.nemesis.process.ProcessTable;
+import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Waits;
+import io.minos.nemesis.process.OpenWatch;
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Scanner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A shell in a session of its own, at the end of a pipe from here. When the pipe closes, it kills the groups that it was
- * told of, and every process whose mark begins with its own.
+ * A command below {@code reaper.pl}, as if it were a child of this JVM. It has the pid of the command, and ends with the
+ * command's status as soon as all that descends from the command is dead.
  */
-final class Reaper {
-    private static final String SCRIPT = ShellScripts.read(Reaper.class, "reap.sh");
-    private static final long SECONDS_MAX = 10;
+final class Reaper extends Process {
+    private static final long SECONDS_MAX = 30;
 
-    /** One serves all tied processes, since a shell for each would cost more than most of them do. */
-    private static @Nullable Reaper shared;
+    private final Process perl;
+    private final CompletableFuture<Long> pid = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private final List<String> left = new CopyOnWriteArrayList<>();
+    private volatile boolean hasSurvivor;
 
-    private final String mark;
-    private final Process shell;
-    private final Set<Long> groups = ConcurrentHashMap.newKeySet();
-    /** Guarded by the class. */
-    private int users;
-
-    Reaper(String mark) throws IOException {
-        this.mark = mark;
-        List<String> command = new ArrayList<>(Tether.ownSession());
-        command.addAll(List.of("sh", "-c", SCRIPT, "minos-reaper", ProcessTable.MARK + "=" + mark));
-        shell = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-    }
-
-    /** Returns the shared reaper, which runs until each caller has released it. */
-    static synchronized Reaper acquire() throws IOException {
-        Reaper reaper = shared != null && shared.shell.isAlive() ? shared : new Reaper(UUID.randomUUID().toString());
-        shared = reaper;
-        reaper.users++;
-        return reaper;
-    }
-
-    void release() throws IOException, InterruptedException {
-        synchronized (Reaper.class) {
-            if (--users > 0) return;
-            if (equals(shared)) shared = null;
+    /** @param adopts whether daemons stay its descendants */
+    Reaper(ProcessBuilder command, boolean adopts, Optional<OpenWatch> watch) throws IOException {
+        List<String> words = new ArrayList<>(List.of("perl", "-e",
+                watch.isPresent() ? OpenWatch.FILTER + OpenWatch.SCRIPT + TiedProcess.REAPER : TiedProcess.REAPER,
+                adopts ? "1" : "0", errorsOf(command), watch.map(OpenWatch::argument).orElse("")));
+        words.addAll(command.command());
+        var builder = new ProcessBuilder(words).directory(command.directory()).redirectInput(command.redirectInput())
+                .redirectOutput(command.redirectOutput());
+        // Copies of the entries would lose the bytes that the locale cannot express.
+        builder.environment().keySet().retainAll(command.environment().keySet());
+        command.environment().forEach((name, value) -> {
+            if (name.startsWith("PERL")) {
+                builder.environment().remove(name);
+                builder.environment().put("MINOS_HIDDEN_" + name, value);
+            } else if (!value.equals(builder.environment().get(name))) {
+                builder.environment().put(name, value);
+            }
+        });
+        try {
+            perl = builder.start();
+        } catch (IOException e) {
+            boolean lacksPerl = String.valueOf(e.getMessage()).contains("error=2,")
+                    && (command.directory() == null || command.directory().isDirectory());
+            throw lacksPerl ? new IOException("Minos needs perl to contain the programs that it starts, and there is "
+                    + "none on the PATH; install it (Alpine: apk add perl)", e) : e;
         }
-        if (shell.isAlive()) reap();
+        Daemons.start("reaper", () -> readRecords(watch));
+        try {
+            pid.orTimeout(SECONDS_MAX, TimeUnit.SECONDS).join();
+        } catch (CompletionException e) {
+            perl.destroyForcibly();
+            throw new IOException(command.command().get(0) + " cannot be started: " + e.getCause().getMessage(), e);
+        }
     }
 
-    String newMark() {
-        return mark + "-" + UUID.randomUUID();
+    /** The reaper's own standard error carries its records, so it opens that of the command itself. */
+    private static String errorsOf(ProcessBuilder command) {
+        File file = command.redirectError().file();
+        return command.redirectErrorStream() ? "&" : file == null ? ">/dev/null"
+                : (command.redirectError().type() == Redirect.Type.APPEND ? ">>" : ">") + file.getAbsolutePath();
     }
 
-    /** Returns the ids of the groups, which are those of their first processes. */
-    Set<Long> groups() {
-        return Set.copyOf(groups);
+    private void readRecords(Optional<OpenWatch> watch) {
+        String complaint = "perl has ended";
+        try (var texts = new Scanner(perl.getErrorStream(), StandardCharsets.UTF_8).useDelimiter("\0")) {
+            while (texts.hasNext()) {
+                String text = texts.next();
+                if (text.isEmpty()) {
+                    continue;
+                } else if (!pid.isDone() && !text.matches("P\\d+")) {
+                    complaint = text.strip().replaceAll("(?s).*\n", "");
+                    continue;
+                }
+                switch (text.charAt(0)) {
+                    case 'P' -> pid.complete(Long.parseLong(text.substring(1)));
+                    case 'L' -> left.add(text.substring(1));
+                    case 'U' -> hasSurvivor = true;
+                    default -> watch.ifPresent(open -> open.accept(text.charAt(0), text.substring(1)));
+                }
+            }
+        } finally {
+            pid.completeExceptionally(new IOException(complaint));
+            Waits.unlessInterrupted(perl::waitFor);
+            ended.complete(true);
+        }
     }
 
-    synchronized void add(long group) throws IOException {
-        groups.add(group);
-        tell("add " + group);
+    /**
+     * Kills the command with all its descendants, and closes its streams.
+     *
+     * @return the processes that had left the command's tree, or had outlived the command
+     */
+    List<String> end() throws IOException {
+        destroyForcibly();
+        // Unlike waitFor, join cannot be interrupted, and a run that is interrupted must leave no process either.
+        boolean hasEnded = ended.copy().completeOnTimeout(false, SECONDS_MAX, TimeUnit.SECONDS).join();
+        if (!hasEnded || hasSurvivor) {
+            throw new IOException("pid " + pid() + " or one of its descendants does not die");
+        }
+        perl.destroyForcibly();
+        return List.copyOf(left);
     }
 
-    synchronized void remove(long group) throws IOException {
-        if (groups.remove(group) && shell.isAlive()) tell("remove " + group);
+    @Override
+    public long pid() {
+        return pid.join();
     }
 
-    private void tell(String line) throws IOException {
-        shell.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
-        shell.getOutputStream().flush();
+    /** Returns the command's handle, or that of the reaper when the command is gone. */
+    @Override
+    public ProcessHandle toHandle() {
+        return ProcessHandle.of(pid()).filter(command -> perl.isAlive()).orElse(perl.toHandle());
     }
 
-    /** Returns the marked processes that it found, or nothing if one of them does not die. */
-    Optional<List<String>> reap() throws IOException, InterruptedException {
-        shell.getOutputStream().close();
-        return shell.waitFor(SECONDS_MAX, TimeUnit.SECONDS) && shell.exitValue() == 0
-                ? Optional.of(shell.inputReader(StandardCharsets.UTF_8).lines().toList()) : Optional.empty();
+    /** Asks the reaper to kill all, and does not wait for that. */
+    @Override
+    public void destroy() {
+        perl.toHandle().destroy();
+    }
+
+    @Override
+    public OutputStream getOutputStream() {
+        return perl.getOutputStream();
+    }
+
+    @Override
+    public InputStream getInputStream() {
+        return perl.getInputStream();
+    }
+
+    @Override
+    public InputStream getErrorStream() {
+        return InputStream.nullInputStream();
+    }
+
+    @Override
+    public boolean isAlive() {
+        return perl.isAlive();
+    }
+
+    @Override
+    public int waitFor() throws InterruptedException {
+        return perl.waitFor();
+    }
+
+    @Override
+    public boolean waitFor(long timeout, TimeUnit unit) throws InterruptedException {
+        return perl.waitFor(timeout, unit);
+    }
+
+    @Override
+    public CompletableFuture<Process> onExit() {
+        return perl.onExit().thenApply(ended -> this);
+    }
+
+    @Override
+    public int exitValue() {
+        return perl.exitValue();
     }
 }

@@ -17,7 +17,6 @@ import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.internal.CommandAccess;
 import io.minos.scenarios.logs.LastError;
-import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.TiedProcess;
 import io.minos.scenarios.scenario.Passwords;
 import java.io.IOException;
@@ -160,10 +159,8 @@ public final class CommandLauncher implements AutoCloseable {
 
     /** Returns the exit status, or nothing if the command had to be killed. None of its children outlives it. */
     private Optional<Integer> execute(String command, Path log) {
-        List<String> words = new ArrayList<>(Tether.words());
-        words.add(workload.directory().resolve(command).toString());
-        ProcessBuilder builder = new ProcessBuilder(words).directory(run.resolve(WORK).toFile())
-                .redirectErrorStream(true).redirectOutput(log.toFile());
+        ProcessBuilder builder = new ProcessBuilder(workload.directory().resolve(command).toString())
+                .directory(run.resolve(WORK).toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().putAll(CommandRole.ANYTIME.includes(command) ? directEnvironment : environment);
         try {
             Files.createDirectories(run.resolve(WORK)); // An earlier command may have removed it.

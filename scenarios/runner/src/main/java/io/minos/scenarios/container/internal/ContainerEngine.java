@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.process.Question;
-import io.minos.scenarios.process.Tether;
+import io.minos.scenarios.process.TiedProcess;
 import io.minos.scenarios.scenario.Passwords;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,12 +75,21 @@ public record ContainerEngine(List<String> command, List<String> compose) {
     /** Runs a command that Ctrl-C does not reach and that does not outlive Minos. */
     static String complete(String what, List<String> words, Map<String, String> variables, String input,
             Duration within) throws IOException {
-        var builder = new ProcessBuilder(joined(Tether.words(), words.toArray(String[]::new)));
+        Path file = Files.createTempFile("minos-engine", null);
+        var builder = new ProcessBuilder(words).redirectError(file.toFile());
         builder.environment().putAll(variables);
-        Process process = builder.start();
+        try {
+            return complete(what, TiedProcess.startEngineClient(builder), file, input, within);
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    private static String complete(String what, TiedProcess client, Path errors, String input, Duration within)
+            throws IOException {
+        Process process = client.root();
         try {
             Future<byte[]> out = inBackground(process.getInputStream()::readAllBytes);
-            Future<byte[]> errors = inBackground(process.getErrorStream()::readAllBytes);
             Daemons.start("engine-pipe", () -> {
                 try (OutputStream to = process.getOutputStream()) {
                     to.write(input.getBytes(StandardCharsets.UTF_8));
@@ -87,7 +98,8 @@ public record ContainerEngine(List<String> command, List<String> compose) {
                 }
             });
             if (process.onExit().get(within.toMillis(), TimeUnit.MILLISECONDS).exitValue() != 0) {
-                throw new IOException(what + " failed: " + Passwords.masked(text(errors).lines()
+                String said = new String(Files.readAllBytes(errors), StandardCharsets.UTF_8);
+                throw new IOException(what + " failed: " + Passwords.masked(said.lines()
                         .filter(line -> !line.isBlank()).reduce((earlier, last) -> last)
                         .orElse("exit status " + process.exitValue()).strip()));
             }
@@ -98,10 +110,7 @@ public record ContainerEngine(List<String> command, List<String> compose) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } finally {
-            if (process.isAlive()) {
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
-            }
-            process.destroyForcibly();
+            client.end();
         }
     }
 

@@ -5,7 +5,6 @@ import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.network.Ports;
 import io.minos.scenarios.files.Sha256;
-import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,7 +34,6 @@ public final class Preloading {
 
     private static void openNetwork() {
         try {
-            log.debug("nodes are tied to this process by {}", Tether.words());
             var unused = new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
             Fabric.embedded(List.of(new NodeAddress("n1", List.of(unused), unused)), Map::of, new SplittableRandom(0))
                     .close();

@@ -155,7 +155,7 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
         for (String node : nodes) {
             Path data = Files.createDirectories(data(node));
             TalkingProgram process = TalkingProgram.start(program.command(), log(node), program.directory(),
-                    Map.of(MaelstromProgram.DATA_VARIABLE, data.toString()));
+                    Map.of(MaelstromProgram.DATA_VARIABLE, data.toString()), Optional.empty());
             process.process().onExit().thenRun(new LogStamper(log(node))::close);
             ProcessorMeter.assign(process.process(), ProcessorMeter.Role.NODES);
             running.put(node, NodeProgram.awaitingInit(node, process, log(node), network, failure::fail));

@@ -7,7 +7,6 @@ import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.internal.CustomJson;
 import io.minos.checker.workload.HistoryChecker;
-import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.TiedProcess;
 import java.io.Closeable;
 import java.io.IOException;
@@ -17,7 +16,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A checker in any language: a program that reads a line of JSON for each operation, and prints one for each violation. */
@@ -56,8 +54,7 @@ final class CheckerProgram implements HistoryChecker<CustomAction>, Closeable {
 
     /** The check interrupts this wait at its time limit. */
     private int run(Path input, Path output) throws IOException, InterruptedException {
-        TiedProcess started =
-                TiedProcess.start(new ProcessBuilder(Stream.concat(Tether.words().stream(), command.stream()).toList())
+        TiedProcess started = TiedProcess.start(new ProcessBuilder(command)
                 .directory(directory.toFile()).redirectInput(input.toFile()).redirectOutput(output.toFile())
                 .redirectError(files.errors().toFile()));
         process = started;

@@ -95,7 +95,8 @@ final class ModelProgram implements NondeterministicModel<JsonNode, CustomAction
         TalkingProgram running = program;
         if (running == null || !running.isAlive()) {
             if (running != null) running.close();
-            running = TalkingProgram.start(command, files.errors(), directory, Map.of("PYTHONUNBUFFERED", "1"));
+            running = TalkingProgram.start(command, files.errors(), directory, Map.of("PYTHONUNBUFFERED", "1"),
+                    Optional.empty());
             program = running;
             initial = answer(running, first -> first.has(STATE), "the initial state as state").get(STATE);
         }

@@ -7,7 +7,6 @@ import io.minos.client.Rpc;
 import io.minos.client.operation.KubernetesRequests;
 import io.minos.nemesis.network.Ports;
 import io.minos.scenarios.process.Pause;
-import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.TiedProcess;
 import io.minos.scenarios.store.ApiSupport;
 import io.minos.scenarios.store.NodePlace;
@@ -18,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +55,7 @@ public final class ScratchNode {
 
     private static ApiSupport probe(StoreProgram program, NodePlace place, Path log, Duration within)
             throws IOException {
-        List<String> command = new ArrayList<>(Tether.words());
-        command.addAll(program.command(place, program.flagsWhenJudged()));
+        List<String> command = program.command(place, program.flagsWhenJudged());
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().keySet().removeAll(program.withheld(System.getenv().keySet()));
         TiedProcess node = TiedProcess.start(builder);

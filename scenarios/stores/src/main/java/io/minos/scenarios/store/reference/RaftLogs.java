@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.F;
-import io.minos.scenarios.process.Tether;
 import io.minos.scenarios.process.TiedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,8 +51,7 @@ final class RaftLogs {
     }
 
     private int run(Path wal, Path said) throws IOException {
-        List<String> command = new ArrayList<>(Tether.words());
-        command.addAll(node);
+        List<String> command = new ArrayList<>(node);
         command.addAll(List.of("wal", "digest", wal.toString()));
         TiedProcess tool = TiedProcess.start(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(said.toFile()));
         try {

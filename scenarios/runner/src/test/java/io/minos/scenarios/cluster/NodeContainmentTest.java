@@ -3,15 +3,15 @@ package io.minos.scenarios.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.minos.nemesis.process.Host;
+import io.minos.nemesis.process.NodeThreads;
 import io.minos.nemesis.process.ProcFs;
 import io.minos.nemesis.process.ProcessTable;
+import io.minos.nemesis.process.Signal;
 import io.minos.scenarios.process.Pause;
-import io.minos.scenarios.process.Tether;
-import io.minos.scenarios.process.TiedProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -26,9 +26,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What comes of a node ends with it, and with the harness. */
 @Timeout(60)
-class TetherTest {
-    /** A child in the background, one that left the session, and one in the foreground; never the last command, which some shells exec. */
-    private static final String WRAPPER = "sleep 121 & setsid sleep 122 & sleep 120; :";
+class NodeContainmentTest {
+    /** Has a child in the background, a daemon without an environment, and a child in the foreground. */
+    private static final String WRAPPER = "sleep 121 & (setsid env -i sleep 122 &); sleep 120; :";
 
     @TempDir
     Path directory;
@@ -58,23 +58,25 @@ class TetherTest {
     }
 
     private static List<String> command(String script) {
-        List<String> command = new ArrayList<>(Tether.words());
-        command.addAll(List.of("sh", "-c", script));
-        return command;
+        return List.of("sh", "-c", script);
     }
 
-    private NodeProcess started(String script, int processes) throws IOException {
+    private NodeProcess started(String script, int sleepers) throws IOException {
         var node = new NodeProcess("n1", command(script), Set.of(), directory.resolve("n1.log"), (status, wanted) -> exits.add(status + " " + wanted));
         node.start();
-        awaitTree(node.pid().orElseThrow(), processes);
+        awaitTree(node.pid().orElseThrow(), sleepers);
         return node;
     }
 
-    private void awaitTree(long pid, int processes) throws IOException {
-        while (tree.size() < processes) {
+    private void awaitTree(long pid, int sleepers) throws IOException {
+        while (sleepers() < sleepers) {
             Pause.brief();
             tree = ProcessTable.now().tree(pid);
         }
+    }
+
+    private long sleepers() {
+        return tree.stream().filter(pid -> ProcFs.describe(pid).startsWith("sleep")).count();
     }
 
     @AfterEach
@@ -88,7 +90,7 @@ class TetherTest {
                 "-cp", System.getProperty("java.class.path"), Harness.class.getName(), directory.resolve("n1.log").toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start();
         try (BufferedReader said = harness.inputReader()) {
-            awaitTree(Long.parseLong(said.readLine()), 4);
+            awaitTree(Long.parseLong(said.readLine()), 3);
 
             harness.destroyForcibly();
 
@@ -100,18 +102,50 @@ class TetherTest {
         }
     }
 
+    /** Another host runs the reaper from a shell that ignores these signals, as a Minos under nohup does. */
     @ParameterizedTest
     @CsvSource({"HUP, 129", "INT, 130"})
-    void a_node_dies_of_a_signal_that_the_harness_was_started_to_ignore(String signal, int status) throws Exception {
-        List<String> command = new ArrayList<>(List.of("sh", "-c", "trap '' HUP INT; exec \"$@\"", "sh"));
-        command.addAll(command("kill -" + signal + " $$"));
+    void a_node_dies_of_a_signal_that_its_starter_ignores(String signal, int status) throws Exception {
+        var host = new Host(List.of("sh", "-c", "trap '' HUP INT; exec \"$@\"", "sh"), false);
+        onHost(host, "kill -" + signal + " $$").start();
 
-        assertThat(new ProcessBuilder(command).start().waitFor()).isEqualTo(status);
+        assertThat(exits.poll(20, TimeUnit.SECONDS)).isEqualTo(status + " false");
+    }
+
+    private HostNode onHost(Host host, String script) {
+        return new HostNode("n1", host, directory, () -> command(script), Set.of(), directory.resolve("n1.log"),
+                (status, wanted) -> exits.add(status + " " + wanted));
+    }
+
+    @Test
+    void on_another_host_a_daemon_belongs_to_its_node_and_dies_with_it() throws Exception {
+        var host = new Host(List.of("env"), false);
+        HostNode node = onHost(host, WRAPPER);
+        node.start();
+        long pid = node.pid().orElseThrow();
+        awaitTree(pid, 3);
+
+        assertThat(NodeThreads.of(host, pid).pids()).containsExactlyInAnyOrderElementsOf(tree);
+        assertThat(node.kill()).isEqualTo(137);
+        assertThat(tree).noneMatch(ProcFs::alive);
+    }
+
+    @Test
+    void a_pause_stops_the_daemons_too_and_a_paused_node_can_be_killed() throws Exception {
+        NodeProcess node = started(WRAPPER, 3);
+
+        Signal.STOP.send(node.pid().orElseThrow());
+        while (!tree.stream().allMatch(pid -> ProcFs.state(pid).orElseThrow() == 'T')) {
+            Pause.brief();
+        }
+
+        assertThat(node.kill()).isEqualTo(137);
+        assertThat(tree).noneMatch(ProcFs::alive);
     }
 
     @Test
     void a_kill_is_one_of_all() throws Exception {
-        assertThat(started(WRAPPER, 4).kill()).isEqualTo(137);
+        assertThat(started(WRAPPER, 3).kill()).isEqualTo(137);
 
         assertThat(tree).noneMatch(ProcFs::alive);
         assertThat(exits.poll(20, TimeUnit.SECONDS)).isEqualTo("137 true");
@@ -120,7 +154,7 @@ class TetherTest {
     @Test
     void all_are_asked_to_stop_and_given_the_time_for_it() throws Exception {
         Path last = directory.resolve("last");
-        NodeProcess node = started("sh -c 'trap \"sleep 0.3; touch " + last + "; exit\" TERM; while :; do sleep 0.05; done'; :", 3);
+        NodeProcess node = started("sh -c 'trap \"sleep 0.3; touch " + last + "; exit\" TERM; sleep 120 & wait'; :", 1);
 
         node.stop(20);
 
@@ -130,24 +164,21 @@ class TetherTest {
 
     @Test
     void a_node_ends_with_the_process_that_was_started_and_whom_it_left_is_named() throws Exception {
-        NodeProcess node = started("sleep 121 & sleep 0.3; exit 3", 2);
+        NodeProcess node = started("(setsid env -i sleep 121 &); exec sleep 120", 2);
 
-        assertThat(exits.poll(20, TimeUnit.SECONDS)).isEqualTo("3 false");
+        ProcessHandle.of(node.pid().orElseThrow()).orElseThrow().destroy();
+
+        assertThat(exits.poll(20, TimeUnit.SECONDS)).isEqualTo("143 false");
         assertThat(tree).noneMatch(ProcFs::alive);
-        assertThat(node.lastWords()).matches("exit status 3, its log .*; it left sleep \\(pid \\d+\\) behind \\(a wrapper has to stay as long as its node\\)");
+        assertThat(node.lastWords()).matches("exit status 143, its log .*; it left sleep \\(pid \\d+\\) behind \\(a wrapper has to stay as long as its node\\)");
     }
 
     @Test
     void a_node_that_was_given_up_starts_no_more() throws Exception {
-        NodeProcess node = started(WRAPPER, 4);
+        NodeProcess node = started(WRAPPER, 3);
         node.abandon();
 
         assertThat(tree).noneMatch(ProcFs::alive);
         assertThat(catchThrowable(node::start)).isInstanceOf(IOException.class);
-    }
-
-    @Test
-    void a_command_that_does_not_exist_is_an_io_exception() {
-        assertThat(catchThrowable(() -> TiedProcess.start(new ProcessBuilder("no-such-command")))).isInstanceOf(IOException.class).hasMessageContaining("no-such-command");
     }
 }
