@@ -2,6 +2,7 @@ package io.minos.nemesis.internal.network;
 
 import io.minos.checker.history.Quantity;
 import io.minos.nemesis.fault.Evidence;
+import io.minos.nemesis.internal.ClientRequests;
 import io.minos.nemesis.internal.Deadline;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.network.Network;

@@ -1,4 +1,4 @@
-package io.minos.nemesis.internal.network;
+package io.minos.nemesis.internal;
 
 import static io.minos.checker.history.Event.Type.FAIL;
 import static io.minos.checker.history.Event.Type.INFO;
@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
-import io.minos.nemesis.internal.network.ClientRequests.Count;
-import io.minos.nemesis.internal.network.ClientRequests.Symptom;
+import io.minos.nemesis.internal.ClientRequests.Count;
+import io.minos.nemesis.internal.ClientRequests.Symptom;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

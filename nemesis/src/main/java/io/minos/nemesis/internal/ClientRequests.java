@@ -1,4 +1,4 @@
-package io.minos.nemesis.internal.network;
+package io.minos.nemesis.internal;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
@@ -26,21 +26,21 @@ public final class ClientRequests {
      * @param delay a request that has waited so long under the fault was hit
      * @param delayOfFailure so was a request that has failed after so long, since a client may give up early
      */
-    record Symptom(Duration delay, Duration delayOfFailure) {}
+    public record Symptom(Duration delay, Duration delayOfFailure) {}
 
     /** How many requests showed the symptom, how many did not, and how many failed or were open after a long wait. */
-    record Count(int hit, int missed, int timedOut) {
+    public record Count(int hit, int missed, int timedOut) {
         static final Count NONE = new Count(0, 0, 0);
 
         Count plus(Count more) {
             return new Count(hit + more.hit, missed + more.missed, timedOut + more.timedOut);
         }
 
-        int requests() {
+        public int requests() {
             return hit + missed;
         }
 
-        boolean showsFault() {
+        public boolean showsFault() {
             return timedOut > 0 || (hit > 0 && hit * HIT_ONE_IN >= requests());
         }
     }
@@ -76,25 +76,25 @@ public final class ClientRequests {
     }
 
     /** Returns whether the history has any request. A JUnit test may use only clients that record nothing. */
-    synchronized boolean areRecorded() {
+    public synchronized boolean areRecorded() {
         return isRecorded;
     }
 
     /** Counts the requests that meet one fault, which may be in force several times. */
-    final class Tally {
+    public final class Tally {
         private final List<String> targets;
         private final Symptom symptom;
         private Count ofTargets = Count.NONE;
         private Count ofOthers = Count.NONE;
         private long sinceNanos;
 
-        Tally(List<String> targets, Symptom symptom) {
+        public Tally(List<String> targets, Symptom symptom) {
             this.targets = targets;
             this.symptom = symptom;
         }
 
         /** The fault is in force from now on. */
-        void start() {
+        public void start() {
             synchronized (ClientRequests.this) {
                 if (!counting.contains(this)) {
                     sinceNanos = clock.getAsLong();
@@ -104,7 +104,7 @@ public final class ClientRequests {
         }
 
         /** The fault is about to be lifted. */
-        void stop() {
+        public void stop() {
             synchronized (ClientRequests.this) {
                 if (counting.remove(this)) {
                     openByProcess.values().forEach(request -> add(request, Event.Type.INVOKE));
@@ -113,7 +113,7 @@ public final class ClientRequests {
         }
 
         /** Counts the requests for the targets. If there are none, the other nodes' clients may be redirected there. */
-        Count count() {
+        public Count count() {
             synchronized (ClientRequests.this) {
                 Tally now = new Tally(targets, symptom);
                 now.sinceNanos = sinceNanos;
