@@ -52,7 +52,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
             Judge.FAIL_FAST, SegmentedJudgement.GROWTH,
             ExcusingCheck.EXCUSED_COUNT, ArrivalAccount.FACT, "targetBuild", "finalTargetBuild",
             Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS, Baseline.FACT, RunClues.FACT,
-            "skipReasons", "targetParameters", "repeatRate");
+            "skipReasons", "targetParameters", "repeatRate", "sweeps");
     private static final String FORMAT = "historyVersion";
     private static final String SCENARIO = "scenario";
 

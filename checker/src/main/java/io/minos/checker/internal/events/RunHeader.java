@@ -28,6 +28,8 @@ public record RunHeader(List<String> nodes, List<String> backends, boolean remot
     public static final String CRASH_STATE = "crashState";
     /** The field that says at which point, and with which loss, a sweep has crashed the cluster. */
     public static final String CRASH_POINT = "crashPoint";
+    /** The field of a regression test that is true if a sweep follows its run. */
+    public static final String SWEEPS = "sweeps";
 
     public RunHeader {
         nodes = List.copyOf(nodes);

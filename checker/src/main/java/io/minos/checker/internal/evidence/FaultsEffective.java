@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Every fault that was injected took effect, by evidence; one that did not makes the run worth less than it claims:
- * UNKNOWN. Optional faults may miss, unless all faults of the run do.
+ * UNKNOWN. Optional faults and episodes may miss, as far as {@link OptionalParts} allows.
  */
 public final class FaultsEffective implements Check {
     private static final String SKIPPED = "faultsLeftOut";
@@ -29,7 +29,8 @@ public final class FaultsEffective implements Check {
     @Override
     public boolean concerns(History history) {
         return !EventIndex.of(history).faultsAfterAgeing().isEmpty() || !history.notes(F.FAULT_MISSED).isEmpty()
-                || isPlanned(history) || !unfinishedEpisodes(history).isEmpty();
+                || isPlanned(history) || !unfinishedEpisodes(history).isEmpty()
+                || !new OptionalParts(history).doubts("").isEmpty();
     }
 
     /** Returns whether the run's scenario has faults, including those that its cluster cannot have. */
@@ -54,8 +55,10 @@ public final class FaultsEffective implements Check {
         long missed = faults.size() - met + EventIndex.of(history).neverInjected().size();
         if (missed > 0) ruling.fact("missed", missed);
         String skipped = history.run().path(SKIPPED).asText();
+        List<String> absent = new OptionalParts(history).doubts(skipped);
         if (met == 0 && missed > 0) ruling.doubt("every fault was optional and missed its aim");
-        else if (met == 0) ruling.doubt("no fault was injected" + (skipped.isEmpty() ? "" : ", because this cluster cannot have " + skipped));
+        else if (met == 0 && (isPlanned(history) || absent.isEmpty())) ruling.doubt("no fault was injected" + (skipped.isEmpty() ? "" : ", because this cluster cannot have " + skipped));
+        else absent.forEach(ruling::doubt);
         ruling.proved();
         return ruling.result((met == 1 ? "1 fault, with evidence" : met + " faults, each with evidence")
                 + (missed == 0 ? "" : "; " + missed + " optional missed"));

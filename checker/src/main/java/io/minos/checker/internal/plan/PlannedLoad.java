@@ -35,7 +35,7 @@ public record PlannedLoad(long episodes, Map<String, Long> injections, long mill
     }
 
     /** Returns the sum of all rounds, or nothing for a history that has no plan. */
-    static Optional<PlannedLoad> of(History history) {
+    public static Optional<PlannedLoad> of(History history) {
         List<JsonNode> rounds = history.notes(EVENT).stream().map(Event::value).filter(Objects::nonNull).toList();
         Map<String, Long> injections = new TreeMap<>();
         rounds.forEach(round -> round.path("injections").properties()

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.F;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.events.FaultTrait;
+import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.txn.ConsistencyModel;
 import io.minos.checker.workload.WorkloadDefinition;
@@ -440,6 +441,7 @@ public record Plan(Scenario asked, Scenario scenario, Map<String, String> skippe
         }
         if (!repeatRate.isEmpty()) {
             repeatRate.forEach(facts.putObject(Provenance.REPEAT_RATE)::put);
+            if (!scenario.sweep().isZero()) facts.put(RunHeader.SWEEPS, true);
         }
         if (!differences().isEmpty()) {
             facts.put(Caveats.PLAN, String.join(" ", differences()));
