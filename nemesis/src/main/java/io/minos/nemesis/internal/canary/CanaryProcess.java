@@ -53,9 +53,13 @@ final class CanaryProcess implements AutoCloseable {
         return response();
     }
 
+    boolean endsWithin(Duration time) {
+        return Deadline.await(time, () -> !process.isAlive());
+    }
+
     void kill() {
         process.destroyForcibly();
-        Deadline.await(WITHIN, () -> !process.isAlive());
+        endsWithin(WITHIN);
     }
 
     @Override

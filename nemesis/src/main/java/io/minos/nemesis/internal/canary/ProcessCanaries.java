@@ -31,6 +31,7 @@ final class ProcessCanaries {
     private static final List<String> HUNGRY = List.of("sh", "-c", "read -r _; echo; read -r _; text=x;"
             + " while [ ${#text} -lt 16000000 ]; do text=$text$text; done; echo; read -r _");
     private static final long LEAVE_BYTES = 1 << 20;
+    private static final Duration KILLED_WITHIN = Duration.ofSeconds(3);
     /** Attaching stops a process too, but only briefly. */
     private static final long STALL_MILLIS = 50;
     private static final int PERCENT = 10;
@@ -90,11 +91,12 @@ final class ProcessCanaries {
             MemoryCgroup.Counts counts;
             try {
                 process.send("");
-                require(!process.awaitResponse(() -> false), "a process takes memory beyond its limit");
+                process.awaitResponse(() -> false);
+                require(process.endsWithin(KILLED_WITHIN), "a process takes memory beyond its limit");
             } finally {
                 counts = cgroup.lift();
             }
-            require(counts.reclaims() > 0 && counts.oomKills() > 0, "the kernel does not count an OOM kill");
+            require(counts.oomKills() > 0, "the kernel does not count an OOM kill");
             require(cgroup.held().isRemoved(), "the cgroup cannot be removed");
         }
     }

@@ -28,7 +28,7 @@ public record MemoryCgroup(Host host, Held held) {
      */
     public record Counts(long reclaims, long oomKills) {}
 
-    /** @param bytes how much more memory the processes may take, including the page cache of their files */
+    /** @param bytes how much more memory the processes may take, apart from files in a tmpfs */
     public static MemoryCgroup around(NodeThreads node, long bytes) throws IOException {
         String[] arguments = Stream.concat(Stream.of(bytes), node.pids().stream()).map(String::valueOf)
                 .toArray(String[]::new);
@@ -46,7 +46,7 @@ public record MemoryCgroup(Host host, Held held) {
     /** Lifts the limit, removes the cgroup, and returns its counts. */
     public Counts lift() throws IOException {
         try {
-            List<String> counts = host.run(LIFT, held.said().get(0)).lines().toList();
+            List<String> counts = host.run(LIFT, held.said().get(0), held.said().get(1)).lines().toList();
             if (counts.size() != 2 || !counts.stream().allMatch(count -> count.matches("\\d{1,18}"))) {
                 throw new IOException("the kernel does not count the OOM kills of a cgroup; Linux 4.13 and later do");
             }

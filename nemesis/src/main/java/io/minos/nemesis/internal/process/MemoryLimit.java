@@ -105,13 +105,14 @@ public final class MemoryLimit implements Fault {
 
     private Evidence evidence(String node, MemoryCgroup.Counts counts) {
         String limit = "its limit of " + (leaveBytes >> 10) + " KiB more";
-        String reclaims = node + " met " + limit + " " + Quantity.of(counts.reclaims(), "time");
         if (counts.oomKills() > 0) {
-            return Evidence.proof(WHAT, reclaims + ", and its cgroup had " + Quantity.of(counts.oomKills(), "OOM kill"))
+            return Evidence.proof(WHAT, node + " met " + limit + ", and its cgroup had "
+                    + Quantity.of(counts.oomKills(), "OOM kill"))
                     .stating(EvidenceFacts.of(EvidenceKind.OOM_KILL, node, FaultTrait.STALLS, FaultTrait.ENDS_PROCESS));
         }
         if (counts.reclaims() > 0) {
-            return Evidence.proof(WHAT, reclaims + ", and the kernel reclaimed its memory")
+            return Evidence.proof(WHAT, node + " met " + limit + " " + Quantity.of(counts.reclaims(), "time")
+                    + ", and the kernel reclaimed its memory")
                     .stating(EvidenceFacts.of(EvidenceKind.MEMORY_RECLAIM, node, FaultTrait.STALLS));
         }
         return Evidence.against(WHAT, node + " never met " + limit + "; lower leave, or raise the load");

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
-# Moves processes into a new cgroup with a memory limit, and prints its path. It writes to no other cgroup, except to
-# put the processes back. Arguments: the limit in bytes, and the processes; without any, it only tries the cgroup.
+# Moves processes into a new cgroup and limits its memory. It prints the cgroup's path, and the pid of the loop that
+# enforces the limit. It writes to no other cgroup, except to put the processes back.
+# Arguments: the limit in bytes, and the processes; without any, it only tries the cgroup.
 bytes=$1; shift
 pids=$* group=''
 refuse() { echo "$1" >&2; exit 1; }
@@ -43,15 +44,46 @@ for other in "$prefix"*; do
 done
 mkdir "$prefix$$" 2>/dev/null || refuse "Minos may not create a cgroup in $parent"
 group=$prefix$$
-limit() {
+if [ -n "$controller" ]; then limit=$group/memory.limit_in_bytes none=-1; else limit=$group/memory.max none=max; fi
+enter() {
   # With swap, the node would never run out of memory. A parent's setting could freeze it in place of a kill.
   if [ -n "$controller" ]; then
-    echo 0 >"$group/memory.swappiness" && echo 0 >"$group/memory.oom_control" &&
-      echo "$bytes" >"$group/memory.limit_in_bytes"
+    echo 0 >"$group/memory.swappiness" && echo 0 >"$group/memory.oom_control"
   else
-    { [ ! -f "$group/memory.swap.max" ] || echo 0 >"$group/memory.swap.max"; } && echo "$bytes" >"$group/memory.max"
-  fi || return 1
+    [ ! -f "$group/memory.swap.max" ] || echo 0 >"$group/memory.swap.max"
+  fi && echo "$none" >"$limit" || return 1
   for pid in $pids; do echo "$pid" >"$group/cgroup.procs" || [ ! -e "/proc/$pid" ] || return 1; done
 } 2>/dev/null
-limit || { leave; refuse "Minos may not limit processes by a cgroup in $parent"; }
+# Cgroup v2 kills if it cannot reclaim down to a new limit. Cgroup v1 refuses that limit, and kills only when a process
+# of the cgroup takes more.
+enforce() {
+  echo $((bytes + shmem)) >"$limit" && return
+  read -r usage <"$group/memory.usage_in_bytes" && echo "$usage" >"$limit"
+  [ "$anon" -le "$bytes" ] || sh -c 'echo $$ >"$0" && exec dd if=/dev/zero bs=1M count=1' "$group/cgroup.procs"
+}
+# The kernel would count files in a tmpfs, which it cannot reclaim as it does those on a disk, and would kill a node for
+# writing its log. So its limit is set only while the node's own memory is above ours, or while it has no such files.
+follow() {
+  met=
+  while [ -d /proc/$$ ] && [ -d "$group" ]; do
+    anon=0 cache=0 shmem=0
+    while read -r name value; do
+      case $name in rss | anon) anon=$value ;; cache | file) cache=$value ;; shmem) shmem=$value ;; esac
+    done <"$group/memory.stat"
+    if [ "$anon" -gt "$bytes" ] ||
+      { [ "$shmem" = 0 ] && { [ -n "$met" ] || [ $((anon + cache)) -gt "$bytes" ]; }; }; then
+      met=yes
+      enforce
+    elif [ -n "$met" ]; then
+      met=
+      echo "$none" >"$limit"
+    fi
+    sleep 0.02
+  done
+}
+enter || { leave; refuse "Minos may not limit processes by a cgroup in $parent"; }
 echo "$group"
+if [ -n "$pids" ]; then
+  follow >/dev/null 2>&1 &
+  echo $!
+fi

@@ -36,7 +36,10 @@ import org.junit.jupiter.api.io.TempDirFactory;
 /** Limits the memory of a shell, which runs the commands that it is sent. */
 @Tag("programs")
 final class MemoryLimitTest {
-    private static final String ALLOCATE = "text=x; while [ ${#text} -lt 64000000 ]; do text=$text$text; done";
+    private static final String ALLOCATE = "text=x; while [ ${#text} -lt 64000000 ]; do text=$text$text; done; read -r _";
+
+    private static final String LIMIT_FILES = "$(for path in $(grep -o '/.*minos-memory-.*' /proc/$$/cgroup); do echo"
+            + " /sys/fs/cgroup/memory$path/memory.limit_in_bytes /sys/fs/cgroup$path/memory.max; done)";
 
     /** Stands for Minos: it limits a process, prints the cgroup, and waits to be killed. */
     static final class Injector {
@@ -138,10 +141,30 @@ final class MemoryLimitTest {
     @Test
     void a_node_lives_on_if_the_kernel_can_reclaim_its_page_cache(@TempDir(factory = InTarget.class) Path directory)
             throws IOException {
-        underLimit("dd if=/dev/zero of='" + directory + "/log' bs=256k count=40 oflag=dsync");
+        underLimit("until grep -qsx 4194304 " + LIMIT_FILES + "; do dd if=/dev/zero of='" + directory
+                + "/log' bs=256k count=40 oflag=dsync; done");
 
         assertProvedBy(EvidenceKind.MEMORY_RECLAIM);
         assertThat(shells).hasSize(1);
+    }
+
+    @Test
+    void files_in_a_tmpfs_do_not_count_although_the_kernel_cannot_reclaim_them() throws IOException {
+        Path log = Files.createTempFile(Path.of("/dev/shm"), "minos", ".log");
+        try {
+            String write = "dd if=/dev/zero of=" + log + " bs=256k count=64 conv=notrunc oflag=append && sleep 0.1";
+            underLimit(write + " && " + write);
+            assertThat(Files.size(log)).isEqualTo(32 << 20);
+            assertThat(shells).hasSize(1);
+            assertThat(Evidence.prove(seen)).isFalse();
+
+            seen.clear();
+            assertThat(shell().getInputStream().read()).isEqualTo('\n');
+            underLimit("rm " + log + " && " + write + " && " + ALLOCATE);
+            assertProvedBy(EvidenceKind.OOM_KILL);
+        } finally {
+            Files.deleteIfExists(log);
+        }
     }
 
     /** The pages of a file in {@code /tmp} may be those of a tmpfs, which cannot be reclaimed. */
