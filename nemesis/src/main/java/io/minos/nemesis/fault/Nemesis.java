@@ -17,6 +17,7 @@ import io.minos.nemesis.internal.FaultDefinition.Mechanism;
 import io.minos.nemesis.internal.Injection;
 import io.minos.nemesis.internal.LastingKeys;
 import io.minos.nemesis.internal.NodeHolds;
+import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.trigger.MomentSources;
 import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.Network;
@@ -399,15 +400,12 @@ public final class Nemesis {
     }
 
     /**
-     * Heals all that is not healed, the last first, each attempted whatever happens to the others; to be called at every end of
+     * Heals all that is not healed, side by side, each attempted whatever happens to the others; to be called at every end of
      * a run, by an interrupted thread too. After it every fault counts as healed: one that could not be is recorded so.
      */
     public void healAll() {
         boolean interrupted = Thread.interrupted();
-        List<ActiveFault> pending = new ArrayList<>(unhealed);
-        for (int i = pending.size() - 1; i >= 0; i--) {
-            heal(pending.get(i));
-        }
+        Daemons.runSideBySide("heal", unhealed.stream().<Runnable>map(active -> () -> heal(active)).toList());
         for (int attempt = 2; attempt <= LAST_HEAL_ATTEMPTS; attempt++) {
             for (ActiveFault active : unhealed) {
                 heal(active, attempt == LAST_HEAL_ATTEMPTS);

@@ -1,5 +1,8 @@
 package io.minos.nemesis.internal.threads;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadFactory;
 
 /** Creates threads that do not keep the JVM from ending. */
@@ -20,5 +23,15 @@ public final class Daemons {
         Thread thread = named(name).newThread(task);
         thread.start();
         return thread;
+    }
+
+    /** Runs each task on a thread of its own, and waits for all, even if interrupted. It throws the first failure. */
+    public static void runSideBySide(String name, List<Runnable> tasks) {
+        try {
+            CompletableFuture.allOf(tasks.stream().map(task -> CompletableFuture.runAsync(task, own -> start(name, own)))
+                    .toArray(CompletableFuture[]::new)).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException failure ? failure : e;
+        }
     }
 }

@@ -108,7 +108,8 @@ final class OwnCluster implements DrivenCluster {
         hold = ofTest.hold().map(option -> new Hold(option, directory, false));
         hold.ifPresent(progress::holdBy);
         callers = new Callers(node -> cluster.connect(node, TIMEOUT), run.recorder(), run.ids(), keys);
-        nemesis = new OwnNemesis(cluster, spec, offer, run.recorder(), random.split(), this::holdAtViolation);
+        nemesis = new OwnNemesis(cluster, spec, offer, run.recorder(), random.split(),
+                hold.map(any -> this::holdAtViolation));
     }
 
     /** Returns whether the cluster has been held, and is gone. */

@@ -24,13 +24,14 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-/** Minos's nemesis for the threads of a test, one at a time. */
+/** Minos's nemesis for the threads of a test. They take turns at injecting, and a heal waits only for a hold. */
 final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
     /** Time for an election. */
     private static final Duration TARGET_WITHIN = Duration.ofSeconds(30);
@@ -39,14 +40,14 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
     private final ClusterSpec prepared;
     private final Offer offer;
     private final List<String> nodes;
-    private final Predicate<Faults> hold;
+    private final Optional<Predicate<Faults>> hold;
     /** Looks for evidence while a fault is in force. */
     private final ScheduledExecutorService observer =
             Executors.newSingleThreadScheduledExecutor(Daemons.named("nemesis"));
 
-    /** @param hold holds the cluster if it shows a violation, and says whether it has */
+    /** @param hold holds the cluster if it shows a violation, and says whether it has; empty if none was asked for */
     OwnNemesis(ManagedCluster cluster, ClusterSpec prepared, Offer offer, Recorder recorder, RandomGenerator random,
-            Predicate<Faults> hold) {
+            Optional<Predicate<Faults>> hold) {
         this.hold = hold;
         this.prepared = prepared;
         this.offer = offer;
@@ -130,14 +131,20 @@ final class OwnNemesis implements io.minos.junit.Nemesis, Closeable {
         }
     }
 
-    private synchronized void heal(ActiveFault fault) {
-        if (!fault.healed()) endTestIfHeld();
-        nemesis.heal(fault);
+    private void heal(ActiveFault fault) {
+        if (hold.isEmpty()) {
+            nemesis.heal(fault);
+            return;
+        }
+        synchronized (this) {
+            if (!fault.healed()) endTestIfHeld();
+            nemesis.heal(fault);
+        }
     }
 
     /** Returns whether the cluster has been held. No fault is injected, observed or healed meanwhile. */
     synchronized boolean holdAtViolation() {
-        return hold.test(Faults.of(nemesis));
+        return hold.isPresent() && hold.get().test(Faults.of(nemesis));
     }
 
     /** The next fault or heal could cure a violation. */

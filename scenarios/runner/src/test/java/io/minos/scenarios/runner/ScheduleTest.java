@@ -1,6 +1,7 @@
 package io.minos.scenarios.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryReader;
@@ -8,6 +9,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.reports.Reports;
 import io.minos.scenarios.plan.Offer;
 import io.minos.scenarios.plan.Plan;
@@ -15,12 +17,16 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a run injects and heals its faults, in virtual time. Each load is planned for 60 s. */
 @Timeout(120)
@@ -29,14 +35,18 @@ class ScheduleTest {
     Path directory;
 
     private final VirtualLoad load = new VirtualLoad();
-    private final List<String> calls = new ArrayList<>();
+    private final List<String> calls = new CopyOnWriteArrayList<>();
     private BooleanSupplier hasTarget = () -> true;
+    private String slowInjections = "";
+    private String slowHeals = "";
+    private Runnable atHeal = () -> {};
 
     @Test
     void faults_are_injected_and_healed_at_their_times() throws Exception {
         run("{kind: kill, target: n2, at: 30s}, {kind: pause, target: n1, at: 5s, for: 10s}, {kind: pause, target: n3, afterOperations: 2000}");
 
-        assertThat(calls).containsExactly("5 inject n1", "15 heal n1", "20 inject n3", "30 inject n2", "60 heal all");
+        assertThat(calls).startsWith("5 inject n1", "15 heal n1", "20 inject n3", "30 inject n2").endsWith("60 heal all")
+                .contains("60 heal n2", "60 heal n3").hasSize(7);
     }
 
     @Test
@@ -78,6 +88,41 @@ class ScheduleTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"at: 6s, for: 1s", "afterOperations: 600, for: 1s", "at: 6s, every: 99s, for: 1s"})
+    void a_slow_heal_puts_off_later_injections_and_no_other_heal(String time) throws Exception {
+        slowHeals = "n2";
+
+        run("{kind: partition, target: n1, at: 5s, for: 3s}, {kind: kill, target: n2, " + time + "},"
+                + " {kind: pause, target: n3, at: 9s, for: 1s}");
+
+        assertThat(calls).startsWith("5 inject n1", "6 inject n2", "7 heal n2", "8 heal n1", "29 inject n3");
+    }
+
+    @Test
+    void a_slow_injection_puts_off_no_heal() throws Exception {
+        slowInjections = "n2";
+
+        run("{kind: partition, target: n1, at: 5s, for: 3s}, {kind: kill, target: n2, at: 6s, for: 1s}");
+
+        assertThat(calls).startsWith("5 inject n1", "6 inject n2", "8 heal n1", "27 heal n2");
+    }
+
+    @Test
+    void at_the_end_of_the_load_no_heal_waits_for_another() throws Exception {
+        var allHealing = new CyclicBarrier(3);
+        atHeal = () -> assertThatNoException().isThrownBy(() -> allHealing.await(60, TimeUnit.SECONDS));
+
+        run("{kind: partition, target: n1, at: 5s}, {kind: kill, target: n2, at: 6s}, {kind: pause, target: n3, at: 7s}");
+
+        assertThat(calls).contains("60 heal n1", "60 heal n2", "60 heal n3");
+        assertThat(allHealing.isBroken()).isFalse();
+    }
+
+    private void takeLongIf(boolean isSlow) {
+        if (isSlow) Waits.unlessInterrupted(() -> load.sleepUntil(load.nanos() + Duration.ofSeconds(20).toNanos()));
+    }
+
     private long seconds() {
         return Duration.ofNanos(load.nanos()).toSeconds();
     }
@@ -100,6 +145,7 @@ class ScheduleTest {
         public Injected inject(FaultSpec spec) {
             String node = ((Target.Named) spec.target()).nodes().get(0);
             calls.add(seconds() + " inject " + node);
+            takeLongIf(node.equals(slowInjections));
             return new Injected() {
                 @Override
                 public String describe() {
@@ -109,6 +155,8 @@ class ScheduleTest {
                 @Override
                 public void heal() {
                     calls.add(seconds() + " heal " + node);
+                    takeLongIf(node.equals(slowHeals));
+                    atHeal.run();
                 }
             };
         }

@@ -13,6 +13,7 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.nemesis.internal.threads.Daemons;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,10 +72,7 @@ public final class MajorityHeal {
     public boolean perform(List<OpenFault> open, String stale) throws InterruptedException {
         List<String> nodes = cluster.names();
         List<OpenFault> kept = missedMemberChange() ? List.of() : kept(open, stale, (nodes.size() - 1) / 2);
-        // A node that is started waits for the others, so their links and processes are healed first.
-        open.stream().filter(fault -> !kept.contains(fault))
-                .sorted(Comparator.comparing(fault -> fault.spec().facts().traits().contains(FaultTrait.ENDS_PROCESS)))
-                .forEach(fault -> fault.heal().run());
+        Daemons.runSideBySide("heal", open.stream().filter(one -> !kept.contains(one)).map(OpenFault::heal).toList());
         List<String> healed = nodes.stream()
                 .filter(node -> kept.stream().noneMatch(fault -> fault.targets().contains(node))).toList();
         Optional<String> obstacle = obstacle(monitor.faults(), guarantees).or(() -> startDead(healed));

@@ -225,6 +225,11 @@ public final class FaultScheduler implements Faults {
         return stopped;
     }
 
+    /** Returns whether the timed faults stay in force until {@link #end}. */
+    boolean leavesHealsToCaller() {
+        return callerHeals;
+    }
+
     /** Injects nothing more, and begins to heal. */
     public void stop() {
         stopped = true;

@@ -13,9 +13,9 @@ import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Puts a scenario's timed faults on lanes. They share one lane, and so take turns at injecting and healing. A fault
- * that waits for an event has a lane of its own, since it must come within milliseconds. If all faults are independent,
- * each has its own lane too.
+ * Puts a scenario's timed faults on lanes. They share one lane, and so take turns at injecting. A fault that waits for
+ * an event has a lane of its own, since it must come within milliseconds. If all faults are independent, each has its
+ * own lane too. No heal waits for its turn.
  */
 public final class TimedLanes {
     private static final Duration POLL = Duration.ofMillis(50);
@@ -40,7 +40,7 @@ public final class TimedLanes {
         this.scheduler = scheduler;
         BiFunction<List<FaultSpec>, ClusterState, Timetable> timetable = (own, seen) ->
                 new Timetable(own, scheduler, seen, load, scheduler::nanos, operations, scheduler::show)
-                        .standingStillWhile(scheduler::awaitsSteadyState);
+                        .standingStillWhile(scheduler::awaitsSteadyState).healingOnLanesOf(scheduler);
         List<FaultSpec> inTurns = new ArrayList<>();
         for (FaultSpec spec : specs) {
             if (specs.stream().allMatch(TimedLanes::isIndependent)) {

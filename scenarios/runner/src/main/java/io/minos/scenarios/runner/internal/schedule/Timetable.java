@@ -15,14 +15,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Injects each fault when its trigger says, and heals it when its time is over. Faults keep the distances that the scenario gives them: the clock
- * they go by stands still while one is injected or healed, and for a while when a one-off fault waits for somebody to hit. For one thread.
+ * Injects each fault when its trigger says, and heals it when its time is over. Injections keep the distances that the
+ * scenario gives them: their clock stands still while a fault is injected or healed, and for a while when a one-off
+ * fault waits for somebody to hit. A {@link PunctualHeal} keeps that from prolonging a fault. For one thread.
  */
 final class Timetable {
     /** A leader comes back within seconds; a node that is dead until the end of the load does not, and the others must have their turn. */
@@ -50,6 +52,7 @@ final class Timetable {
     private Optional<Moment.Seen> moment = Optional.empty();
     private FaultClock.Reading lookedAt;
     private BooleanSupplier awaitsSteadyState = () -> false;
+    private BiFunction<Faults.Injected, Duration, Faults.Injected> watch = (fault, length) -> fault;
     private boolean isHeldBack;
     private boolean keepsRate;
     private long waitedNanos;
@@ -83,6 +86,12 @@ final class Timetable {
     /** Stops the clock while any fault waits for the steady state, so that each keeps its length and its distance. */
     Timetable standingStillWhile(BooleanSupplier faultWaits) {
         awaitsSteadyState = faultWaits;
+        return this;
+    }
+
+    /** Gives each fault a lane of this scheduler, which heals it on time while this thread is busy. */
+    Timetable healingOnLanesOf(FaultScheduler scheduler) {
+        watch = (fault, length) -> new PunctualHeal(fault, length, scheduler);
         return this;
     }
 
@@ -194,7 +203,8 @@ final class Timetable {
                 .orElseGet(() -> faults.inject(aimed(spec)));
         FaultClock.Reading due = due(spec);
         if (!keepsRate) clock.setBack(due);
-        inForce.add(new InForce(fault, spec.duration().isZero() ? Long.MAX_VALUE : due.nanos() + spec.duration().toNanos(), spec));
+        inForce.add(new InForce(watch.apply(fault, spec.duration()),
+                spec.duration().isZero() ? Long.MAX_VALUE : due.nanos() + spec.duration().toNanos(), spec));
         show();
     }
 

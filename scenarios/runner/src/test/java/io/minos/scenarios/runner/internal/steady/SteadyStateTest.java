@@ -179,7 +179,7 @@ class SteadyStateTest implements Faults {
 
         play(PAUSE_N2, 20);
 
-        assertThat(String.join(", ", log)).matches("3 inject n2, [67] down n3 since 5, [67] abort, [67] heal all");
+        assertThat(String.join(", ", log)).matches("3 inject n2, [67] down n3 since 5, [67] abort, [67] heal n2");
         assertThat(abort).startsWith("n3 went down during a fault");
     }
 
@@ -190,7 +190,7 @@ class SteadyStateTest implements Faults {
 
         play(PAUSE_N2, 20);
 
-        assertThat(log).containsExactly("3 inject n2", "7 down n3 since 5", "7 abort", "7 heal all");
+        assertThat(log).containsExactly("3 inject n2", "7 down n3 since 5", "7 abort", "7 heal n2");
     }
 
     @ParameterizedTest
