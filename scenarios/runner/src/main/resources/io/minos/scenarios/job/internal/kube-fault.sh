@@ -26,12 +26,12 @@ is_under_fault() {
   return 1
 }
 
-# evict OPTIONS: unlike a deletion, an eviction obeys the pod's PodDisruptionBudget
+# evict OPTIONS [QUERY]: unlike a deletion, an eviction obeys the pod's PodDisruptionBudget
 evict() {
   # Only kubectl's log of the response has the budget's name.
   response=$(printf '{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "%s"},
     "deleteOptions": {"preconditions": {"uid": "%s"}%s}}' "$pod" "$uid" "$1" |
-    kubectl create --raw "/api/v1/namespaces/$namespace/pods/$pod/eviction" --filename - --v=8 2>&1) && return
+    kubectl create --raw "/api/v1/namespaces/$namespace/pods/$pod/eviction${2-}" --filename - --v=8 2>&1) && return
   budget=$(printf '%s\n' "$response" | sed -n 's/.*The disruption budget \([^"\\]*\).*/\1/p' | tail -n 1)
   [ -z "$budget" ] || fail "the PodDisruptionBudget $budget"
   fail "the API server did not allow its eviction: $(printf '%s\n' "$response" | tail -n 1)"
@@ -53,7 +53,8 @@ check_safety() {
     [ $((${available:-0} + excused)) -ge "$replicas" ] ||
       fail "only ${available:-0} of the $replicas pods of the StatefulSet ${pod%-*} are ready"
   fi
-  evict ', "dryRun": ["All"]'
+  # Admission webhooks learn of a dry run only from the query. Strimzi's Drain Cleaner would restart the pod.
+  evict ', "dryRun": ["All"]' '?dryRun=All'
 }
 
 # Readiness and budgets lag behind the heal of an earlier fault, by a probe's period.

@@ -28,7 +28,9 @@ class KubeFaultTest {
               'create --raw /api/v1/namespaces/db/pods/'*)
                 request=$(cat)
                 [ ! -e refusal ] || { cat refusal >&2; exit 1; }
-                pod=${3%/eviction}
+                pod=${3%/eviction*}
+                # Admission webhooks are told of a dry run only by the URL, and may otherwise act on the request.
+                case $3 in *'?dryRun=All') ;; *) echo "a webhook has seen an eviction" >>changes ;; esac
                 case $request in *dryRun*) ;; *) echo "$request" >>changes; : >"${pod##*/}.evicted" ;; esac ;;
               *) echo "$*" >>changes ;;
             esac
@@ -113,8 +115,16 @@ class KubeFaultTest {
 
         assertThat(run("kube-fault kill kv-0.kv && kube-fault gone kv-0.kv"))
                 .isEqualTo(new Shell.Ended(true, "the pod kv-0 with the UID uid-kv-0 is gone"));
-        assertThat(directory.resolve("changes")).content().containsOnlyOnce("Eviction")
+        assertThat(directory.resolve("changes")).content().containsOnlyOnce("Eviction").containsOnlyOnce("webhook")
                 .contains("\"uid\": \"uid-kv-0\"", "\"gracePeriodSeconds\": 1");
+    }
+
+    @Test
+    void the_trial_eviction_is_a_dry_run_for_admission_webhooks_too() throws IOException {
+        run("kube-fault apply cut.yaml kv-0.kv");
+
+        assertThat(directory.resolve("changes")).content().contains("apply --server-side").doesNotContain("webhook");
+        assertThat(directory.resolve("kv-0.evicted")).doesNotExist();
     }
 
     @Test
