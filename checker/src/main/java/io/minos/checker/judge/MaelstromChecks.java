@@ -7,7 +7,10 @@ import io.minos.checker.check.told.NamedCheck;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
+import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.internal.evidence.FaultsEffective;
+import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.linear.Budget;
 import io.minos.checker.registry.CheckSelection;
@@ -17,6 +20,7 @@ import io.minos.checker.verdict.SkippedCheck;
 import io.minos.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Chooses the checks of a run whose workload is one of Maelstrom's: the workload's model, availability and faults. */
 public final class MaelstromChecks {
@@ -40,6 +44,9 @@ public final class MaelstromChecks {
         List<Check> checks = new ArrayList<>();
         checks.add(searched ? new DependenciesThenSearch(spec.check(recording), recording) : spec.check(recording));
         checks.add(new SuccessfulRequests(recording, history.run().path(AVAILABILITY).asDouble(0)));
+        if (EventIndex.of(history).exits().stream().anyMatch(NodeExit::isUnexpected)) {
+            checks.add(new NodeLogs(Map.of())); // The programs log what they like, so only the exits are judged.
+        }
         List<SkippedCheck> skipped = new ArrayList<>();
         Check faults = new FaultsEffective();
         boolean recorded = !history.notes(F.FAULT_INJECT).isEmpty() || !history.notes(F.FAULT_MISSED).isEmpty();

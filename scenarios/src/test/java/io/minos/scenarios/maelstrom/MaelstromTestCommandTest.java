@@ -49,6 +49,9 @@ class MaelstromTestCommandTest {
                 def send(dest, **body): print(json.dumps({"src": message["dest"], "dest": dest, "body": body}), end="\\r", flush=True)
                 print("message", message["id"], file=sys.stderr, flush=True)
                 nodes = body.get("node_ids", nodes)
+                if "-die" in sys.argv and message["dest"] == "n1" and body["type"] == "broadcast":
+                    print('{"src": "n1", "de', end="", flush=True)
+                    sys.exit("out of luck")
                 if "message" in body: seen.add(body["message"])
                 if body["type"] == "broadcast" and "-relay" in sys.argv:
                     for node in nodes: send(node, type="relay", message=body["message"])
@@ -149,6 +152,15 @@ class MaelstromTestCommandTest {
 
     private Judgement judgement(String run) throws IOException {
         return JudgementFile.read(directory.resolve(run).resolve("result.json"));
+    }
+
+    @Test
+    void a_node_that_dies_within_a_line_leaves_its_request_indeterminate_and_the_run_with_a_verdict() throws IOException {
+        assertThat(broadcast("--", "-relay", "-die")).as(out.toString()).isEqualTo(1);
+
+        assertThat(judgement("run").counts().info()).isPositive();
+        assertThat(judgement("run").checks()).filteredOn(check -> check.check().equals("node-logs")).singleElement()
+                .satisfies(check -> assertThat(check.reason()).contains("n1", "out of luck"));
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -30,12 +31,15 @@ public final class TalkingProgram implements Closeable {
     private static final int UNREAD_MAX = 64;
     private static final int SHOWN_MAX = 120;
     /** No line is empty. */
-    private static final String END = "";
+    private static final Line END = new Line("", false);
     /** No line is blank either. Nothing is read after it. */
-    private static final String TOO_LONG = " ";
+    private static final Line TOO_LONG = new Line(" ", false);
+
+    /** @param isCutOff whether the output has ended within it */
+    private record Line(String text, boolean isCutOff) {}
 
     private final TiedProcess process;
-    private final BlockingQueue<String> lines = new ArrayBlockingQueue<>(UNREAD_MAX);
+    private final BlockingQueue<Line> lines = new ArrayBlockingQueue<>(UNREAD_MAX);
     /** One for each character that may wait in {@code lines}. */
     private final Semaphore room = new Semaphore(LINE_BYTES_MAX);
     private final Thread reader;
@@ -73,8 +77,25 @@ public final class TalkingProgram implements Closeable {
         sendLine(message.line());
     }
 
-    /** Sends a line that is no message. */
-    public synchronized void sendLine(String line) throws IOException {
+    /**
+     * Sends a line, and returns the next line as {@link #next(Duration, Function)} does. The time covers both. A program
+     * that has not even taken the line by then is killed, since nothing else ends a write to a full pipe.
+     */
+    public <T> Optional<T> exchange(String line, Duration within, Function<String, T> parser) throws IOException {
+        long endNanos = System.nanoTime() + within.toNanos();
+        var sent = new CompletableFuture<Boolean>().completeOnTimeout(false, within.toNanos(), TimeUnit.NANOSECONDS);
+        sent.thenAccept(inTime -> {
+            if (!inTime) process.root().destroyForcibly();
+        });
+        try {
+            sendLine(line);
+        } catch (IOException e) {
+            // It has ended, and its output tells how.
+        }
+        return sent.complete(true) ? next(Duration.ofNanos(endNanos - System.nanoTime()), parser) : Optional.empty();
+    }
+
+    private synchronized void sendLine(String line) throws IOException {
         OutputStream input = process.root().getOutputStream();
         input.write((line + "\n").getBytes(StandardCharsets.UTF_8));
         input.flush();
@@ -93,7 +114,7 @@ public final class TalkingProgram implements Closeable {
 
     /** Returns the next line as {@code parser} reads it, which throws a clause about a line that it cannot read. */
     public <T> Optional<T> next(Duration within, Function<String, T> parser) throws IOException {
-        String line;
+        Line line;
         try {
             line = lines.poll(Math.max(0, within.toNanos()), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
@@ -108,11 +129,15 @@ public final class TalkingProgram implements Closeable {
         } else if (line.equals(TOO_LONG)) {
             throw new IllegalArgumentException("printed a line of more than " + (LINE_BYTES_MAX >> 20) + " MiB, the limit of a message");
         }
-        room.release(line.length());
+        String text = line.text();
+        room.release(text.length());
         try {
-            return Optional.of(parser.apply(line));
+            return Optional.of(parser.apply(text));
         } catch (IllegalArgumentException e) {
-            String shown = line.length() > SHOWN_MAX ? line.substring(0, SHOWN_MAX) + "…" : line;
+            String shown = text.length() > SHOWN_MAX ? text.substring(0, SHOWN_MAX) + "…" : text;
+            if (line.isCutOff()) {
+                throw new EOFException("ended" + status() + " in the middle of the line \"" + shown + "\"");
+            }
             throw new IllegalArgumentException("printed \"" + shown + "\", which " + e.getMessage(), e);
         }
     }
@@ -135,7 +160,7 @@ public final class TalkingProgram implements Closeable {
             var line = new ByteArrayOutputStream();
             for (int next = output.read(); next >= 0; next = output.read()) {
                 if (next == '\n' || next == '\r') {
-                    take(line);
+                    take(line, false);
                 } else if (line.size() < LINE_BYTES_MAX) {
                     line.write(next);
                 } else {
@@ -144,7 +169,7 @@ public final class TalkingProgram implements Closeable {
                     break;
                 }
             }
-            take(line);
+            take(line, true);
         } catch (IOException e) {
             // closed, which is an end as well
         } catch (InterruptedException e) {
@@ -153,12 +178,12 @@ public final class TalkingProgram implements Closeable {
         tellEnd();
     }
 
-    private void take(ByteArrayOutputStream line) throws InterruptedException {
+    private void take(ByteArrayOutputStream line, boolean isCutOff) throws InterruptedException {
         String text = line.toString(StandardCharsets.UTF_8).strip();
         line.reset();
         if (!text.isEmpty()) {
             room.acquire(text.length());
-            lines.put(text);
+            lines.put(new Line(text, isCutOff));
         }
     }
 
@@ -170,10 +195,13 @@ public final class TalkingProgram implements Closeable {
         }
     }
 
-    /** Ends it, with all that came of it. */
+    /** Ends it, with all that came of it. The reader ends last, so that the program never meets a closed pipe. */
     @Override
     public void close() throws IOException {
-        reader.interrupt();
-        process.end();
+        try {
+            process.end();
+        } finally {
+            reader.interrupt();
+        }
     }
 }

@@ -7,6 +7,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.internal.events.ExitFacts;
+import io.minos.checker.internal.events.NodeExit;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.cluster.LogFiles;
@@ -24,6 +25,7 @@ import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.identity.internal.BuildSource;
+import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.logs.internal.LogStamper;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.maelstrom.TalkingProgram;
@@ -104,7 +106,7 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
         return network;
     }
 
-    /** Returns what ends the run early: a node that exits by itself or violates the protocol. */
+    /** Returns what ends the run early: a node that does not start or violates the protocol. */
     FirstFailure failure() {
         return failure;
     }
@@ -158,7 +160,7 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
                     Map.of(MaelstromProgram.DATA_VARIABLE, data.toString()), Optional.empty());
             process.process().onExit().thenRun(new LogStamper(log(node))::close);
             ProcessorMeter.assign(process.process(), ProcessorMeter.Role.NODES);
-            running.put(node, NodeProgram.awaitingInit(node, process, log(node), network, failure::fail));
+            running.put(node, new NodeProgram(node, process, log(node), network, end -> ended(node, end), failure::fail));
             recordState(node, "started", "pid " + process.process().pid());
         }
         greet(nodes, node -> {
@@ -208,6 +210,24 @@ final class MaelstromCluster implements ClusterLifecycle, Nodes, Processes, Data
         int status = process.process().exitValue();
         record(ExitFacts.of(true, status).writeTo(JsonNodeFactory.instance.objectNode().put("node", node)));
         return status;
+    }
+
+    /** A node that exits after it has served is judged as any store's, and its open requests are indeterminate. */
+    private void ended(String node, HarnessFailure unlessItHasServed) {
+        NodeProgram process = running.get(node);
+        if (process == null || !serving.remove(node)) {
+            failure.fail(unlessItHasServed);
+            return;
+        }
+        String logged = LastError.of(log(node));
+        try {
+            process.close();
+            running.remove(node, process);
+            record(ExitFacts.of(false, process.process().exitValue())
+                    .writeTo(JsonNodeFactory.instance.objectNode().put("node", node)).put(NodeExit.LOGGED, logged));
+        } catch (IOException | HarnessFailure e) {
+            failure.fail(unlessItHasServed);
+        }
     }
 
     private void recordState(String node, String state, String detail) {

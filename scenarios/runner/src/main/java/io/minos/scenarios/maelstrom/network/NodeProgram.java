@@ -7,6 +7,7 @@ import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.maelstrom.Message;
 import io.minos.scenarios.maelstrom.TalkingProgram;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,30 +25,24 @@ public final class NodeProgram implements Party, Closeable {
     private final Path log;
     private final TalkingProgram program;
     private final Network network;
+    private final Consumer<HarnessFailure> onEnd;
     private final Consumer<HarnessFailure> onFailure;
     /** A node that reads slowly must not hold up those who write to it: two of them could wait for each other. */
     private final BlockingQueue<Message> inbox = new LinkedBlockingQueue<>();
     private final List<Thread> threads;
     private final List<Message> beforeInit = new ArrayList<>();
-    private boolean awaitsInit;
+    private boolean awaitsInit = true;
     private volatile boolean closed;
 
     /**
-     * Starts it and joins it to the network.
+     * Joins a program to the network. It receives its {@code init} first, and then what others sent it earlier.
      *
-     * @param onFailure told once, if it ends or does not speak the protocol
+     * @param onEnd told once if it ends by itself, with the failure for a run that cannot go on without it
+     * @param onFailure told once if it does not speak the protocol
      */
-    public NodeProgram(String name, List<String> command, Path log, Network network, Consumer<HarnessFailure> onFailure) throws IOException {
-        this(name, TalkingProgram.start(command, log), log, network, onFailure, false);
-    }
-
-    /** Joins a program to the network. It receives its {@code init} first, and then what others sent it earlier. */
-    public static NodeProgram awaitingInit(String name, TalkingProgram program, Path log, Network network, Consumer<HarnessFailure> onFailure) {
-        return new NodeProgram(name, program, log, network, onFailure, true);
-    }
-
-    private NodeProgram(String name, TalkingProgram program, Path log, Network network, Consumer<HarnessFailure> onFailure, boolean awaitsInit) {
-        this.awaitsInit = awaitsInit;
+    public NodeProgram(String name, TalkingProgram program, Path log, Network network, Consumer<HarnessFailure> onEnd,
+            Consumer<HarnessFailure> onFailure) {
+        this.onEnd = onEnd;
         this.name = name;
         this.log = log;
         this.network = network;
@@ -96,7 +91,8 @@ public final class NodeProgram implements Party, Closeable {
             }
         } catch (IOException | IllegalArgumentException e) {
             if (!closed) {
-                onFailure.accept(new HarnessFailure("node " + name + " " + e.getMessage() + "; its log " + log + " says last: " + LastError.of(log)));
+                (e instanceof EOFException ? onEnd : onFailure).accept(new HarnessFailure(
+                        "node " + name + " " + e.getMessage() + "; its log " + log + " says last: " + LastError.of(log)));
             }
         }
     }
@@ -105,7 +101,10 @@ public final class NodeProgram implements Party, Closeable {
     public void close() throws IOException {
         closed = true;
         network.leave(name, this);
-        threads.forEach(Thread::interrupt);
-        program.close();
+        try {
+            program.close();
+        } finally {
+            threads.forEach(Thread::interrupt);
+        }
     }
 }

@@ -89,15 +89,12 @@ final class Adapter implements Closeable {
         long id = ++asked;
         Message request = new Message(client, node, body).asking(id);
         try {
-            send(request);
-            Message answer = program.next(within).orElseThrow(() -> unanswered(TIMEOUT, "does not answer " + request.type() + " within " + within.toMillis() + " ms"));
+            Message answer = program.exchange(request.line(), within, Message::parse).orElseThrow(() ->
+                    unanswered(TIMEOUT, "does not answer " + request.type() + " within " + within.toMillis() + " ms"));
             return answered(request, id, answer);
         } catch (IOException e) {
             throw unanswered(ENDED, e.getMessage() + " when it was asked to " + request.type());
         } catch (IllegalArgumentException e) {
-            if (killed) {
-                throw unanswered(ENDED, "was killed in the middle of a line");
-            }
             throw complaint(node, log, e.getMessage());
         }
     }
@@ -117,14 +114,6 @@ final class Adapter implements Closeable {
             return message.map(Message::body);
         } catch (IOException e) {
             throw unanswered(ENDED, e.getMessage() + " while it watched");
-        }
-    }
-
-    private void send(Message request) {
-        try {
-            program.send(request);
-        } catch (IOException e) {
-            // it has ended: its output, which ends as well, tells how
         }
     }
 

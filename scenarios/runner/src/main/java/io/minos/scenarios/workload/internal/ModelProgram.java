@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A model in any language: a program that prints its initial state, and then answers each step with a line of JSON. */
@@ -72,8 +71,8 @@ final class ModelProgram implements NondeterministicModel<JsonNode, CustomAction
         if (result != null) request.set(RESULT, result);
         try {
             TalkingProgram running = running();
-            running.sendLine(request.toString());
-            JsonNode step = answer(running, ModelProgram::isStep, "just state and result, or just a list of states");
+            JsonNode step = required(running.exchange(request.toString(), WAIT_MAX, line ->
+                    ProgramFiles.parse(line, ModelProgram::isStep, "just state and result, or just a list of states")));
             // One line too many would shift all later answers to the wrong steps.
             if (running.next(operationsSeen.add(operation.name()) ? SURPLUS_WAIT : Duration.ZERO, line -> line)
                     .isPresent()) {
@@ -98,15 +97,14 @@ final class ModelProgram implements NondeterministicModel<JsonNode, CustomAction
             running = TalkingProgram.start(command, files.errors(), directory, Map.of("PYTHONUNBUFFERED", "1"),
                     Optional.empty());
             program = running;
-            initial = answer(running, first -> first.has(STATE), "the initial state as state").get(STATE);
+            initial = required(running.next(WAIT_MAX, line ->
+                    ProgramFiles.parse(line, first -> first.has(STATE), "the initial state as state"))).get(STATE);
         }
         return running;
     }
 
-    private static JsonNode answer(TalkingProgram from, Predicate<JsonNode> isComplete, String needs)
-            throws IOException {
-        return from.next(WAIT_MAX, line -> ProgramFiles.parse(line, isComplete, needs))
-                .orElseThrow(() -> new IOException("printed nothing"));
+    private static JsonNode required(Optional<JsonNode> answer) throws IOException {
+        return answer.orElseThrow(() -> new IOException("printed nothing"));
     }
 
     @Override

@@ -2,6 +2,7 @@
 # With HOST:PORT and a command, it becomes that command, and a child serves its input and output at the address.
 # With HOST:PORT alone, it connects its own input and output to that address.
 use strict;
+use Fcntl qw(F_SETFD);
 use IO::Select;
 use IO::Socket::INET;
 use Socket qw(IPPROTO_TCP TCP_NODELAY);
@@ -12,6 +13,9 @@ if (@command) {
     $listener = IO::Socket::INET->new(LocalAddr => $address, Listen => 256, ReuseAddr => 1) or die "$address: $!\n";
     pipe(my $input, $requests) and pipe($responses, my $output) or die "pipe: $!\n";
     if (fork // die "fork: $!\n") {
+        # Minos may end the relay first. The adapter keeps the relay's ends of both pipes open, because it would
+        # otherwise fail on a closed pipe just before its own end, and its log would show a crash.
+        fcntl $_, F_SETFD, 0 or die "fcntl: $!\n" for $requests, $responses;
         open(STDIN, '<&', $input) and open(STDOUT, '>&', $output) and exec @command;
         die "cannot run $command[0]: $!\n";
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Adapters in a few lines of shell, which note what they are asked. */
-@Timeout(30)
+@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AdapterTest {
     private static final String SCRIPT = """
             while read -r line; do
@@ -169,6 +169,35 @@ class AdapterTest {
             assertThat(unanswered.error()).hasToString(error);
             assertThat(unanswered.error().definite()).isFalse();
         });
+        assertThat(adapter.isUsable()).isFalse();
+    }
+
+    @Test
+    void an_exit_in_the_middle_of_a_response_is_an_end_and_no_violation_of_the_protocol() throws Exception {
+        start("write) printf '{\"src\":\"n1\",\"de'; exit 3 ;;");
+
+        assertThatThrownBy(() -> adapter.ask(Message.body("write"), Duration.ofSeconds(10)))
+                .isInstanceOfSatisfying(Unanswered.class, e -> assertThat(e.error().definite()).isFalse())
+                .hasMessageStartingWith("adapter-ended (ended with exit status 3 in the middle of the line");
+        assertThat(adapter.isUsable()).isFalse();
+    }
+
+    @Test
+    void a_last_response_needs_no_end_of_line() throws Exception {
+        start("write) printf '{\"src\":\"n1\",\"dest\":\"c1\",\"body\":{\"type\":\"write_ok\",\"in_reply_to\":2}}';"
+                + " exit ;;");
+
+        assertThat(adapter.ask(Message.body("write"), Duration.ofSeconds(10)).get("type").asText()).isEqualTo("write_ok");
+    }
+
+    @Test
+    void the_deadline_also_covers_a_request_that_is_larger_than_the_pipe_and_is_never_read() throws Exception {
+        start("read) " + unasked("{\"type\":\"read_ok\",\"in_reply_to\":2}") + "sleep 600 ;;");
+        adapter.ask(Message.body("read"), Duration.ofSeconds(10));
+
+        assertThatThrownBy(() -> adapter.ask(Message.body("write").put("value", "x".repeat(2 << 20)), Duration.ofMillis(200)))
+                .isInstanceOfSatisfying(Unanswered.class, e -> assertThat(e.error().definite()).isFalse())
+                .hasMessageStartingWith("timeout");
         assertThat(adapter.isUsable()).isFalse();
     }
 
