@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.eclipse.jetty.client.BytesRequestContent;
 import org.eclipse.jetty.client.CompletableResponseListener;
@@ -60,7 +61,8 @@ public final class EtcdClient implements Endpoint {
     private final @Nullable GrpcEndpoint grpc;
     private final String endpoint;
     private final Duration timeout;
-    private final Object owner;
+    /** Stands for the connections to the gateway, and says whether there may be any. */
+    private final AtomicBoolean owner;
     /** Set while {@code /debug/vars} stands in for a refused {@code Status}, so that polls need one request. */
     private volatile @Nullable Outcome<StatusResponse> statusRefusal;
 
@@ -73,10 +75,11 @@ public final class EtcdClient implements Endpoint {
     }
 
     EtcdClient(Supplier<HttpTransport> http, String endpoint, Duration timeout, @Nullable GrpcEndpoint grpc) {
-        this(http, endpoint, timeout, grpc, new Object());
+        this(http, endpoint, timeout, grpc, new AtomicBoolean());
     }
 
-    private EtcdClient(Supplier<HttpTransport> http, String endpoint, Duration timeout, @Nullable GrpcEndpoint grpc, Object owner) {
+    private EtcdClient(Supplier<HttpTransport> http, String endpoint, Duration timeout, @Nullable GrpcEndpoint grpc,
+            AtomicBoolean owner) {
         if (timeout.isNegative() || timeout.isZero()) {
             throw new IllegalArgumentException("timeout must be positive: " + timeout);
         }
@@ -103,6 +106,7 @@ public final class EtcdClient implements Endpoint {
         if (grpc != null) {
             return grpc.call(rpc, request);
         }
+        owner.set(true);
         var exchange = new Exchange<>(rpc, request);
         Request sent = post(rpc.path(), ProtoJson.write(request), owner)
                 .timeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
@@ -133,9 +137,12 @@ public final class EtcdClient implements Endpoint {
         return Optional.ofNullable(grpc);
     }
 
-    /** Connections to the gateway end by themselves when they have been idle for some time. */
+    /** The connection for pages such as {@code /metrics} ends by itself when it has been idle for some time. */
     @Override
     public void close() {
+        if (owner.getAndSet(false)) {
+            http.get().hangUp(owner);
+        }
         if (grpc != null) {
             grpc.close();
         }

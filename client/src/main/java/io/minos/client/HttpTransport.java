@@ -85,6 +85,12 @@ public final class HttpTransport implements Closeable {
         return authorized.isEmpty() ? request : request.headers(headers -> headers.put(HttpHeader.AUTHORIZATION, authorized));
     }
 
+    /** Closes the owner's connections, and ends its requests. A later request connects again. */
+    void hangUp(Object owner) {
+        http.getDestinations().stream().filter(destination -> owner.equals(destination.getOrigin().getTag()))
+                .forEach(http::removeDestination);
+    }
+
     @Override
     public void close() {
         try {

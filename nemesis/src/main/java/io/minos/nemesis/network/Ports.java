@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.stream.IntStream;
 
 /**
  * Free ports of the loopback interface. A process goes through them in an order of its own, so none is given a second time, to
- * somebody who has not yet bound it, before all others were. For each, another port far above it stays bound for a while. That
+ * somebody who has not yet bound it, before all others were. For each, another port far above it stays bound until its release. That
  * tells other runs on this machine that it is taken, also before its node has started and while that is dead.
  */
 public final class Ports {
@@ -77,7 +78,16 @@ public final class Ports {
         }
     }
 
-    /** The claim of a cluster that this process has run outlasts the cluster. */
+    /** Gives up the claims to the ports of a cluster that has ended. */
+    public static synchronized void release(Collection<Integer> ports) throws IOException {
+        for (Socket claim : List.copyOf(CLAIMS)) {
+            if (ports.contains(claim.getLocalPort() - COUNT) && CLAIMS.remove(claim)) {
+                claim.close();
+            }
+        }
+    }
+
+    /** This process may still have the claim to a port that it has given before. */
     private static synchronized boolean renewClaim(int port) {
         Optional<Socket> own = CLAIMS.stream().filter(claim -> claim.getLocalPort() == port + COUNT).findFirst();
         own.filter(CLAIMS::remove).ifPresent(CLAIMS::add);

@@ -2,6 +2,7 @@ package io.minos.junit.harness;
 
 import io.minos.checker.history.Action;
 import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.Recorder;
@@ -13,28 +14,40 @@ import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.Store;
 import io.minos.junit.port.OpenCall;
 import io.minos.scenarios.cluster.ProcessIds;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The processes of the history, as tests call. One does one thing at a time, and never comes back after an unknown outcome; so each call
- * takes one that is idle, or a new one. Thread-safe.
+ * takes one that is idle, or a new one, and likewise a connection. Thread-safe.
  */
 final class Callers {
     private static final String RECORDED = "get and delete with a key, put with key and value, cas with key, expected value and new value";
     private static final long ENDED_WITHIN_SECONDS = 10;
+
+    /** @param epoch that in which it was made */
+    private record Connection(Store store, long epoch) {}
 
     private final Function<String, Store> connect;
     private final Recorder recorder;
     private final ProcessIds ids;
     private final Keys keys;
     private final ConcurrentLinkedDeque<String> idle = new ConcurrentLinkedDeque<>();
+    private final Map<String, Deque<Connection>> idleConnections = new ConcurrentHashMap<>();
+    /** Counts the events that may have broken a connection. */
+    private final AtomicLong epoch = new AtomicLong();
     private final Phaser underWay = new Phaser(1);
     private boolean over;
 
@@ -50,9 +63,31 @@ final class Callers {
     Outcome<Answer> ask(String node, String key, Operation operation) {
         keys.touch(key);
         String process = take();
-        Outcome<Answer> outcome = new RecordedStore(recorder, connect.apply(node), node).perform(process, operation).join();
+        Deque<Connection> free = idleConnections.computeIfAbsent(node, any -> new ConcurrentLinkedDeque<>());
+        Connection connection = takeConnection(free, node);
+        Outcome<Answer> outcome =
+                new RecordedStore(recorder, connection.store(), node).perform(process, operation).join();
+        free.addFirst(connection);
         giveBack(process, !(outcome instanceof Outcome.Info));
         return outcome;
+    }
+
+    private Connection takeConnection(Deque<Connection> free, String node) {
+        long now = epoch.get();
+        for (Connection kept = free.pollFirst(); kept != null; kept = free.pollFirst()) {
+            if (kept.epoch() == now) {
+                return kept;
+            }
+            kept.store().disconnect();
+        }
+        return new Connection(connect.apply(node), now);
+    }
+
+    /** Takes each event of the history. A test's call after a heal must not fail on a connection from before it. */
+    void observe(Event event) {
+        if (event.f().equals(F.FAULT_HEALED) || event.f().equals(F.NODE_STATE)) {
+            epoch.incrementAndGet();
+        }
     }
 
     private String take() {
@@ -151,6 +186,9 @@ final class Callers {
         }
         synchronized (this) {
             over = true;
+        }
+        for (Deque<Connection> free : idleConnections.values()) {
+            Stream.generate(free::pollFirst).takeWhile(Objects::nonNull).forEach(kept -> kept.store().disconnect());
         }
     }
 }

@@ -108,6 +108,7 @@ final class OwnCluster implements DrivenCluster {
         hold = ofTest.hold().map(option -> new Hold(option, directory, false));
         hold.ifPresent(progress::holdBy);
         callers = new Callers(node -> cluster.connect(node, TIMEOUT), run.recorder(), run.ids(), keys);
+        run.recorder().tell(callers::observe);
         nemesis = new OwnNemesis(cluster, spec, offer, run.recorder(), random.split(),
                 hold.map(any -> this::holdAtViolation));
     }

@@ -41,6 +41,7 @@ import io.minos.nemesis.internal.members.StuckMembers;
 import io.minos.nemesis.internal.surge.Surges;
 import io.minos.nemesis.internal.trigger.MomentSources;
 import io.minos.nemesis.network.DirectAccess;
+import io.minos.nemesis.network.Ports;
 import io.minos.nemesis.network.internal.PortLedger;
 import io.minos.reports.internal.CrashFiles;
 import io.minos.scenarios.cluster.SystemUnderTest.Leadership;
@@ -625,6 +626,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
             atShutdown.cancel();
         } finally {
             ports.release();
+            Ports.release(ports.given());
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
