@@ -61,8 +61,8 @@ run_deep_tests() {
   begin_tests
   bypass_python_shim
   # One module's failure must not keep the later ones from their turn.
-  logged_maven -T2 -Dlint.skip -Dgroups=oracle -Dminos.deep=true -Dminos.seed="$seed" -Dsurefire.tier=4 \
-    -Dmaven.test.failure.ignore -Dsurefire.failIfNoSpecifiedTests=false -pl scenarios -am test "${others[@]}"
+  logged_maven -T2 -Dlint.skip -Dall.tags=oracle -Dgroups=oracle -Dminos.deep=true -Dminos.seed="$seed" -Dsurefire.tier=4 \
+    -Dmaven.test.failure.ignore -Dsurefire.failIfNoSpecifiedTests=false -pl scenarios/junit -am package "${others[@]}"
   if [ "$ended" != 0 ] || grep -q '^\[[^]]*\] \[ERROR\]' "$test_log"; then fail_tests "$again repeats it"; fi
   case $(print_totals) in 'Tests run: 0,'*) fail "no test with the tag oracle was selected" 254 ;; esac
   end_tests --strict

@@ -1,6 +1,7 @@
 package io.minos.reports;
 
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.internal.events.RunEnd;
 import io.minos.checker.internal.evidence.ShapeEvidence;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.plan.ArrivalAccount;
@@ -57,6 +58,9 @@ public final class Caveats {
         CrossCheck.in(judgement.checks()).forEach(second -> caveats.add(new Caveat(CROSS_CHECK, second.sentence())));
         Optional.ofNullable(judgement.run().get(Judge.FAIL_FAST))
                 .ifPresent(sentence -> caveats.add(new Caveat("fail-fast", String.valueOf(sentence))));
+        Optional.ofNullable(judgement.run().get(RunEnd.UNFINISHED))
+                .filter(any -> judgement.verdict() == Verdict.INVALID && !judgement.run().containsKey(Judge.FAIL_FAST))
+                .ifPresent(sentence -> caveats.add(new Caveat("history", String.valueOf(sentence))));
         Optional.ofNullable(judgement.run().get(PlayedRound.FACT))
                 .ifPresent(storm -> caveats.add(new Caveat("storm", "The storm had " + RunFacts.text(storm) + ".")));
         ArrivalAccount.shortfallsIn(judgement.run()).forEach(sentence -> caveats.add(new Caveat("arrivals", sentence)));

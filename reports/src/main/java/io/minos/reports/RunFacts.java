@@ -5,6 +5,7 @@ import static java.util.Map.entry;
 import io.minos.checker.check.ExcusingCheck;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.events.EmptiedNodes;
+import io.minos.checker.internal.events.RunEnd;
 import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.facts.FinalReads;
 import io.minos.checker.internal.logs.NodeLogs;
@@ -49,7 +50,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
             NodeLogs.ROUTINE_TRACES, RunHeader.REMOTE, Judgement.HARNESS_FAILURES, EmptiedNodes.JOIN,
             RunHeader.CRASH_STATE, RunHeader.CRASH_POINT, StateReach.FACT, PlayedEpisode.FACT, PlayedRound.FACT, PlanAccount.FACT,
             RevisionMonotonic.SPARSE, Judge.WEAKER_PROMISES, Judge.EXCUSED_VIOLATIONS, Judge.LOST_UNDER_HINT,
-            Judge.FAIL_FAST, SegmentedJudgement.GROWTH,
+            Judge.FAIL_FAST, RunEnd.UNFINISHED, SegmentedJudgement.GROWTH,
             ExcusingCheck.EXCUSED_COUNT, ArrivalAccount.FACT, "targetBuild", "finalTargetBuild",
             Judge.RECORDED_WITH, CheckSelection.NOT_JUDGED, FinalReads.NO_KEYS, Baseline.FACT, RunClues.FACT,
             "skipReasons", "targetParameters", "repeatRate", "sweeps");

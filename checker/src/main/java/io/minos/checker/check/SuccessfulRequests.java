@@ -11,7 +11,6 @@ import io.minos.checker.verdict.CheckResult;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -61,20 +60,10 @@ public record SuccessfulRequests(Recording recording, double required) implement
                 ruling.doubt("no " + operation.f() + " succeeded; the first ended with " + operation.error());
             }
         }
-        findUnfinishedRun(history, ruling);
         findFailedRecovery(history, ruling);
         findOutageAtTheEnd(ruling);
         ruling.proved();
         return ruling.result(figure + (required == 0 ? "" : ", and " + percent(required) + " had to"));
-    }
-
-    /** A run that broke off, for instance because a node exited, has had neither all its load nor its recovery. */
-    private static void findUnfinishedRun(History history, Ruling ruling) {
-        List<String> phases = history.notes(F.PHASE).stream().map(Event::value).filter(Objects::nonNull)
-                .map(phase -> phase.path("name").asText()).toList();
-        if (phases.contains("setup") && !phases.contains("done")) {
-            ruling.doubt("the run was interrupted in the phase " + phases.get(phases.size() - 1));
-        }
     }
 
     /** A store that stops serving for good has few requests against it, since each of them waits for its timeout. */

@@ -122,6 +122,9 @@ public final class F {
     /** {@code {"nanos"}}: this machine's processors were saturated, for so long before this event. */
     public static final String PROCESSORS_BUSY = "processors-busy";
     public static final String HARNESS_FAILURE = "harness-failure";
+    public static final String MEMBER_TRIAL = "member-trial";
+    /** The closing record of a run: nothing after it can change the verdict. */
+    public static final String RUN_END = "run-end";
     /**
      * {@code {"reached"}}: operations a second that the clients came to, of those that the run's {@code rate} asked for; and how busy they were:
      * {@code "waiting"}, {@code "resting"}, {@code "processors"}, {@code "ofProcessors"}, {@code "machine"}.

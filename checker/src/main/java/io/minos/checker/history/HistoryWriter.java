@@ -30,6 +30,7 @@ public final class HistoryWriter implements Recorder, Closeable {
     private boolean dirty;
     private boolean closed;
     private boolean sealed;
+    private long writtenLines;
     private @Nullable IOException failure;
     private Consumer<Event> listener = event -> {};
 
@@ -77,6 +78,7 @@ public final class HistoryWriter implements Recorder, Closeable {
         write(file, events);
         var writer = new HistoryWriter(file, Files.newBufferedWriter(file, StandardOpenOption.APPEND), timeNanos);
         writer.nextIndex = events.size();
+        writer.writtenLines = events.size();
         writer.flusher.start();
         return writer;
     }
@@ -126,10 +128,17 @@ public final class HistoryWriter implements Recorder, Closeable {
     /** The caller holds this writer's lock from before it reads the event's index and time. */
     private Event append(Event event) {
         if (closed) throw new HarnessFailure("The history " + file + " is closed; " + event.f() + " of process " + event.process() + " came too late.");
-        if (failure != null) throw unwritable(failure);
+        if (!sealed) write(event);
         nextIndex++;
+        listener.accept(event);
+        return event;
+    }
+
+    private void write(Event event) {
+        if (failure != null) throw unwritable(failure);
         try {
-            if (!sealed) lines.write(event);
+            lines.write(event);
+            writtenLines++;
             dirty = true;
         } catch (IOException e) {
             failure = e;
@@ -138,14 +147,25 @@ public final class HistoryWriter implements Recorder, Closeable {
             failure = new IOException(e.getMessage(), e); // Half a line has been written, so no other may follow.
             throw unwritable(failure);
         }
-        listener.accept(event);
-        return event;
     }
 
     /** Ends the file here. Later events reach only the listeners. */
     public synchronized void seal() {
-        flush();
         sealed = true;
+        flush();
+    }
+
+    /** Seals the file at once, and then lets only the given code add its last lines. */
+    public void sealWith(Consumer<Recorder> lastLines) {
+        seal();
+        lastLines.accept((process, node, type, f, value, error, facts) -> {
+            synchronized (this) {
+                var event = new Event(writtenLines, timeNanos(), process, node, type, f, value, error, facts);
+                write(event);
+                flush();
+                return event;
+            }
+        });
     }
 
     /** Returns the {@link System#nanoTime} at which the clock of the events showed zero. */
@@ -190,7 +210,11 @@ public final class HistoryWriter implements Recorder, Closeable {
         synchronized (this) {
             if (closed) return;
             closed = true;
-            out.close();
+            try {
+                out.close();
+            } catch (IOException e) {
+                if (!sealed) throw e; // Sealing has thrown already, if the file could not take all.
+            }
         }
     }
 

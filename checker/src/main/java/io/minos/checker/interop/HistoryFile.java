@@ -5,6 +5,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.SavedText;
 import io.minos.checker.internal.etcd.report.EtcdReport;
+import io.minos.checker.internal.events.RunEnd;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.EOFException;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -141,7 +143,9 @@ public final class HistoryFile {
     private static Recording own(Path file) {
         History history = HistoryReader.read(file);
         boolean torn = history.run().has(HistoryReader.CUT_OFF_LINE);
-        return new Recording(file.toString(), Format.MINOS, MinosHistory.read(history), torn ? List.of(Recording.TRUNCATED) : List.of());
+        List<String> remarks = new ArrayList<>(torn ? List.of(Recording.TRUNCATED) : List.of());
+        if (RunEnd.whyUnfinished(history).isPresent()) remarks.add(Recording.UNFINISHED_RUN);
+        return new Recording(file.toString(), Format.MINOS, MinosHistory.read(history), remarks);
     }
 
     /** What a person may have written above the history. @return how many lines it took */

@@ -9,6 +9,7 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.internal.events.RunEnd;
 import io.minos.checker.linear.Span;
 import io.minos.checker.model.named.Datum;
 import io.minos.checker.model.named.NamedModel;
@@ -49,6 +50,7 @@ public record Recording(String file, Format format, List<Recorded> operations, L
     static final String CUT_OFF = "the file is cut off";
     static final String UNENDED = "its last line has no line end and is not an event; the events before it are checked";
     static final String TRUNCATED = "its last line is truncated and was skipped";
+    static final String UNFINISHED_RUN = "its run did not finish";
     private static final int MESSAGE_MAX = 300;
 
     public Recording {
@@ -247,6 +249,7 @@ public record Recording(String file, Format format, List<Recorded> operations, L
         ObjectNode run = JsonNodeFactory.instance.objectNode().put(RECORDED_AS, format.toString());
         facts.forEach(run::put);
         if (isCutOff()) run.put(HistoryReader.CUT_OFF_LINE, true);
+        if (remarks.contains(UNFINISHED_RUN)) run.put(RunEnd.AWAITED, true);
         long before = events.isEmpty() ? 0 : events.get(0).index() - 1;
         events.add(0, new Event(before, 0, Event.RUNNER, null, Event.Type.INFO, F.RUN, run, null, null));
         return History.of(events);

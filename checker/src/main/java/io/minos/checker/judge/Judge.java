@@ -8,6 +8,7 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.custom.CustomChecks;
 import io.minos.checker.internal.etcd.api.HeldBackRequests;
 import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.RunEnd;
 import io.minos.checker.internal.evidence.MissingEvidence;
 import io.minos.checker.internal.relaxation.RelaxationSearch;
 import io.minos.checker.linear.Budget;
@@ -130,7 +131,8 @@ public final class Judge {
     }
 
     /** Judges a recorded run by the checks that the registry chooses for it, and by its certificate. */
-    public Judgement judgeRun(History history, CheckContext context) {
+    public Judgement judgeRun(History recorded, CheckContext context) {
+        History history = RunEnd.withoutProvisionalReads(recorded);
         Supplier<ParsedHistory> lines = Certification.read(history, executor);
         ExactSearch.of(history).offer(lines);
         CheckSelection selection = select(history, context);
@@ -150,7 +152,7 @@ public final class Judge {
                 .orElse(results);
     }
 
-    /** Returns a budget that also ends with an interrupt, by which a hunt stops its last run. */
+    /** Returns a budget that also ends with an interrupt. */
     private Budget untilInterrupted(Duration time) {
         Thread judging = Thread.currentThread();
         long nanos = time.toNanos();

@@ -9,6 +9,7 @@ import io.minos.checker.history.Operation;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.RecordedFault;
+import io.minos.checker.internal.events.RunEnd;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.logs.RunClues;
 import io.minos.checker.internal.plan.ArrivalAccount;
@@ -64,8 +65,14 @@ final class RunVerdict {
         reason = reason(verdict, results, counts, injected);
         Experiments experiments = new Experiments(history);
         List<String> failures = harnessFailures(history, results);
+        Optional<String> unfinished = RunEnd.whyUnfinished(history);
+        if (unfinished.isPresent() && verdict != Verdict.INVALID) {
+            verdict = Verdict.UNKNOWN;
+            reason = unfinished.get();
+        }
         endedEarly(experiments.abort(), failures);
         Map<String, Object> facts = facts(logs);
+        unfinished.ifPresent(why -> facts.put(RunEnd.UNFINISHED, why));
         lostUnderHint.ifPresent(hint -> facts.put(Judge.LOST_UNDER_HINT, hint));
         if (!failures.isEmpty()) facts.put(Judgement.HARNESS_FAILURES, failures);
         List<FaultRecord> faults = Stream.concat(injected.stream(), EventIndex.of(history).neverInjected().stream())
@@ -132,6 +139,7 @@ final class RunVerdict {
         if (!history.run().isObject()) return Map.of();
         Map<String, Object> run = PlainJson.map(history.run());
         run.remove(StoreProfile.FIELD);
+        run.remove(RunEnd.AWAITED);
         run.putAll(BuildNote.facts(history));
         ArrivalAccount.copy(history, run);
         history.notes(F.RATE).stream().findFirst().map(Event::value)

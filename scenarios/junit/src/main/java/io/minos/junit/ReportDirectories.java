@@ -35,7 +35,7 @@ record ReportDirectories(Path parent) {
         return plain.substring(Math.max(0, plain.length() - NAME_MAX)); // the end tells more than the beginning
     }
 
-    /** Not there yet. What an earlier build left is deleted, unless it is INVALID; a test that runs again, or for another argument, gets a number: {@code NAME-2}. */
+    /** Not there yet. What an earlier build left is deleted, unless it is INVALID or was not judged; a test that runs again, or for another argument, gets a number: {@code NAME-2}. */
     Path fresh(String name) {
         synchronized (GIVEN) {
             Path directory = parent.resolve(name);
@@ -53,22 +53,28 @@ record ReportDirectories(Path parent) {
         }
     }
 
-    /** A gate must still find a violation after a rerun has passed. */
+    /** A gate must still find a violation after a rerun has passed, and a killed test may have recorded one. */
     private static void setViolationAside(Path directory) throws IOException {
-        if (hasViolation(directory)) {
-            Files.move(directory, Stream.iterate(1, number -> number + 1)
-                    .map(number -> directory.resolveSibling(directory.getFileName() + ".invalid-" + number))
-                    .filter(aside -> !Files.exists(aside)).findFirst().orElseThrow());
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
+        List<Path> files;
+        try (Stream<Path> inside = Files.walk(directory)) {
+            files = inside.toList();
+        }
+        if (files.stream().anyMatch(file -> file.endsWith("result.json") && isInvalid(file))) {
+            setAside(directory, ".invalid-");
+        } else if (files.stream().anyMatch(file -> file.endsWith("history.jsonl")
+                && !Files.exists(file.resolveSibling("result.json"))
+                && !Files.exists(file.resolveSibling("failure.txt")))) {
+            setAside(directory, ".unjudged-");
         }
     }
 
-    private static boolean hasViolation(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return false;
-        }
-        try (Stream<Path> inside = Files.walk(directory)) {
-            return inside.filter(file -> file.endsWith("result.json")).anyMatch(ReportDirectories::isInvalid);
-        }
+    private static void setAside(Path directory, String suffix) throws IOException {
+        Files.move(directory, Stream.iterate(1, number -> number + 1)
+                .map(number -> directory.resolveSibling(directory.getFileName() + suffix + number))
+                .filter(aside -> !Files.exists(aside)).findFirst().orElseThrow());
     }
 
     private static boolean isInvalid(Path result) {

@@ -22,6 +22,9 @@ import static io.minos.checker.internal.events.FaultTrait.STALLS;
 import static io.minos.checker.internal.events.FaultTrait.WRITE_PROTECTS_DISK;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
+import io.minos.checker.history.History;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +33,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the typed fields for events that were written without them. No other class reads a sentence of a history or
@@ -42,6 +46,24 @@ public final class OlderHistories {
             + "|write|resize) (?:of|to) ([^\\s,]+)(?: to ([^\\s,]+))?(?: \\(bytes (\\d{1,18}))?");
 
     private OlderHistories() {}
+
+    /** Returns whether a run from before closing records broke off before it began to stop its nodes. */
+    static boolean isUnfinished(History history) {
+        List<Event> trials = history.notes(F.MEMBER_TRIAL);
+        boolean isOwnRun = history.run().has("version") && history.run().has("command")
+                && history.phaseIndex("setup").isPresent();
+        if (!isOwnRun && (trials.isEmpty() || !hasFailed(trials.get(trials.size() - 1).value()))) return false;
+        long done = history.phaseIndex("done").orElse(Long.MAX_VALUE);
+        // Only the trials of members come between that phase and the stop.
+        boolean hasTrials = !trials.isEmpty() || (history.run().path(RunHeader.HIDDEN_COPIES).asBoolean()
+                && !history.notes(F.NODE_STATE).isEmpty() && !RunHeader.isCrashState(history));
+        return done == Long.MAX_VALUE || (hasTrials && Stream.of(F.NODE_STATE, F.BUILD, F.SEGMENT_END)
+                .flatMap(f -> history.notes(f).stream()).noneMatch(note -> note.index() > done));
+    }
+
+    private static boolean hasFailed(@Nullable JsonNode trial) {
+        return trial != null && trial.path("guaranteed").asBoolean() && !trial.path("committed").asBoolean(true);
+    }
 
     static Optional<ExitFacts> exit(JsonNode state) {
         return Optional.of(EXIT.matcher(state.path("detail").asText())).filter(Matcher::matches)

@@ -3,6 +3,7 @@ package io.minos.checker.internal.liveness;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.Optional;
 public record MemberTrial(List<String> majority, List<String> paused, Duration waited, String error,
         boolean isGuaranteed) {
     /** The name of the runner's event. */
-    public static final String EVENT = "member-trial";
+    public static final String EVENT = F.MEMBER_TRIAL;
 
     public MemberTrial {
         majority = List.copyOf(majority);

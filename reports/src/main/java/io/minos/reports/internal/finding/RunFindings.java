@@ -2,6 +2,7 @@ package io.minos.reports.internal.finding;
 
 import io.minos.checker.check.Ruling;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.events.RunEnd;
 import io.minos.checker.internal.events.RunHeader;
 import io.minos.checker.internal.logs.NodeLogs;
 import io.minos.checker.internal.relaxation.Relaxation;
@@ -165,7 +166,8 @@ public final class RunFindings {
             return Optional.of("the run ended after " + checked + " of its " + planned + " segments");
         }
         return Optional.ofNullable(judgement.experiment().abort()).map(Experiment.Abort::sentence)
-                .or(() -> judgement.harnessFailures().stream().findFirst());
+                .or(() -> judgement.harnessFailures().stream().findFirst())
+                .or(() -> Optional.ofNullable(judgement.run().get(RunEnd.UNFINISHED)).map(String::valueOf));
     }
 
     private static List<ListedAnomaly> listed(Judgement judgement) {

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.internal.format.Typos;
+import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.cli.internal.bench.BenchCommand;
 import io.minos.scenarios.cli.internal.check.CheckCommand;
@@ -33,6 +34,7 @@ import io.minos.scenarios.console.internal.LauncherProcess;
 import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.PrintWriter;
@@ -86,6 +88,7 @@ public final class Main implements Runnable {
     public static void main(String[] args) {
         new Preload(args).start();
         prepare();
+        GracePeriod.extendToExit();
         LauncherProcess.follow();
         PrintWriter out = Console.on(System.out);
         PrintWriter err = Console.on(System.err);
@@ -95,6 +98,11 @@ public final class Main implements Runnable {
         if (isCutOff()) {
             err.println("minos: not all could be written to the file that the output goes to: its disk may be full");
             code = code == 0 ? HARNESS_FAILED : code;
+        }
+        if (GracePeriod.hasBegun()) { // The JVM is shutting down already, and would end with the signal's code.
+            if (screen != null) screen.end();
+            Runtime.getRuntime().halt(LauncherProcess.exitCode(
+                    code == Verdict.INVALID.exitCode() ? code : HARNESS_FAILED));
         }
         System.exit(LauncherProcess.exitCode(code));
     }
@@ -225,6 +233,7 @@ public final class Main implements Runnable {
     }
 
     private static int failed(Throwable e, CommandLine command) {
+        if (GracePeriod.hasBegun()) return HARNESS_FAILED; // The command has said that it was interrupted.
         return e instanceof ScenarioException ? ended(command, withSubcommand(withOption(e.getMessage(), command), command), USAGE)
                 : ended(command, FailureLog.complaint(e), HARNESS_FAILED);
     }

@@ -10,6 +10,7 @@ import io.minos.reports.internal.finding.Triage;
 import io.minos.scenarios.cluster.internal.FreeProcessors;
 import io.minos.scenarios.draw.DrawnScenario;
 import io.minos.scenarios.logs.internal.Brief;
+import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.suite.CampaignDirectory;
@@ -19,9 +20,9 @@ import io.minos.scenarios.suite.Shard;
 import io.minos.scenarios.suite.Suite;
 import io.minos.scenarios.suite.internal.UntestedFaults;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -80,6 +81,7 @@ public final class Hunt implements AutoCloseable {
         private final long seed;
         private final long startNanos;
         private Optional<DrawnScenario> scenario = Optional.empty();
+        private Optional<DeadlineThread<?>> step = Optional.empty();
         private boolean measures;
         private volatile boolean hasNodes = true;
         private volatile long stoppedNanos;
@@ -279,46 +281,18 @@ public final class Hunt implements AutoCloseable {
         counts = HuntText.counts(directory.state());
     }
 
-    /**
-     * Moves a judged run that prepared the hunt among its runs, as that of {@link #PREPARATION_SEED}, so that its
-     * violations are findings like any other. Its scenario file stays behind too, for its replay command.
-     *
-     * @param took counts toward the hunt's time
-     * @deprecated the hunt performs that run itself; see {@link HuntRunner#isMeasuring}
-     */
-    @Deprecated
-    public void adopt(Path run, Duration took) throws IOException {
-        lock.lock();
-        try {
-            if (stopped || directory.isJudged(PREPARATION_SEED)) {
-                return;
-            }
-            Path place = directory.begin(PREPARATION_SEED);
-            Files.move(run, place, StandardCopyOption.REPLACE_EXISTING);
-            Path scenario = place.resolve(HuntDirectory.SCENARIO);
-            Files.copy(scenario, Files.createDirectories(run).resolve(HuntDirectory.SCENARIO));
-            DrawnScenario prepared = stored(PREPARATION_SEED, Optional.empty());
-            HuntedRun adopted = directory.end(PREPARATION_SEED, Optional.of(prepared), took, limits.keepHistories());
-            markNanos = timing.nanos().getAsLong();
-            tell(adopted, took);
-            foundNew |= !HuntText.newFindings(adopted, directory.state()).isEmpty();
-        } finally {
-            lock.unlock();
-        }
-    }
-
     private DrawnScenario stored(long seed, Optional<String> profile) throws IOException {
         Path file = directory.place(seed).resolve(HuntDirectory.SCENARIO);
         return new DrawnScenario(Files.readString(file), ScenarioFile.read(file), profile);
     }
 
-    /** Hunts until a limit is reached. Returns the closing lines and the exit code, or nothing if it was stopped. */
-    public Optional<HuntResult> perform() throws IOException, InterruptedException {
+    /** Hunts until a limit is reached. Returns the closing lines and the exit code. */
+    public HuntResult perform() throws IOException, InterruptedException {
         return perform(1);
     }
 
     /** Does the same with this many clusters at once. If they are several, those that are stuck do not count. */
-    public Optional<HuntResult> perform(int jobs) throws IOException, InterruptedException {
+    public HuntResult perform(int jobs) throws IOException, InterruptedException {
         if (jobs < 1) {
             throw new IllegalArgumentException("jobs must be positive: " + jobs);
         }
@@ -326,11 +300,11 @@ public final class Hunt implements AutoCloseable {
     }
 
     /** Does the same with as many clusters as the free processors and the memory allow. */
-    public Optional<HuntResult> performOnFreeProcessors() throws IOException, InterruptedException {
+    public HuntResult performOnFreeProcessors() throws IOException, InterruptedException {
         return perform(OptionalInt.empty(), FreeProcessors.ofThisMachine(0, console));
     }
 
-    Optional<HuntResult> perform(OptionalInt jobs, FreeProcessors machine) throws IOException, InterruptedException {
+    HuntResult perform(OptionalInt jobs, FreeProcessors machine) throws IOException, InterruptedException {
         return perform(running -> allows(running, jobs, machine));
     }
 
@@ -359,9 +333,9 @@ public final class Hunt implements AutoCloseable {
     }
 
     /** @param jobs says whether a cluster may start beside so many others */
-    private Optional<HuntResult> perform(IntPredicate jobs) throws IOException, InterruptedException {
+    private HuntResult perform(IntPredicate jobs) throws IOException, InterruptedException {
         lock.lock();
-        try {
+        try (var grace = GracePeriod.open(news::release)) {
             directory.markRunning(!stopped);
             for (long seed : directory.unrecorded()) {
                 // The machine's speed may have changed, so only the profile is drawn again.
@@ -373,28 +347,48 @@ public final class Hunt implements AutoCloseable {
             status = HuntText.status(directory.state(), limits);
             directory.replaceEffort(directory.state().effort().plus(HuntEffort.outsideRuns(sinceMark())));
             String why = hunt(jobs);
+            if (isStopped()) endSteps();
             directory.markRunning(false);
-            if (stopped) {
-                return Optional.empty();
-            }
-            tell(List.of(), brief -> BriefHunt.closing(brief, directory.lead(), why));
-            return Optional.of(HuntResult.of(directory.lead(), why));
+            return close(why);
         } catch (IOException | InterruptedException | RuntimeException e) {
+            stopped = true;
             try {
-                stop(); // No cluster may outlive the hunt.
-            } catch (IOException alsoFailed) {
+                endSteps(); // No cluster may outlive the hunt.
+                directory.markRunning(false);
+            } catch (IOException | UncheckedIOException alsoFailed) {
                 e.addSuppressed(alsoFailed);
             }
-            throw e;
+            if (e instanceof InterruptedException || !directory.hasNewViolation()) throw e;
+            return close("The hunt ended early, since Minos failed: " + e.getMessage() + ".");
         } finally {
             lock.unlock();
         }
     }
 
+    private HuntResult close(String why) {
+        tell(List.of(), brief -> BriefHunt.closing(brief, directory.lead(), why));
+        return HuntResult.of(directory.lead(), why);
+    }
+
+    private boolean isStopped() {
+        return stopped || GracePeriod.hasBegun();
+    }
+
+    /** Interrupts the steps under way. A run judges what it has recorded, and counts if that shows a violation. */
+    private void endSteps() throws IOException, InterruptedException {
+        steps.stopAll();
+        while (open.stream().anyMatch(run -> !run.ended && run.step.filter(DeadlineThread::isDone).isPresent())) {
+            news.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        }
+        if (shrinking != null) shrinking.discard();
+        shrinking = null;
+        recordEndedRuns();
+    }
+
     /** Returns why the hunt ended. */
     private String hunt(IntPredicate jobs) throws IOException, InterruptedException {
         Set<Long> tried = new HashSet<>();
-        while (!stopped) {
+        while (!isStopped()) {
             recordEndedRuns();
             recordShrinking();
             Optional<String> over = whyOver();
@@ -464,7 +458,7 @@ public final class Hunt implements AutoCloseable {
     }
 
     private Optional<String> whyOver() {
-        if (stopped) {
+        if (isStopped()) {
             return Optional.of("The hunt was interrupted.");
         } else if (steps.areStuck()) {
             return Optional.of("The hunt ended early, since a run that hung could not be stopped.");
@@ -506,6 +500,7 @@ public final class Hunt implements AutoCloseable {
                 runner.run(file, seed, () -> nodesStopped(run));
                 return file;
             });
+            run.step = Optional.of(step);
             Daemons.start("hunt-deadline", () -> supervise(run, step, drawn.scenario()));
         } catch (RuntimeException e) {
             run.failure = e;
@@ -522,32 +517,24 @@ public final class Hunt implements AutoCloseable {
         }
     }
 
-    /** Follows a run for as long as it has nodes, and returns whether it was cut off at the time limit. */
-    private boolean cutsOff(OpenRun run, DeadlineThread<?> step, Path place, Scenario scenario)
-            throws ExecutionException, InterruptedException {
+    /** Follows a run for as long as it has nodes, and interrupts it if it overruns the time limit. */
+    private void cutOffAtLimit(OpenRun run, DeadlineThread<?> step, Scenario scenario) throws InterruptedException {
         Duration deadline = timing.deadline().apply(scenario.expectedRunTime());
-        while (CutRun.isPossible(scenario) && !step.awaitBriefly() && step.age().compareTo(deadline) < 0) {
-            if (!run.hasNodes || !clock.isOverrun() || runner.hasHeld()) continue;
-            Optional<CutRun> cut = CutRun.of(place, baseline);
-            if (cut.isEmpty() || stopped) return false;
-            run.cut = true;
-            try {
-                cut.get().end(step, timing.grace(), scenario, baseline);
-            } finally {
-                steps.expectDone(step);
+        while (!run.cut && !step.awaitBriefly() && step.age().compareTo(deadline) < 0) {
+            if (run.hasNodes && clock.isOverrun() && !runner.hasHeld()) {
+                run.cut = true;
+                step.interrupt();
             }
-            return true;
         }
-        return false;
     }
 
     private void supervise(OpenRun run, DeadlineThread<?> step, Scenario scenario) {
         try {
-            if (!cutsOff(run, step, directory.place(run.seed), scenario)) {
-                steps.await(step, scenario.expectedRunTime());
-            }
+            cutOffAtLimit(run, step, scenario);
+            steps.await(step, scenario.expectedRunTime());
         } catch (ExecutionException | InterruptedException e) {
-            run.failure = Objects.requireNonNullElse(e.getCause(), e);
+            // A run that is interrupted ends with an exception, unless it has a violation.
+            if (!step.isDone() || !(run.cut || isStopped())) run.failure = Objects.requireNonNullElse(e.getCause(), e);
         } finally {
             if (run.hasNodes) {
                 run.late = clock.isTimeUp();
@@ -562,7 +549,11 @@ public final class Hunt implements AutoCloseable {
             open.remove(run);
             measure(run);
             Throwable failure = run.failure;
-            if (run.measures && limits.runs() < Suite.RUNS_MAX && !hasFindingOrSuspicion(run.seed)) {
+            directory.concludeAbandoned(run.seed);
+            if (isStopped() && directory.judgement(run.seed)
+                    .filter(judged -> !CampaignDirectory.isToRepeat(judged, baseline)).isEmpty()) {
+                continue; // It stays missing, so that the hunt's files show no pass, and is done again.
+            } else if (run.measures && limits.runs() < Suite.RUNS_MAX && !hasFindingOrSuspicion(run.seed)) {
                 order.ended(run.seed, false); // It is none of the runs that were asked for.
                 directory.drop(run.seed, sinceMark());
                 continue;
@@ -635,27 +626,10 @@ public final class Hunt implements AutoCloseable {
         return Duration.ofNanos(markNanos - before);
     }
 
-    /**
-     * Ends the hunt from another thread, and removes the files of the steps that were under way. A run that has its
-     * judgement already stays, and is recorded when the hunt goes on.
-     */
-    public void stop() throws IOException, InterruptedException {
+    /** Asks the hunt to end as it does after a signal. Any thread may call it. */
+    public void stop() {
         stopped = true;
         news.release();
-        lock.lock();
-        try {
-            List<OpenRun> unjudged = open.stream().filter(run -> run.cut || !directory.isJudged(run.seed)).toList();
-            steps.stopAll();
-            for (OpenRun run : unjudged) {
-                directory.discard(run.seed);
-            }
-            if (shrinking != null) {
-                shrinking.discard();
-            }
-            directory.markRunning(false);
-        } finally {
-            lock.unlock();
-        }
     }
 
     @Override

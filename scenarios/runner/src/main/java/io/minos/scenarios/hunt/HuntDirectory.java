@@ -11,7 +11,9 @@ import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignRun;
 import io.minos.scenarios.suite.CampaignState;
+import io.minos.scenarios.suite.Ending;
 import io.minos.scenarios.suite.Suite;
+import io.minos.scenarios.sweep.internal.AbandonedRun;
 import io.minos.scenarios.sweep.internal.SweptPoints;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -120,7 +122,7 @@ final class HuntDirectory implements AutoCloseable {
         Path file = campaign.place(run.name()).resolve(RunFeatures.FILE);
         RunFeatures features = Files.exists(file) ? HuntJson.read(file, RunFeatures.class) : RunFeatures.NONE;
         Triage triage = campaign.triage(run);
-        return judgement(run.seed()).map(judgement -> HuntedRun.judged(run, triage, judgement, features))
+        return judgement(run.seed()).filter(any -> run.ending() != Ending.MISSING).map(judgement -> HuntedRun.judged(run, triage, judgement, features))
                 .orElseGet(() -> HuntedRun.unjudged(run, triage, failure(run), features));
     }
 
@@ -171,7 +173,8 @@ final class HuntDirectory implements AutoCloseable {
 
     /** Returns the seeds of runs that were judged just before the process was killed, and so lack their features. */
     List<Long> unrecorded() {
-        return runs.values().stream().map(HuntedRun::seed).filter(seed -> isJudged(seed)
+        return runs.values().stream().filter(run -> run.ending() != Ending.MISSING).map(HuntedRun::seed)
+                .filter(seed -> isJudged(seed)
                 && !Files.exists(place(seed).resolve(RunFeatures.FILE))).toList();
     }
 
@@ -224,19 +227,22 @@ final class HuntDirectory implements AutoCloseable {
         return run;
     }
 
-    /**
-     * Leaves a run that was interrupted as missing, so that the hunt's files do not show a pass. A verdict that the run
-     * reached after its nodes were stopped would be false.
-     */
-    void discard(long seed) throws IOException {
+    /** Judges the history of a run that has ended without a result. */
+    void concludeAbandoned(long seed) throws IOException {
+        if (!isJudged(seed)) AbandonedRun.conclude(place(seed), campaign.triage().baseline());
+    }
+
+    /** Returns whether any run has a violation that the baseline does not accept, also if the disk is full. */
+    boolean hasNewViolation() {
+        campaign.recordWithoutWriting();
+        return campaign.campaign().outcome() == Ending.INVALID;
+    }
+
+    /** Removes a run that was judged, and that the time limit has kept from a verdict. A longer hunt draws it again. */
+    void drop(long seed, Duration took) throws IOException {
         campaign.withdraw(CampaignRun.drawnName(seed));
         Files.deleteIfExists(place(seed).resolve(Reports.RESULT));
         FileTrees.delete(place(seed));
-    }
-
-    /** Removes a run that the time limit has kept from a verdict. A longer hunt draws its seed again. */
-    void drop(long seed, Duration took) throws IOException {
-        discard(seed);
         runs.remove(CampaignRun.drawnName(seed));
         campaign.dropDrawn(seed);
         replaceEffort(effort.plus(HuntEffort.outsideRuns(took)));

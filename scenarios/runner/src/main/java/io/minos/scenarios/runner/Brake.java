@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.scenarios.load.AbortWatch;
-import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
 import io.minos.scenarios.scenario.Abort;
 import java.time.Duration;
@@ -35,14 +34,13 @@ final class Brake {
         this.run = run;
         this.schedule = schedule;
         this.watch = new AbortWatch(condition, System.nanoTime());
-        GracePeriod.accept();
     }
 
     /** Whether the load has to end; to be asked many times a second. */
     boolean isPulled() {
         Optional<String> reason = pulled ? Optional.empty() : run.tooFar(watch).or(this::died).or(this::healFailed)
                 .or(run.gate()::abortReason)
-                .or(() -> GracePeriod.hasBegun() ? Optional.of("Minos was interrupted") : Optional.empty());
+                .or(() -> run.isAborted() ? Optional.of("Minos was interrupted") : Optional.empty());
         reason.ifPresent(this::pull);
         return pulled;
     }

@@ -7,6 +7,7 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.load.Phase;
+import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.runner.internal.recovery.FinalState;
 import io.minos.scenarios.runner.internal.recovery.NodeRecovery;
 import java.io.Closeable;
@@ -16,11 +17,16 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A run whose requests and faults are the caller's own: the other phases are those of any {@link Run}. */
 public final class DrivenRun implements Closeable {
+    private static final Duration TIME_PER_CHECK = Duration.ofMinutes(1);
+
     private final SystemUnderTest system;
     private final RunContext run;
+    private final GracePeriod grace;
+    private final AtomicBoolean isEnding = new AtomicBoolean();
 
     /**
      * Returns when every node serves.
@@ -43,6 +49,17 @@ public final class DrivenRun implements Closeable {
             run.phases.stopMeter();
             run.recorder.close();
             throw e;
+        }
+        grace = GracePeriod.open(this::cutShort);
+    }
+
+    /** Judges the calls so far, if the JVM shuts down or the caller gives up before {@link #end}. */
+    private void cutShort() {
+        if (isEnding.getAndSet(true)) return;
+        try (grace) {
+            new RunEnding(run, TIME_PER_CHECK, List.of()).cutShort();
+        } catch (IOException | RuntimeException e) {
+            run.progress.notice("The history in " + run.directory + " was not judged: " + e.getMessage());
         }
     }
 
@@ -76,8 +93,9 @@ public final class DrivenRun implements Closeable {
      * @param prefixes of all keys that were written
      */
     public Judgement end(Runnable heal, Duration timeout, Collection<String> prefixes, Duration timePerCheck) throws IOException, InterruptedException {
+        if (isEnding.getAndSet(true)) throw new InterruptedException("the run was interrupted");
         var phases = new PhaseSequence(run, List.of(), timeout, false, timePerCheck);
-        return phases.judge(() -> {
+        RunEnding.Phases last = () -> {
             try {
                 run.phases.enter(Phase.HEAL);
             } finally {
@@ -85,12 +103,16 @@ public final class DrivenRun implements Closeable {
             }
             var reads = new FinalState(system, new NodeRecovery(timeout, system, run.recorder, run.ids), prefixes);
             phases.fromRecovery(reads.settlingFor(Guarantees.of(run.facts).waitBeforeFinalReads()));
-        }, false);
+        };
+        try (grace) {
+            return phases.judge(last, false);
+        }
     }
 
     /** Closes the system too, whatever state it is in. */
     @Override
     public void close() throws IOException {
+        cutShort();
         run.abandon();
     }
 }

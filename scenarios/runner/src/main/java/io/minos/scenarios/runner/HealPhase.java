@@ -8,6 +8,7 @@ import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.plan.Place;
 import io.minos.scenarios.process.internal.ShutdownHook;
 import io.minos.scenarios.runner.internal.schedule.FaultScheduler;
+import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
 import java.util.List;
 import java.util.function.Supplier;
@@ -28,6 +29,8 @@ final class HealPhase {
         this.run = run;
         this.scenario = scenario;
         this.faults = faults;
+        run.healInOrder(isExperiment() || (!scenario.allFaults().isEmpty()
+                && !scenario.cluster().hosts().map(Hosts::areNamespaces).orElse(true)));
         atShutdown = !isExperiment() ? null : new ShutdownHook("fault-states", () -> {
             try {
                 faults.healAtExit();
@@ -64,10 +67,20 @@ final class HealPhase {
     /** Must be called however the load has ended. */
     void perform() throws InterruptedException {
         try {
+            if (run.isSealed() && !run.wasHeld()) dismiss();
             if (hasLoadBegun) healAll(Phase.HEAL);
         } finally {
+            run.healInOrder(false);
             if (atShutdown != null && atShutdown.cancel() && hasLoadBegun) run.notices.printStates();
         }
+    }
+
+    /** The nodes were killed for good, so no heal may wait for one. */
+    private void dismiss() throws InterruptedException {
+        if (schedule != null) schedule.abort();
+        freeze();
+        faults.healAtExit();
+        faults.dismiss();
     }
 
     void healAll(Phase phase) throws InterruptedException {

@@ -1,6 +1,5 @@
 package io.minos.scenarios.runner;
 
-import io.minos.checker.certificate.internal.StoredCertificate;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
@@ -10,6 +9,7 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.NodeExit;
+import io.minos.checker.internal.events.RunEnd;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckContext;
@@ -22,6 +22,7 @@ import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.maelstrom.run.MaelstromHistory;
 import io.minos.scenarios.maelstrom.run.MaelstromJudge;
 import io.minos.scenarios.runner.internal.InstalledKnossos;
+import io.minos.scenarios.runner.internal.UnfinishedHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,25 +40,16 @@ import java.util.stream.Stream;
 final class JudgePhase {
     private JudgePhase() {}
 
-    record Result(Judgement judgement, List<Event> events) {}
+    record Result(Judgement judgement, History history) {}
 
-    /** The cluster must be stopped. The workloads' own models and checkers take part. */
-    static Result perform(RunContext run, Duration timePerCheck, List<WorkloadDefinition> workloads)
-            throws IOException {
-        run.closeHistory();
-        run.progress.phase("judging");
-        return perform(run.directory, run.cluster.logs(), timePerCheck, workloads);
-    }
-
+    /** The workloads' own models and checkers take part. */
     static Result perform(Path directory, Map<String, Supplier<Stream<String>>> logs, Duration timePerCheck,
-            List<WorkloadDefinition> workloads) throws IOException {
+            List<WorkloadDefinition> workloads) {
         ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
         try {
             History history = history(directory, Reports.history(directory));
             Judge judge = InstalledKnossos.addTo(new Judge(threads, timePerCheck).growing().withWorkloads(workloads));
-            Judgement judgement = judge(directory, history, logs, judge);
-            StoredCertificate.write(history, directory);
-            return new Result(judgement, history.events());
+            return new Result(judge(directory, history, logs, judge), history);
         } finally {
             threads.shutdownNow();
         }
@@ -109,6 +101,9 @@ final class JudgePhase {
     static Judgement judge(Path directory, History history, Map<String, Supplier<Stream<String>>> logs, Judge judge) {
         if (MaelstromHistory.isDescribedBy(history.run())) {
             return MaelstromJudge.judge(history.events(), judge);
+        }
+        if (RunEnd.whyUnfinished(history).isPresent() && UnfinishedHistory.mayBeExcused(history)) {
+            return judge.judgeRun(history, CheckContext.NONE);
         }
         boolean expectsLogs = !logs.isEmpty() || Files.isDirectory(directory.resolve(RunLogs.NODES));
         return judge.judgeRun(history, expectsLogs ? CheckContext.expectingLogs(history, logs) : CheckContext.withLogs(logs));

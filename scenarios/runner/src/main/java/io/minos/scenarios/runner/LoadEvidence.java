@@ -14,7 +14,6 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.scenarios.load.AbortWatch;
 import io.minos.scenarios.load.Phase;
-import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.scenario.Scenario;
 import java.time.Duration;
 import java.util.Comparator;
@@ -157,7 +156,7 @@ final class LoadEvidence {
         }
 
         boolean isOver() {
-            aborted |= GracePeriod.hasBegun() || run.tooFar(abort).isPresent()
+            aborted |= run.isAborted() || run.tooFar(abort).isPresent()
                     || (run.progress.isTimeUp() && hasLasted(WHEN_TIME_IS_UP));
             long sent = tally.requests() - requestsBefore;
             boolean hadItsChance = sent == 0 || (sent >= REQUESTS_MANY && tally.writes() > writesBefore);

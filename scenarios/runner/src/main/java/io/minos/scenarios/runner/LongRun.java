@@ -13,6 +13,7 @@ import io.minos.scenarios.assertion.internal.AssertionCollector;
 import io.minos.scenarios.cluster.ManagedCluster;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.runner.internal.InstalledKnossos;
 import io.minos.scenarios.runner.internal.RunEvent;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
@@ -36,6 +37,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -58,10 +60,10 @@ public final class LongRun {
     private final SplittableRandom seeds;
     private final ExecutorService checking = Executors.newSingleThreadExecutor(task -> new Thread(task, "segment-judge"));
     private Future<?> check = CompletableFuture.completedFuture(null);
-    private @Nullable SegmentJudge judge;
+    private volatile @Nullable SegmentJudge judge;
     /** Whether a segment was INVALID. The thread that checks sets it. */
     private volatile boolean violated;
-    /** The segment whose recording a failure of Minos has ended, or 0. */
+    /** The segment whose recording an interrupt or a failure of Minos has ended, or 0. */
     private int failedSegment;
     /** That of the first segment, which alone is aged. */
     private String scenarioSha256 = "";
@@ -88,9 +90,15 @@ public final class LongRun {
      * stay. Once a segment is INVALID, a failure only ends the run.
      */
     public Judgement perform() throws IOException, InterruptedException {
+        try (var grace = GracePeriod.open()) {
+            return recordAndReport();
+        }
+    }
+
+    private Judgement recordAndReport() throws IOException, InterruptedException {
         try {
             recordAndCheck();
-        } catch (IOException | RuntimeException | Error failure) {
+        } catch (IOException | InterruptedException | RuntimeException | Error failure) {
             if (judge == null) {
                 throw failure;
             }
@@ -102,7 +110,9 @@ public final class LongRun {
                 reportAfter(failure);
                 throw failure;
             }
-            console.accept("Minos failed and ends the run, but the violation stands: " + failure.getMessage());
+            if (!(failure instanceof InterruptedException)) {
+                console.accept("Minos failed and ends the run, but the violation stands: " + failure.getMessage());
+            }
         }
         Judgement judgement = judge().report();
         ReportPhase.keepData(cluster, options.directory(), judgement, options.keepData(), console);
@@ -143,7 +153,7 @@ public final class LongRun {
 
     private void reportAfter(Throwable failure) {
         try {
-            judge().report();
+            progress.announce(judge().report());
         } catch (IOException e) {
             failure.addSuppressed(e);
         }
@@ -171,26 +181,28 @@ public final class LongRun {
                 .put(SegmentEnd.SEGMENT, number).put(SegmentEnd.SEGMENTS, segments);
         if (number == 1) scenarioSha256 = facts.path(Provenance.SCENARIO_SHA256).asText();
         facts.put(Provenance.SCENARIO_SHA256, scenarioSha256);
-        boolean goesOn = false;
+        var goesOn = new AtomicBoolean();
         try (var run = new RunContext(directory, cluster, facts, progress, assertions)) {
             ScenarioCopy.write(directory, plan.scenario(), seed);
             try {
-                if (number == 1) start(run, facts, loads);
-                else SetupPhase.takeOver(run, cluster, handover, loads);
-                var loadPhase = new LoadPhase(plan.scenario(), options.failFast(), RunClock.SYSTEM,
-                        () -> options.failFast() && violated);
-                goesOn = new PhaseSequence(run, plan.scenario(), options.timePerCheck()).fromLoad(loadPhase, loads,
-                        (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)),
-                        new SplittableRandom(seed), played -> handOver(run, number, played));
-            } catch (IOException | RuntimeException | Error failure) {
-                if (TeardownPhase.afterFailure(run, failure)) failedSegment = number;
+                RunEnding.record(run, () -> {
+                    if (number == 1) start(run, facts, loads);
+                    else SetupPhase.takeOver(run, cluster, handover, loads);
+                    var loadPhase = new LoadPhase(plan.scenario(), options.failFast(), RunClock.SYSTEM,
+                            () -> options.failFast() && violated);
+                    goesOn.set(new PhaseSequence(run, plan.scenario(), options.timePerCheck()).fromLoad(loadPhase,
+                            loads, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)),
+                            new SplittableRandom(seed), played -> handOver(run, number, played)));
+                });
+            } catch (IOException | InterruptedException | RuntimeException | Error failure) {
+                if (run.hasBegunLoad()) failedSegment = number;
                 if (judge != null || !JudgePhase.showsCrashAtStart(run, failure, options.timePerCheck())) throw failure;
                 judge = newJudge(facts);
             }
-            return goesOn;
+            return goesOn.get();
         } finally {
             if (Files.isDirectory(options.directory().resolve(RunLogs.NODES))) {
-                logs.copyTo(directory, !goesOn);
+                logs.copyTo(directory, !goesOn.get());
             }
         }
     }

@@ -2,9 +2,7 @@ package io.minos.scenarios.runner;
 
 import io.minos.checker.history.Recorder;
 import io.minos.checker.verdict.Judgement;
-import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.WorkloadDefinition;
-import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.liveness.internal.MemberProof;
 import io.minos.scenarios.load.Phase;
@@ -34,11 +32,6 @@ record PhaseSequence(RunContext run, List<WorkloadDefinition> workloads, Duratio
 
         /** Returns whether a further segment takes the cluster over. A load is whole only if every node recovered. */
         boolean takesOver(LoadPhase.Result played) throws IOException, InterruptedException;
-    }
-
-    /** Takes a run to the stop of its nodes. */
-    interface Phases {
-        void perform() throws IOException, InterruptedException;
     }
 
     PhaseSequence(RunContext run, Scenario scenario, Duration timePerCheck) {
@@ -91,7 +84,7 @@ record PhaseSequence(RunContext run, List<WorkloadDefinition> workloads, Duratio
     private boolean end(LoadPhase.Result played, Successor successor) throws IOException, InterruptedException {
         TeardownPhase.endRequests(run);
         holding().afterRequests();
-        if (!run.wasHeld() && successor.takesOver(played)) return true;
+        if (!run.isSealed() && successor.takesOver(played)) return true;
         if (played.whole() && tryMembers()) holding().afterRequests();
         if (played.whole() && run.ageing.isPresent() && run.canRecover() && !run.progress.isTimeUp()) {
             run.recorder.flush();
@@ -105,7 +98,7 @@ record PhaseSequence(RunContext run, List<WorkloadDefinition> workloads, Duratio
     /** Has each member that Minos has started show that it replicates again. Returns whether there were trials. */
     private boolean tryMembers() throws InterruptedException {
         Optional<SystemUnderTest> system = run.cluster.capability(SystemUnderTest.class);
-        if (run.wasHeld() || run.phases.hangs().isEmpty() || system.isEmpty()) return false;
+        if (run.isSealed() || run.phases.hangs().isEmpty() || system.isEmpty()) return false;
         var proof = new MemberProof(run.phases.hangs().get(), system.get(), run.facts, timeout);
         if (!proof.isDue()) return false;
         run.progress.because("each member must be part of a bare majority that commits a write");
@@ -113,37 +106,9 @@ record PhaseSequence(RunContext run, List<WorkloadDefinition> workloads, Duratio
         return true;
     }
 
-    /** Performs the phases, judges the history and writes the reports. It fails as {@link Run#perform} does. */
-    Judgement judge(Phases phases, boolean keepData) throws IOException, InterruptedException {
-        try {
-            phases.perform();
-            return report(keepData);
-        } catch (IOException | RuntimeException | Error failure) {
-            Optional<Judgement> violation = run.isRecording() ? violationBefore(failure, keepData) : Optional.empty();
-            if (violation.isEmpty()) throw failure;
-            return violation.get();
-        }
-    }
-
-    private Judgement report(boolean keepData) throws IOException {
-        JudgePhase.Result judged = JudgePhase.perform(run, timePerCheck, workloads);
-        run.ageing.ifPresent(aged -> aged.keepEnd(judged.judgement().verdict()));
-        return ReportPhase.perform(run, judged, keepData);
-    }
-
-    /** Writes the reports of a run that a failure has ended, and returns its judgement if that is INVALID. */
-    private Optional<Judgement> violationBefore(Throwable failure, boolean keepData) {
-        try {
-            if (TeardownPhase.afterFailure(run, failure) || JudgePhase.showsCrashAtStart(run, failure, timePerCheck)) {
-                Judgement partial = report(keepData);
-                if (partial.verdict() == Verdict.INVALID) return Optional.of(partial);
-                run.progress.notice("The history up to the failure shows no violation; report "
-                        + run.directory.resolve(Reports.HTML));
-            }
-        } catch (IOException | RuntimeException further) {
-            failure.addSuppressed(further);
-        }
-        return Optional.empty();
+    /** Performs the phases, and ends the run as {@link RunEnding} does. */
+    Judgement judge(RunEnding.Phases phases, boolean keepData) throws IOException, InterruptedException {
+        return new RunEnding(run, timePerCheck, workloads).after(phases, keepData);
     }
 
     private TeardownPhase.Holding holding() {

@@ -1,6 +1,7 @@
 package io.minos.scenarios.runner;
 
 import io.minos.checker.history.Event;
+import io.minos.checker.verdict.Judgement;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
 import io.minos.scenarios.runner.internal.RunActivity;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.slf4j.LoggerFactory;
 
 /** What is going on, for the person who watches. Thread-safe. */
@@ -29,6 +31,7 @@ public final class Progress {
     private volatile String remark = "";
     private final Consumer<String> notices;
     private volatile Runnable afterStop = () -> { };
+    private volatile UnaryOperator<Judgement> announcer = judgement -> judgement;
     private volatile BooleanSupplier timeUp = () -> false;
     private volatile Optional<Hold> hold = Optional.empty();
     private volatile RunActivity activity = new RunActivity(System::nanoTime);
@@ -51,6 +54,15 @@ public final class Progress {
         afterStop = listener;
     }
 
+    /** Sets who gets the judgement before the reports are written. The reports show the one that it returns. */
+    public void whenJudged(UnaryOperator<Judgement> listener) {
+        announcer = listener;
+    }
+
+    Judgement announce(Judgement judgement) {
+        return announcer.apply(judgement);
+    }
+
     /** Lets the load end early. The run then recovers and reads back as usual, and its later faults are missed. */
     public void endLoadWhen(BooleanSupplier isTimeUp) {
         timeUp = isTimeUp;
@@ -70,7 +82,7 @@ public final class Progress {
         return activity;
     }
 
-    Optional<Hold> hold() {
+    public Optional<Hold> hold() {
         return hold;
     }
 

@@ -1,6 +1,8 @@
 package io.minos.scenarios.runner;
 
+import io.minos.checker.certificate.internal.StoredCertificate;
 import io.minos.checker.history.Event;
+import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.verdict.Judgement;
@@ -28,13 +30,10 @@ import java.util.stream.Stream;
 final class ReportPhase {
     private ReportPhase() {}
 
-    static Judgement perform(RunContext run, JudgePhase.Result judged, boolean keepData) throws IOException {
-        if (judged.judgement().verdict() == Verdict.INVALID) {
-            keepCrashFiles(run); // The report names them.
-        }
-        report(run.directory, judged.judgement(), run.cluster.logs(), judged.events());
-        keepData(run.cluster, run.directory, judged.judgement(), keepData, run.progress::notice);
-        return judged.judgement();
+    static void perform(Path directory, Judgement judgement, Map<String, Supplier<Stream<String>>> logs,
+            History history) throws IOException {
+        StoredCertificate.write(history, directory);
+        report(directory, judgement, logs, history.events());
     }
 
     /** @param always whether the data is kept after a VALID too */
@@ -55,14 +54,18 @@ final class ReportPhase {
     }
 
     /** A full disk must not keep the violation from being reported. */
-    private static void keepCrashFiles(RunContext run) throws IOException {
+    static void keepCrashFiles(RunContext run) {
         for (RecordedDisk disk : run.cluster.capability(RecordedDisks.class).map(RecordedDisks::withoutSecrets)
                 .orElse(List.of())) {
             Path files = CrashFiles.of(run.directory.resolve(RunLogs.NODES), disk.node());
             try {
                 disk.writeLastCrash(files);
             } catch (IOException e) {
-                FileTrees.delete(files);
+                try {
+                    FileTrees.delete(files);
+                } catch (IOException further) {
+                    run.progress.notice(unsaved(further));
+                }
             }
         }
     }

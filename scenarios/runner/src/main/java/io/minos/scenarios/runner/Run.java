@@ -77,6 +77,8 @@ public final class Run {
      * @throws IOException the system did not start and no node panicked, or a file could not be written
      * @throws RuntimeException the harness failed, and the history up to then shows no violation; that history is in
      *     the run directory, with its reports if the load had begun
+     * @throws InterruptedException this thread was interrupted or the JVM is shutting down, and the history up to then
+     *     shows no new violation; it has its reports
      */
     public Judgement perform() throws IOException, InterruptedException {
         try (var run = new RunContext(options.directory(), system, RunEvent.of(plan, options, system, loads), progress)) {
@@ -134,7 +136,7 @@ public final class Run {
     public static Judgement judge(Path directory, Map<String, Supplier<Stream<String>>> logs, Duration timePerCheck,
             List<WorkloadDefinition> workloads) throws IOException {
         JudgePhase.Result judged = JudgePhase.perform(directory, logs, timePerCheck, workloads);
-        report(directory, judged.judgement(), logs, judged.events());
+        ReportPhase.perform(directory, judged.judgement(), logs, judged.history());
         return judged.judgement();
     }
 

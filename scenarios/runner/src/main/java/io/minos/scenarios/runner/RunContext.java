@@ -1,9 +1,12 @@
 package io.minos.scenarios.runner;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.events.RunEnd;
 import io.minos.checker.internal.service.LiveService;
 import io.minos.reports.Reports;
 import io.minos.scenarios.assertion.internal.AssertionCollector;
@@ -13,8 +16,8 @@ import io.minos.scenarios.cluster.internal.HeldNodes;
 import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.load.AbortWatch;
-import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.runner.internal.ageing.Ageing;
+import io.minos.scenarios.runner.internal.hold.HeldLogs;
 import io.minos.scenarios.runner.internal.hold.Hold;
 import io.minos.scenarios.runner.internal.steady.FaultGate;
 import io.minos.scenarios.runner.internal.steady.MemberMonitor;
@@ -23,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** What the phases of one run share: its directory, its cluster and its open history. */
@@ -40,11 +44,14 @@ final class RunContext implements Closeable {
     private final LiveService service = new LiveService();
     private final AssertionCollector assertions;
     private final boolean ownsAssertions;
-    private @Nullable StatusProbe probe;
-    private @Nullable MemberMonitor members;
-    private boolean stopped;
-    private boolean recording = true;
+    private volatile @Nullable StatusProbe probe;
+    private volatile @Nullable MemberMonitor members;
+    private boolean hasStoppedAssertions;
+    private volatile boolean stopped;
     private volatile boolean sealed;
+    private volatile boolean held;
+    private volatile boolean aborted;
+    private volatile boolean healsInOrder;
 
     /**
      * @param cluster not started yet; the caller closes it
@@ -62,7 +69,7 @@ final class RunContext implements Closeable {
         this.facts = facts;
         this.progress = progress;
         Files.createDirectories(directory);
-        recorder = HistoryWriter.create(directory.resolve(Reports.HISTORY), facts);
+        recorder = HistoryWriter.create(directory.resolve(Reports.HISTORY), facts.put(RunEnd.AWAITED, true));
         notices = new FaultNotices(progress::notice);
         recorder.tell(notices::observe);
         recorder.tell(service::observe);
@@ -98,18 +105,33 @@ final class RunContext implements Closeable {
         return HistoryReader.read(directory.resolve(Reports.HISTORY));
     }
 
-    boolean isRecording() {
-        return recording;
-    }
-
-    /** Returns whether a hold has ended the history. Its release also ends the nodes. */
-    boolean wasHeld() {
+    /** Returns whether the history has ended. A hold or an interrupt ends it early, and then ends the nodes too. */
+    boolean isSealed() {
         return sealed;
     }
 
-    /** Returns false after a hold, during a shutdown, or if nothing can recover before a person has healed a fault. */
+    boolean wasHeld() {
+        return held;
+    }
+
+    /** Returns false after a hold or an interrupt, or if nothing can recover before a person has healed a fault. */
     boolean canRecover() {
-        return !sealed && !notices.needsPerson() && !GracePeriod.hasBegun();
+        return !sealed && !aborted && !notices.needsPerson();
+    }
+
+    /** Says whether faults that would outlast the nodes may be in force, so that even an interrupt waits for the heal. */
+    void healInOrder(boolean isNeeded) {
+        healsInOrder = isNeeded;
+    }
+
+    /** Asks the load to end, and returns whether the caller has to wait for the heal. */
+    boolean abort() {
+        aborted = true;
+        return healsInOrder && !sealed;
+    }
+
+    boolean isAborted() {
+        return aborted;
     }
 
     /** Makes {@link #close} leave the cluster running, for the next segment. */
@@ -129,29 +151,81 @@ final class RunContext implements Closeable {
         return progress.hold().filter(Hold::isOpen).filter(any -> cluster.capability(HeldNodes.class).isPresent());
     }
 
-    /** Stops watching the nodes, and ends the history's file, so that nothing counts that a person does to them. */
+    /** Ends the history for a hold, so that nothing counts that a person does to the nodes. */
     void seal() {
+        held = true;
+        stopped = true;
+        sealWith(lines -> { });
+    }
+
+    /** Writes the closing record, after the last step that can change the verdict. */
+    void endHistory() throws IOException {
+        if (!sealed) stopAssertions();
+        sealWith(lines -> RunEnd.record(lines, aborted));
+    }
+
+    /** Ends the history where it is, and then kills the nodes. Any thread may call it. */
+    void cutOff() {
+        aborted = true;
+        if (sealed) return;
+        Optional<HeldNodes> nodes = cluster.capability(HeldNodes.class);
+        // The logs come first, so that the history has the fault behind each of their lines.
+        Optional<HeldLogs> logs = nodes.map(HeldLogs::of);
+        try {
+            sealWith(lines -> RunEnd.record(lines, true));
+        } catch (HarnessFailure unwritable) {
+            progress.notice(unwritable.getMessage());
+        }
+        try {
+            if (nodes.isEmpty()) {
+                stopCluster();
+                return;
+            }
+            stopped = true;
+            nodes.get().stopRestarts();
+            nodes.get().abandonNodes();
+            logs.get().setLaterLinesAside();
+        } catch (IOException e) {
+            progress.notice(ReportPhase.unsaved(e));
+        }
+    }
+
+    /** Only the first call has an effect. The build comes before the last lines. */
+    private synchronized void sealWith(Consumer<Recorder> lastLines) {
+        if (sealed) return;
+        if (!aborted) stopWatching(); // These may have notes left. After an interrupt, the history cannot wait.
+        sealed = true;
+        recorder.sealWith(lines -> {
+            cluster.capability(BuildObserver.class).flatMap(build -> build.recordIn(lines, facts))
+                    .ifPresent(doubt -> progress.notice("A gate will not count this run. " + doubt));
+            lastLines.accept(lines);
+        });
+        stopWatching();
+    }
+
+    private void stopWatching() {
         stopProbe();
         phases.stopMeter();
         phases.hangs().ifPresent(HangMonitor::close);
-        recordBuild();
-        recorder.seal();
-        sealed = true;
-        stopped = true;
     }
 
-    private void recordBuild() {
-        cluster.capability(BuildObserver.class).flatMap(build -> build.recordIn(recorder, facts))
-                .ifPresent(doubt -> progress.notice("A gate will not count this run. " + doubt));
-    }
-
-    void closeHistory() throws IOException {
-        if (recording && !sealed) recordBuild();
-        recording = false;
-        phases.stopMeter();
-        phases.hangs().ifPresent(HangMonitor::close);
-        try (recorder; var owned = ownsAssertions ? assertions : null) {
+    private synchronized void stopAssertions() throws IOException {
+        if (hasStoppedAssertions) return;
+        hasStoppedAssertions = true;
+        try (var owned = ownsAssertions ? assertions : null) {
             assertions.stopRecording();
+        }
+    }
+
+    /** Leaves the history without a closing record, unless it has ended before. */
+    private void closeHistory() throws IOException {
+        try (recorder) {
+            try {
+                stopAssertions();
+            } finally {
+                stopWatching();
+                sealWith(lines -> { });
+            }
         }
     }
 

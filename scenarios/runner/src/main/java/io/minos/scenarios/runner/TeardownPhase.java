@@ -1,10 +1,8 @@
 package io.minos.scenarios.runner;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
-import io.minos.checker.history.History;
 import io.minos.checker.history.SegmentEnd;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
@@ -14,19 +12,14 @@ import io.minos.scenarios.cluster.internal.HeldNodes;
 import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.load.Phase;
-import io.minos.scenarios.process.internal.GracePeriod;
-import io.minos.scenarios.runner.internal.UnfinishedHistory;
 import io.minos.scenarios.runner.internal.hold.HeldLogs;
 import io.minos.scenarios.runner.internal.hold.Hold;
 import io.minos.scenarios.runner.internal.hold.HoldNotice;
-import io.minos.scenarios.scenario.Passwords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import org.slf4j.LoggerFactory;
 
 /** Ends the history and stops the cluster, after a hold if one was asked for. */
 final class TeardownPhase {
@@ -34,7 +27,7 @@ final class TeardownPhase {
 
     /** Notes that no client records anything any more. */
     static void endRequests(RunContext run) {
-        if (run.wasHeld()) return;
+        if (run.isSealed()) return;
         run.stopProbe();
         run.cluster.capability(BuildObserver.class).ifPresent(BuildObserver::look);
         run.cluster.requestCounter().ifPresent(requests -> requests.recordIn(run.recorder));
@@ -43,7 +36,7 @@ final class TeardownPhase {
 
     /** Does the rest, after {@link #endRequests}. */
     static void stop(RunContext run) throws IOException {
-        if (!run.wasHeld()) {
+        if (!run.isSealed()) {
             run.progress.because("stopping the nodes");
             run.phases.hangs().ifPresent(HangMonitor::beforeStop);
             run.stopCluster();
@@ -77,9 +70,8 @@ final class TeardownPhase {
             if (hold.isEmpty()) return;
             faults.ifPresent(Faults::observe);
             run.recorder.flush();
-            History history = run.historySoFar();
-            Judgement soFar = JudgePhase.soFar(run, history, timePerCheck, workloads);
-            if (UnfinishedHistory.isPremature(soFar, history) || !hold.get().claims(soFar)) return;
+            Judgement soFar = JudgePhase.soFar(run, run.historySoFar(), timePerCheck, workloads);
+            if (!hold.get().claims(soFar)) return;
             HeldNodes nodes = run.cluster.capability(HeldNodes.class).orElseThrow();
             nodes.stopRestarts();
             clients.run();
@@ -120,25 +112,5 @@ final class TeardownPhase {
                 run.progress.notice(ReportPhase.unsaved(e));
             }
         }
-    }
-
-    /**
-     * Records a failure of Minos and stops the cluster. Further failures are added to the first.
-     *
-     * @return whether there is a history to judge, and time for it
-     */
-    static boolean afterFailure(RunContext run, Throwable failure) {
-        if (!run.hasBegunLoad() || Thread.currentThread().isInterrupted() || GracePeriod.hasBegun()) {
-            return false;
-        }
-        LoggerFactory.getLogger(Run.class).info("The run failed: {}", Passwords.maskedTrace(failure));
-        String reason = Objects.toString(failure.getMessage(), "").lines().findFirst().orElse(failure.toString());
-        try (run) {
-            run.recorder.record(Event.RUNNER, null, Event.Type.INFO, F.HARNESS_FAILURE,
-                    JsonNodeFactory.instance.objectNode().put("reason", Passwords.masked(reason)), null, null);
-        } catch (IOException | RuntimeException further) {
-            failure.addSuppressed(further);
-        }
-        return true;
     }
 }

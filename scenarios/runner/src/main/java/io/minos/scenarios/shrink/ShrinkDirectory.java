@@ -13,7 +13,7 @@ import io.minos.reports.Headline;
 import io.minos.reports.Reports;
 import io.minos.reports.internal.finding.RunFinding;
 import io.minos.scenarios.files.FileTrees;
-import io.minos.scenarios.process.internal.ShutdownHook;
+import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
@@ -52,7 +52,7 @@ final class ShrinkDirectory implements AutoCloseable {
     private final Consumer<String> progress;
     private final ArrayNode attempts = JSON.createArrayNode();
     private final List<Path> failingRuns = new ArrayList<>();
-    private final ShutdownHook atShutdown;
+    private final GracePeriod grace;
     private final PassingLogs passing = new PassingLogs();
     private final Map<Path, LogExcerpt> excerpts = new HashMap<>();
     private final Guarantees documented;
@@ -62,7 +62,6 @@ final class ShrinkDirectory implements AutoCloseable {
     /** This much time is kept for saving the last run, whose logs may be long. */
     private long saveNanosMax;
     private boolean timedOut;
-    private volatile boolean stopped;
 
     ShrinkDirectory(Path directory, FailingRun original, Duration budget, LongSupplier nanos,
             long startNanos, Consumer<String> progress) {
@@ -77,19 +76,11 @@ final class ShrinkDirectory implements AutoCloseable {
         original.beyond(documented).ifPresent(why -> progress.accept(
                 "This may be no bug: the store documents that " + why
                 + ", and the scenario's promises demand more."));
-        atShutdown = new ShutdownHook("shrink-shutdown", this::stop);
-    }
-
-    /** The nodes are killed now, so the run under way must not count; and the files must be of one result. */
-    private void stop() {
-        stopped = true;
-        synchronized (this) {
-            // Holding the lock is enough: a save that had begun has ended.
-        }
+        grace = GracePeriod.open();
     }
 
     boolean isStopped() {
-        return stopped || Thread.currentThread().isInterrupted();
+        return GracePeriod.hasBegun() || Thread.currentThread().isInterrupted();
     }
 
     /** Returns zero once the search has to stop. */
@@ -144,10 +135,13 @@ final class ShrinkDirectory implements AutoCloseable {
                 .or(() -> Optional.of(Headline.of(judgement).line()).filter(any -> judgement.verdict() != Verdict.VALID));
     }
 
-    /** @param forTime whether the lack of time has ended the run, and not the user */
-    void abandon(int number, Job<FailingRun> job, boolean forTime) {
+    /**
+     * @param forTime whether the lack of time has ended the run, and not the user
+     * @param isJudged whether the run has ended, so that its history was judged
+     */
+    void abandon(int number, Job<FailingRun> job, boolean forTime, boolean isJudged) {
         if (forTime) list(number, job, "abandoned");
-        if (!stopped) discard(run(number)); // At a shutdown, its nodes may still be stopping.
+        if (isJudged) discard(run(number));
     }
 
     /** A file that cannot be deleted only takes space. */
@@ -169,10 +163,7 @@ final class ShrinkDirectory implements AutoCloseable {
                 .put("step", job.step()).put("outcome", outcome).set("size", JSON.valueToTree(size));
     }
 
-    synchronized void save(State<FailingRun> newState) {
-        if (stopped) {
-            return;
-        }
+    void save(State<FailingRun> newState) {
         long beganNanos = nanos.getAsLong();
         state = newState;
         ShrinkResult result = result();
@@ -267,14 +258,14 @@ final class ShrinkDirectory implements AutoCloseable {
 
     /** Deletes the failing runs other than the result's, and returns the result. */
     ShrinkResult finish() {
-        timedOut = result().isCutShort() && !Thread.currentThread().isInterrupted();
+        timedOut = result().isCutShort() && !isStopped();
         save(state);
-        failingRuns.stream().filter(run -> !stopped && !run.equals(state.failure().directory())).forEach(this::discard);
+        failingRuns.stream().filter(run -> !run.equals(state.failure().directory())).forEach(this::discard);
         return result();
     }
 
     @Override
     public void close() {
-        atShutdown.cancel();
+        grace.close();
     }
 }

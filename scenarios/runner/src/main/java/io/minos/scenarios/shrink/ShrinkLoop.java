@@ -4,6 +4,7 @@ import io.minos.checker.internal.state.PlayedEpisode;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.internal.threads.Daemons;
+import io.minos.nemesis.internal.threads.Waits;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.shrink.ShrinkSearch.Attempt;
@@ -29,7 +30,7 @@ import java.util.function.LongSupplier;
 /** Performs the runs that a search asks for, each on a thread of its own, until the search or the time is over. */
 final class ShrinkLoop {
     private static final long POLL_MILLIS = 250;
-    /** An abandoned run only has to kill its nodes. */
+    /** An interrupted run only has to kill its nodes, and judge its history. */
     private static final Duration ABANDONED_WITHIN = Duration.ofMinutes(1);
     private static final int FAILURES_IN_ROW_MAX = 3;
 
@@ -73,8 +74,10 @@ final class ShrinkLoop {
                 running.values().stream().filter(one -> search.isInTheWay(one.job(), directory.timeLeft()))
                         .filter(one -> stopped.add(one.number())).forEach(one -> one.thread().interrupt());
                 Ended run = ended.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
-                if (run != null && !directory.isStopped()) {
-                    record(run);
+                if (run != null && directory.isStopped()) {
+                    ended.add(run);
+                } else if (run != null) {
+                    record(run, true);
                     mayHaveJob = true;
                 }
             }
@@ -104,6 +107,7 @@ final class ShrinkLoop {
         try {
             Path run = directory.run(number);
             Judgement judgement = runner.run(file, run, job.failFast());
+            Thread.interrupted(); // A run that was interrupted may have found the violation, whose files are read now.
             Optional<FailingRun> failing = original.recurrenceIn(run, job.scenario(), judgement);
             boolean isInvalid = judgement.verdict() == Verdict.INVALID;
             boolean endsEarly = job.failFast() || job.scenario().hasStorm() || !job.scenario().episodes().isEmpty();
@@ -154,11 +158,12 @@ final class ShrinkLoop {
         return stints;
     }
 
-    private void record(Ended run) {
+    /** @param counts false if the user has ended the search */
+    private void record(Ended run, boolean counts) {
         Job<FailingRun> job = running.remove(run.number()).job();
         if (stopped.contains(run.number()) && run.attempt().failure().isEmpty()) {
-            directory.abandon(run.number(), job, true);
-            search.record(job, unjudged(0, Outcome.INCONCLUSIVE, "").attempt(), directory.timeLeft());
+            directory.abandon(run.number(), job, counts, true);
+            if (counts) search.record(job, unjudged(0, Outcome.INCONCLUSIVE, "").attempt(), directory.timeLeft());
             return;
         }
         Outcome outcome = run.attempt().outcome();
@@ -173,20 +178,18 @@ final class ShrinkLoop {
         directory.save(search.state());
     }
 
-    /** The runs that the time limit cuts off are those that have not failed so far, so they count against the rate. */
+    /** A run that the time limit cuts off counts against the rate, unless it has shown the violation by then. */
     private void abandon() {
+        boolean counts = !directory.isStopped();
         boolean interrupted = Thread.interrupted();
+        stopped.addAll(running.keySet());
         running.values().forEach(run -> run.thread().interrupt());
-        try {
-            for (Begun run : running.values()) {
-                run.thread().join(ABANDONED_WITHIN.toMillis());
-                boolean counts = !interrupted && !directory.isStopped();
-                directory.abandon(run.number(), run.job(), counts);
-                if (counts) search.record(run.job(), unjudged(0, Outcome.INCONCLUSIVE, "").attempt(), Duration.ZERO);
-            }
-        } catch (InterruptedException again) {
-            interrupted = true;
+        for (Begun run : running.values()) {
+            Waits.unlessInterrupted(() -> run.thread().join(ABANDONED_WITHIN.toMillis()));
         }
+        interrupted |= Thread.interrupted();
+        for (Ended run = ended.poll(); run != null; run = ended.poll()) record(run, counts);
+        running.values().forEach(run -> directory.abandon(run.number(), run.job(), counts, false));
         if (interrupted) Thread.currentThread().interrupt();
     }
 }

@@ -3,6 +3,7 @@ package io.minos.scenarios.suite;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.internal.events.RunEnd;
 import io.minos.checker.judge.BoundedJson;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.linear.internal.check.CrossCheck;
@@ -16,6 +17,7 @@ import io.minos.reports.runs.Provenance;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.suite.internal.UntestedFaults;
+import io.minos.scenarios.sweep.internal.AbandonedRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -58,6 +60,7 @@ public final class CampaignDirectory implements AutoCloseable {
     /** By target, the sum of the coverage tables of the runs that {@link #inCoverage} names. */
     private final Map<String, ApiCoverage> coverage = new TreeMap<>();
     private final Set<String> inCoverage = new HashSet<>();
+    private final Baseline baseline;
     private final CampaignFindings findings;
     /** The runs that were repeated after an undecided attempt. */
     private final Set<String> retried = new TreeSet<>();
@@ -73,6 +76,7 @@ public final class CampaignDirectory implements AutoCloseable {
         this.directory = directory;
         this.lock = lock;
         this.campaign = campaign;
+        this.baseline = baseline;
         this.findings = new CampaignFindings(baseline);
     }
 
@@ -204,8 +208,9 @@ public final class CampaignDirectory implements AutoCloseable {
     /** A judgement that cannot be read ends the campaign before it begins: nothing that may be a violation is done again and lost. */
     private CampaignRun asRecorded(CampaignRun run) {
         Path place = place(run.name());
-        if (Files.exists(place.resolve(Reports.RESULT))) {
-            Judgement judgement = JudgementFile.read(place.resolve(Reports.RESULT));
+        Optional<Judgement> judged = judgement(place).filter(found -> !isToRepeat(found, baseline));
+        if (judged.isPresent()) {
+            Judgement judgement = judged.get();
             if (!judgement.coverage().isEmpty() && inCoverage.add(run.name())) {
                 coverage.merge(run.target(), judgement.coverage(), (sum, one) -> ApiCoverage.merge(List.of(sum, one)));
             }
@@ -223,6 +228,27 @@ public final class CampaignDirectory implements AutoCloseable {
             return run;
         }
         return Files.exists(place.resolve(FAILURE)) ? run.ended(Ending.FAILED, "Minos failed: see " + FAILURE + " in its directory.") : run;
+    }
+
+    private Optional<Judgement> judgement(Path place) {
+        try {
+            Path result = place.resolve(Reports.RESULT);
+            return Files.exists(result) ? Optional.of(JudgementFile.read(result))
+                    : AbandonedRun.conclude(place, baseline);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns whether a run was interrupted before it had shown anything, so that it is done again. */
+    public static boolean isToRepeat(Judgement judgement, Baseline baseline) {
+        return judgement.run().containsKey(RunEnd.UNFINISHED) && !judgement.failed()
+                && !AbandonedRun.matters(judgement, baseline);
+    }
+
+    /** Takes down how the runs that have begun have ended, if the disk is full, and writes nothing about them. */
+    public void recordWithoutWriting() {
+        campaign = campaign.with(run -> run.ending() == Ending.MISSING ? asRecorded(run) : run);
     }
 
     /** A scenario's fault is skipped by the plan, but a hunt never draws one that its machine does not allow. */

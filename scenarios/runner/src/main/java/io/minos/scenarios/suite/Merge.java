@@ -4,10 +4,12 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.FileProblem;
 import io.minos.reports.Reports;
+import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.sweep.internal.AbandonedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,7 +170,9 @@ public final class Merge {
             RecordedRuns found = RecordedRuns.in(List.of(runs));
             for (RecordedRun run : found.runs()) {
                 String name = run.directory().getFileName().toString();
-                if (names.contains(name)) {
+                if (CampaignDirectory.isToRepeat(run.judgement(), Baseline.NONE)) {
+                    continue;
+                } else if (names.contains(name)) {
                     judged.computeIfAbsent(name, key -> new ArrayList<>()).add(run);
                 } else {
                     unusable.add(run.directory() + ": the suite has no such run.");
@@ -181,7 +185,14 @@ public final class Merge {
     }
 
     /** Where the record of a run is that counts: the worst judgement, or else what is left of a failure. */
-    private Optional<Path> best(String name) {
+    private Optional<Path> best(String name) throws IOException {
+        for (Source source : sources) {
+            Path place = source.directory.resolve(CampaignDirectory.RUNS).resolve(name);
+            if (!Files.exists(place.resolve(Reports.RESULT)) && AbandonedRun.find(place, Baseline.NONE)
+                    .filter(found -> found.judgement().verdict() == Verdict.INVALID).isPresent()) {
+                return Optional.of(place);
+            }
+        }
         return judged.getOrDefault(name, List.of()).stream().min(WORST_FIRST).map(RecordedRun::directory)
                 .or(() -> sources.stream().map(source -> source.directory.resolve(CampaignDirectory.RUNS).resolve(name))
                         .filter(run -> Files.exists(run.resolve(CampaignDirectory.FAILURE))).findFirst());

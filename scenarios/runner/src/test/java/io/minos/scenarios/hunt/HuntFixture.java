@@ -74,7 +74,7 @@ abstract class HuntFixture {
 
     int hunt(HuntLimits limits) throws IOException, InterruptedException {
         try (Hunt hunt = open(limits)) {
-            HuntResult result = hunt.perform().orElseThrow();
+            HuntResult result = hunt.perform();
             console.addAll(result.lines());
             return result.exitCode();
         }

@@ -8,11 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.minos.checker.history.Event;
-import io.minos.checker.history.F;
-import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.internal.assertion.AssertionCoverage;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.linear.internal.check.CrossCheck;
@@ -20,7 +16,6 @@ import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.KnownBug;
 import io.minos.checker.verdict.Verdict;
-import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
@@ -79,33 +74,32 @@ class HuntTest extends HuntFixture {
 
     @ParameterizedTest
     @CsvSource({"all is well, 0", "panic: nil map, 1"})
-    void a_run_that_overruns_the_limit_is_judged_as_it_was_before_its_nodes_were_killed(String logged, int findings)
+    void a_run_that_overruns_the_limit_and_leaves_no_result_is_judged_by_its_files(String logged, int findings)
             throws Exception {
         runner.behaviours.put(2L, (run, seed) -> {
-            Path log = Files.writeString(Files.createDirectory(run.resolve("nodes")).resolve("n1.log"), logged + "\n");
+            Files.writeString(Files.createDirectory(run.resolve("nodes")).resolve("n1.log"), logged + "\n");
             writePhases(run);
             runner.nanos.addAndGet(Duration.ofSeconds(30).toNanos());
-            try {
-                new CountDownLatch(1).await();
-            } catch (InterruptedException nodesAreKilled) {
-                violating("gap").perform(run, seed);
-                Files.writeString(log, "panic: my peer is gone\n");
-            }
+            new CountDownLatch(1).await();
         });
 
         assertThat(hunt(minutes(1, 0))).isEqualTo(findings);
         assertThat(json().path("findings")).hasSize(findings).allMatch(found -> found.toString().contains("nil map"));
     }
 
-    @ParameterizedTest
-    @CsvSource({"heal, true", "final, false"})
-    void a_run_is_not_cut_off_between_its_final_reads(String phase, boolean cut) throws Exception {
-        try (var history = HistoryWriter.create(Files.createDirectories(out).resolve("history.jsonl"), JsonNodeFactory.instance.objectNode())) {
-            history.record(Event.RUNNER, null, Event.Type.INFO, F.PHASE, JsonNodeFactory.instance.objectNode().put("name", phase), null, null);
-        }
+    @Test
+    void a_violation_that_a_run_reports_when_the_limit_interrupts_it_is_a_finding() throws Exception {
+        runner.behaviours.put(2L, (run, seed) -> {
+            runner.nanos.addAndGet(Duration.ofSeconds(30).toNanos());
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException cutOff) {
+                violating("gap").perform(run, seed);
+            }
+        });
 
-        assertThat(CutRun.of(out, Baseline.NONE).isPresent()).isEqualTo(cut);
-        assertThat(Files.exists(out.resolve("cut"))).isEqualTo(cut);
+        assertThat(hunt(minutes(1, 0))).isEqualTo(1);
+        assertThat(run(2).resolve("result.json")).exists();
     }
 
     private static void writePhases(Path run) throws IOException {
@@ -258,39 +252,6 @@ class HuntTest extends HuntFixture {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void a_violation_in_the_run_that_prepared_the_hunt_is_a_finding() throws Exception {
-        Path prepared = Files.createDirectories(root.resolve("prepared"));
-        Files.writeString(prepared.resolve("scenario.yaml"), FakeHuntRunner.DRAWN.text());
-        violating("gap").perform(prepared, Hunt.PREPARATION_SEED);
-
-        try (Hunt hunt = open(runs(2))) {
-            hunt.adopt(prepared, Duration.ofSeconds(15));
-            assertThat(hunt.perform().orElseThrow().exitCode()).isEqualTo(1);
-        }
-
-        assertThat(runner.performed).containsExactly(1L);
-        assertThat(json().path("findings")).hasSize(1);
-        assertThat(json().at("/findings/0/foundAfterMillis").asLong()).isEqualTo(15_000);
-        assertThat(prepared.resolve("scenario.yaml")).exists();
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void a_finding_of_the_run_that_prepared_it_ends_a_hunt_that_fails_fast() throws Exception {
-        Path prepared = Files.createDirectories(root.resolve("prepared"));
-        Files.writeString(prepared.resolve("scenario.yaml"), FakeHuntRunner.DRAWN.text());
-        violating("gap").perform(prepared, Hunt.PREPARATION_SEED);
-
-        try (Hunt hunt = open(new HuntLimits(Optional.empty(), 9, Duration.ZERO, true))) {
-            hunt.adopt(prepared, Duration.ofSeconds(15));
-            assertThat(hunt.perform().orElseThrow().exitCode()).isEqualTo(1);
-        }
-
-        assertThat(runner.performed).isEmpty();
-    }
-
-    @Test
     void a_known_bug_is_invalid_but_only_a_new_finding_ends_a_hunt_that_fails_fast() throws Exception {
         runner.behaviours.put(1L, violating(KNOWN));
         runner.behaviours.put(3L, violating("gap"));
@@ -433,14 +394,15 @@ class HuntTest extends HuntFixture {
         assertThat(printed()).contains("could not be stopped");
     }
 
-    @Test
-    void a_verdict_that_comes_after_the_interruption_does_not_count() throws Exception {
+    private int stopDuringSecondRun(boolean violates) throws Exception {
         var begun = new CountDownLatch(1);
         runner.behaviours.put(2L, (directory, seed) -> {
+            writePhases(directory);
             begun.countDown();
             try {
                 new CountDownLatch(1).await();
-            } catch (InterruptedException nodesAreStopped) {
+            } catch (InterruptedException stopped) {
+                if (!violates) throw stopped;
                 violating("crash").perform(directory, seed);
             }
         });
@@ -449,9 +411,23 @@ class HuntTest extends HuntFixture {
             new Thread(result).start();
             begun.await();
             hunt.stop();
-            assertThat(result.get()).isEmpty();
+            return result.get().exitCode();
         }
-        assertThat(run(2)).doesNotExist();
+    }
+
+    @Test
+    void an_interrupted_hunt_keeps_the_run_that_has_recorded_a_violation() throws Exception {
+        assertThat(stopDuringSecondRun(true)).isEqualTo(1);
+        assertThat(json().path("findings")).hasSize(1);
+
+        runner.behaviours.clear();
+        assertThat(hunt(runs(3))).isEqualTo(1);
+        assertThat(runner.performed).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void an_interrupted_run_without_a_violation_is_missing_and_is_done_again() throws Exception {
+        assertThat(stopDuringSecondRun(false)).isEqualTo(2);
         assertThat(json().path("ending").asText()).isEqualTo("missing");
         assertThat(json().path("sentence").asText()).contains("lacks the result of 1 of its 2 runs");
         assertThat(out.resolve("junit.xml")).content().contains("<error");

@@ -86,7 +86,7 @@ class OverlappingRunsTest extends HuntFixture {
         });
 
         try (Hunt hunt = open(new HuntLimits(Optional.empty(), 3, Duration.ofMinutes(1), false))) {
-            assertThat(hunt.perform(2).orElseThrow().exitCode()).isEqualTo(1);
+            assertThat(hunt.perform(2).exitCode()).isEqualTo(1);
         }
 
         assertThat(printed()).containsOnlyOnce("NEW FINDING")
@@ -95,16 +95,12 @@ class OverlappingRunsTest extends HuntFixture {
     }
 
     @Test
-    void an_interruption_discards_the_runs_of_all_jobs_and_the_resumed_hunt_repeats_them() throws Exception {
+    void an_interruption_ends_the_runs_of_all_jobs_and_the_resumed_hunt_repeats_them() throws Exception {
         var begun = new CountDownLatch(3);
         for (long each = 1; each <= 3; each++) {
             runner.behaviours.put(each, (run, seed) -> {
                 begun.countDown();
-                try {
-                    new CountDownLatch(1).await();
-                } catch (InterruptedException nodesAreKilled) {
-                    violating("crash").perform(run, seed);
-                }
+                new CountDownLatch(1).await();
             });
         }
         try (Hunt hunt = open(runs(4))) {
@@ -112,9 +108,8 @@ class OverlappingRunsTest extends HuntFixture {
             new Thread(result).start();
             begun.await();
             hunt.stop();
-            assertThat(result.get()).isEmpty();
+            assertThat(result.get().exitCode()).isEqualTo(2);
         }
-        assertThat(out.resolve("runs")).isEmptyDirectory();
 
         runner.behaviours.clear();
         runner.performed.clear();

@@ -13,6 +13,8 @@ import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.Kv;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.Seen;
+import io.minos.checker.internal.events.RunEnd;
+import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
@@ -414,6 +416,48 @@ class RunTest {
         Judgement again = Run.judge(directory.resolve("run"), cluster.logs(), Duration.ofSeconds(60));
         assertThat(again.verdict()).as(again.reason()).isEqualTo(violates ? Verdict.INVALID : Verdict.UNKNOWN);
         assertThat(again.harnessFailures()).singleElement().asString().contains("a bug of Minos");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void what_was_recorded_before_an_interrupt_is_judged_and_reported(boolean violates) throws Exception {
+        var reads = new AtomicInteger();
+        Thread caller = Thread.currentThread();
+        var cluster = new MemoryCluster() {
+            @Override
+            Outcome<Answer> intercept(String node, Operation operation) {
+                if (!(operation.asked() instanceof Action.Read read)) return null;
+                if (reads.incrementAndGet() == 40) caller.interrupt();
+                return !violates ? null : Outcome.ok(new Answer(
+                        new Action.Read(read.key(), read.serializable(), new Seen(new Kv(read.key(), "invented")))));
+            }
+        };
+
+        if (violates) {
+            assertThat(run(cluster).verdict()).isEqualTo(Verdict.INVALID);
+            assertThat(Thread.interrupted()).isTrue();
+        } else {
+            assertThatThrownBy(() -> run(cluster)).isInstanceOf(InterruptedException.class);
+        }
+
+        Judgement reported = JudgementFile.read(directory.resolve("run").resolve(Reports.RESULT));
+        assertThat(reported.verdict()).isEqualTo(violates ? Verdict.INVALID : Verdict.UNKNOWN);
+        assertThat(reported.run()).containsEntry(RunEnd.UNFINISHED, "The run was interrupted.");
+    }
+
+    @Test
+    void a_history_passes_only_with_its_closing_record() throws Exception {
+        var cluster = new MemoryCluster();
+        assertThat(run(cluster).verdict()).isEqualTo(Verdict.VALID);
+        Path history = directory.resolve("run").resolve(Reports.HISTORY);
+        List<String> lines = Files.readAllLines(history);
+        Files.write(history, lines.subList(0, lines.size() - 1));
+
+        Judgement again = Run.judge(directory.resolve("run"), cluster.logs(), Duration.ofSeconds(60));
+
+        assertThat(again.checks()).allMatch(check -> check.verdict() == Verdict.VALID);
+        assertThat(again.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(again.reason()).contains("no closing record");
     }
 
     /** Who also writes is soon stuck at a node that is cut off: these never write. */

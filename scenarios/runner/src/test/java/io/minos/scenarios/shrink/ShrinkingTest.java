@@ -116,7 +116,7 @@ class ShrinkingTest {
     }
 
     @Test
-    void an_interrupted_run_does_not_count_and_the_step_before_it_is_kept() throws IOException {
+    void an_interrupted_search_keeps_its_steps_and_a_last_run_that_has_shown_the_violation() throws IOException {
         var runs = new AtomicInteger();
         Thread caller = Thread.currentThread();
         ShrinkResult result;
@@ -132,9 +132,9 @@ class ShrinkingTest {
             assertThat(Thread.interrupted()).isTrue();
         }
         assertThat(runs).hasValue(3);
-        assertThat(result.runs()).isEqualTo(2);
+        assertThat(result.runs()).isEqualTo(3);
         assertThat(ScenarioFile.read(result.scenario()).allFaults()).hasSize(1);
-        assertThat(Files.readString(result.issue())).contains("1 of 1 run");
+        assertThat(result.failingRun()).endsWith(Path.of("runs", "3"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.minos.scenarios.console.internal;
 
 import io.minos.checker.history.HarnessFailure;
 import io.minos.reports.FileProblem;
+import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.suite.CampaignDirectory;
@@ -67,6 +68,9 @@ public final class FailureLog {
 
     /** Writes the whole failure into {@code directory}; the exception for the command line names the file. */
     public static RuntimeException written(Throwable failure, Path directory) {
+        if (failure instanceof InterruptedException || GracePeriod.hasBegun()) {
+            return new Logged("the run was interrupted", failure);
+        }
         Path file = directory.resolve(CampaignDirectory.FAILURE);
         try {
             Files.createDirectories(directory);

@@ -1,5 +1,6 @@
 package io.minos.scenarios.console.internal;
 
+import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.process.internal.ShutdownHook;
 import java.io.PrintWriter;
 import java.util.List;
@@ -7,23 +8,27 @@ import java.util.function.Supplier;
 
 /** Says what is left when something is interrupted, by Ctrl-C or a signal. */
 public final class Interruption implements AutoCloseable {
+    private final Runnable announcement;
     private final ShutdownHook hook;
 
     public Interruption(PrintWriter out, Supplier<String> left) {
         this(out, left, List::of);
     }
 
-    /** @param further supplies lines that follow the one about what is left */
+    /** @param further supplies lines that follow the one about what is left, unless the work has ended in order */
     public Interruption(PrintWriter out, Supplier<String> left, Supplier<List<String>> further) {
-        hook = new ShutdownHook("interruption", () -> {
+        announcement = () -> {
             out.println();
             out.println("interrupted; " + left.get());
+        };
+        hook = new ShutdownHook("interruption", () -> {
+            announcement.run();
             further.get().forEach(out::println);
         });
     }
 
     @Override
     public void close() {
-        hook.cancel();
+        if (hook.cancel() && GracePeriod.hasBegun()) announcement.run();
     }
 }

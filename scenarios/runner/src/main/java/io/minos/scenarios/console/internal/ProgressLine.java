@@ -119,6 +119,7 @@ public final class ProgressLine implements AutoCloseable {
     @Override
     public void close() {
         stopPrinting.run();
+        stopPrinting = () -> { };
         if (screen != null) {
             screen.finish(activity);
         }

@@ -230,7 +230,7 @@ public final class Screen {
     }
 
     /** What is said after Ctrl-C must be the last word. */
-    synchronized void end() {
+    public synchronized void end() {
         erase();
         ended = true;
     }

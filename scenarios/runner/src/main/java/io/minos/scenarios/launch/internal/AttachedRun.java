@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * One scenario with one seed, against a cluster that runs already.
@@ -67,30 +67,28 @@ public record AttachedRun(RunEnvironment environment, Plan plan, String store, l
     public Judgement perform(Path directory, PrintWriter terminal, PrintWriter cleanup) {
         var options = new Options(scenario(), seed, again, directory, false, failFast, checkTime, written);
         List<String> lastLines = new ArrayList<>();
+        List<GuestCluster> attached = new CopyOnWriteArrayList<>();
         var narration = new RunNarration(environment, options, terminal);
         narration.begin(store, plan.differences());
-        try {
-            return narration.end(attachAndRun(options, terminal, cleanup, lastLines::add));
-        } catch (Exception | Error e) {
-            throw narration.failed(e);
+        try (var interruption = new Interruption(cleanup, () -> "what was recorded is in " + directory,
+                () -> attached.stream().map(GuestCluster::leaveAndReport).toList())) {
+            Judgement judgement = narration.tell(() -> {
+                var progress = ProgressLine.withNotices(terminal);
+                try (var cluster = opener.open(directory); var printer = narration.follow(progress, terminal)) {
+                    attached.add(cluster);
+                    try {
+                        return new Run(plan, options, cluster,
+                                (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
+                    } finally {
+                        lastLines.add(cluster.leaveAndReport());
+                    }
+                }
+            });
+            narration.end();
+            return judgement;
         } finally {
             lastLines.forEach(cleanup::println);
             cleanup.flush();
-        }
-    }
-
-    private Judgement attachAndRun(Options options, PrintWriter terminal, PrintWriter cleanup, Consumer<String> removed)
-            throws Exception {
-        var progress = ProgressLine.withNotices(terminal);
-        try (var cluster = opener.open(options.directory());
-                var interruption = new Interruption(cleanup, () -> "what was recorded is in " + options.directory(),
-                        () -> List.of(cluster.leaveAndReport()));
-                var printer = ProgressLine.of(progress, terminal)) {
-            try {
-                return new Run(plan, options, cluster, (recorder, random) -> Faults.of(cluster.nemesis(recorder, random)), progress).perform();
-            } finally {
-                removed.accept(cluster.leaveAndReport());
-            }
         }
     }
 }

@@ -4,6 +4,7 @@ import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.format.Quantities;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.reports.internal.finding.TriageText;
+import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.console.internal.Interruption;
 import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.logs.internal.PlainText;
@@ -14,10 +15,12 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.suite.CampaignDirectory;
 import io.minos.scenarios.suite.CampaignState;
+import io.minos.scenarios.suite.Ending;
 import io.minos.scenarios.suite.Shard;
 import io.minos.scenarios.suite.Suite;
 import io.minos.scenarios.suite.SuiteRun;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -90,9 +93,13 @@ public final class CampaignRuns {
             Set<String> alone = suite.runs().stream().filter(run -> jobs > 1 && hasToRunAlone(run.scenario()))
                     .map(SuiteRun::name).collect(Collectors.toSet());
             Screen.detail(terminal, campaign.campaign().sentence());
-            try (var interruption = new Interruption(terminal, () -> "the same command resumes where it stopped: " + campaign.campaign().sentence())) {
+            try (var interruption = new Interruption(terminal, () -> "the same command resumes where it stopped")) {
                 new RunSeries(left, name -> begin(campaign, name), timeLimit, terminal)
                         .sideBySide(jobs, run -> alone.contains(run.name())).perform();
+            } catch (UncheckedIOException unwritable) {
+                campaign.recordWithoutWriting();
+                if (campaign.campaign().outcome() != Ending.INVALID) throw unwritable;
+                terminal.println("minos: " + FailureLog.complaint(unwritable));
             }
             return concluded(campaign, directory, terminal);
         }

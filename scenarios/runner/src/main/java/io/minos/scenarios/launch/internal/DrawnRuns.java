@@ -14,7 +14,6 @@ import io.minos.reports.internal.finding.RunFindings;
 import io.minos.scenarios.catalogue.Catalogue;
 import io.minos.scenarios.cluster.internal.ClusterFootprint;
 import io.minos.scenarios.console.internal.Console;
-import io.minos.scenarios.console.internal.ExitCodes;
 import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.console.internal.Interruption;
 import io.minos.scenarios.console.internal.ProgressLine;
@@ -370,7 +369,7 @@ public final class DrawnRuns implements HuntRunner {
         };
         try (var transcript = PlainText.on(Console.on(Files.newOutputStream(directory.resolve(TRANSCRIPT)), UTF_8))) {
             Consumer<Optional<ClusterFootprint>> play = footprint -> run.perform(directory, transcript,
-                    new RunControl(stopped, () -> isTimeUp.getAsBoolean() || hasHeld(), true, isKnown, footprint,
+                    new RunControl(stopped, () -> isTimeUp.getAsBoolean() || hasHeld(), isKnown, footprint,
                             Optional.empty(), activity, states));
             FirstRun due = first;
             if (due != null && seed == Hunt.PREPARATION_SEED) {
@@ -498,13 +497,13 @@ public final class DrawnRuns implements HuntRunner {
 
     private HuntResult perform(Path directory, Shard shard, OptionalLong seed, HuntLimits limits, String resumption,
             PrintWriter terminal) throws IOException, InterruptedException {
-        Optional<HuntResult> result;
+        HuntResult result;
         HuntSubject store = described();
         previous.flatMap(aside -> Hunt.makeRoom(directory, store, aside)).ifPresent(terminal::println);
         requireSameBuild(directory, store, terminal);
         try (var hunt = Hunt.open(directory, store, shard, seed, this::freshSeed, this, limits,
                         environment.baseline(), terminal::println);
-                var interruption = new Interruption(terminal, () -> stopped(hunt) + resumption);
+                var interruption = new Interruption(terminal, () -> resumption);
                 var status = ProgressLine.ofLong(() -> hasHeld() ? "" : hunt.briefStatus(),
                         () -> hasHeld() ? "" : hunt.status() + "; " + hunt.activity(), terminal)) {
             Screen.brief(terminal).ifPresent(screen -> hunt.beBrief(screen::show));
@@ -520,8 +519,8 @@ public final class DrawnRuns implements HuntRunner {
             prepare(hunt, store, limits, directory, terminal);
             result = jobs.isEmpty() ? hunt.performOnFreeProcessors() : hunt.perform(jobs.getAsInt());
         }
-        result.ifPresent(ended -> ended.lines().forEach(line -> Screen.detail(terminal, line)));
-        return result.orElse(new HuntResult(ExitCodes.HARNESS_FAILED, List.of()));
+        result.lines().forEach(line -> Screen.detail(terminal, line));
+        return result;
     }
 
     /** The verdict of a hunt, with and without the findings that its baseline accepts. */
@@ -553,15 +552,6 @@ public final class DrawnRuns implements HuntRunner {
         Duration each = environment.hold().isPresent() ? Duration.ZERO : shrink; // No trial of a shrink may be held.
         return runs == null ? new HuntLimits(time.or(() -> Optional.of(DEFAULT_TIME)), Suite.RUNS_MAX, each, failFast)
                 : new HuntLimits(time, runs, each, failFast);
-    }
-
-    private static String stopped(Hunt hunt) {
-        try {
-            hunt.stop();
-            return "";
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            return "the last run could not be removed (" + FailureLog.line(e) + "); ";
-        }
     }
 
     public static int concluded(HuntResult result, PrintWriter terminal) {

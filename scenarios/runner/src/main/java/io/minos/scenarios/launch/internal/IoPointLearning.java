@@ -86,7 +86,7 @@ public final class IoPointLearning {
                 .toString();
         new PlannedRun(environment, Plan.of(scenario, program, false), 1, SEED, again, program, Optional.empty(), false,
                 false, RunRequest.TIME_PER_CHECK, scenario)
-                .perform(run, new PrintWriter(Writer.nullWriter()), RunControl.abandonable(footprint));
+                .perform(run, new PrintWriter(Writer.nullWriter()), RunControl.observedBy(footprint));
     }
 
     /** @throws ScenarioException if the run has recorded no change of a file */

@@ -3,8 +3,6 @@ package io.minos.scenarios.launch.internal;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.verdict.Judgement;
-import io.minos.scenarios.baseline.internal.BaselineReports;
-import io.minos.scenarios.console.internal.Conclusion;
 import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.console.internal.Interruption;
 import io.minos.scenarios.console.internal.ProgressLine;
@@ -67,25 +65,21 @@ public record MaelstromSession(RunEnvironment environment, MaelstromScenario sce
                 Quantity.of(program.names().size(), "node"), program.title(), planned.duration().toSeconds()));
         scenario.plan().differences().forEach(remark -> Screen.remark(terminal, remark));
         terminal.flush();
-        Judgement judgement;
+        var options = new Options(planned, seed, again, directory, keep, false, RunRequest.TIME_PER_CHECK, written);
+        var narration = new RunNarration(environment, options, terminal);
         try (var interruption = new Interruption(terminal,
                 () -> "the nodes are stopped, and what was recorded is in " + directory)) {
-            judgement = run(new Options(planned, seed, again, directory, keep, false, RunRequest.TIME_PER_CHECK,
-                    written), terminal, control);
-        } catch (HarnessFailure ofProgram) {
-            FailureLog.written(ofProgram, directory); // a campaign reads the reason there
-            throw ofProgram;
-        } catch (Exception | Error e) {
-            throw FailureLog.written(e, directory);
+            Judgement judgement = narration.tell(() -> run(options, terminal, control, narration));
+            printFigures(judgement, directory, terminal);
+            narration.end();
+            return judgement;
+        } catch (FailureLog.Logged logged) {
+            throw logged.getCause() instanceof HarnessFailure ofProgram ? ofProgram : logged;
         }
-        judgement = BaselineReports.apply(environment.baseline(), judgement, directory, terminal);
-        Conclusion.print(terminal, judgement, directory);
-        printFigures(judgement, directory, terminal);
-        Screen.detail(terminal, "seed " + seed);
-        return judgement;
     }
 
-    private Judgement run(Options options, PrintWriter terminal, RunControl control) throws Exception {
+    private Judgement run(Options options, PrintWriter terminal, RunControl control, RunNarration narration)
+            throws Exception {
         if (file.isPresent()) {
             ScenarioCopy.write(options.directory(), file.get());
         } else {
@@ -99,10 +93,10 @@ public record MaelstromSession(RunEnvironment environment, MaelstromScenario sce
         List<String> followed = logging.stderr() ? scenario.program().names() : List.of();
         try (var follower = new NodeLogFollower(options.directory().resolve(RunLogs.NODES), followed, terminal::println);
                 var run = scenario.open(options, progress);
-                var printer = logging.equals(Logging.NONE) ? ProgressLine.of(progress, terminal) : null) {
+                var printer = logging.equals(Logging.NONE) ? narration.follow(progress, terminal) : null) {
             run.traffic().watch(printer(logging.sent(), "send ", terminal),
                     printer(logging.received(), "recv ", terminal));
-            return environment.supervise(run::perform, run);
+            return run.perform();
         }
     }
 

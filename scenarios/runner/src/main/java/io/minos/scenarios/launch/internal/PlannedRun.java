@@ -1,6 +1,5 @@
 package io.minos.scenarios.launch.internal;
 
-import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.internal.members.StuckMembers;
@@ -11,6 +10,7 @@ import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.load.Phase;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.LongRun;
 import io.minos.scenarios.runner.Options;
@@ -19,12 +19,10 @@ import io.minos.scenarios.runner.internal.ScenarioCopy;
 import io.minos.scenarios.runner.internal.ageing.AgedStart;
 import io.minos.scenarios.runner.internal.hold.Hold;
 import io.minos.scenarios.runner.internal.hold.HoldOption;
-import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.sweep.internal.RecoverySweep;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.URI;
@@ -34,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
 
 /**
  * One scenario with one seed, against real processes.
@@ -73,29 +70,31 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
         }
         var narration = new RunNarration(environment, options(directory), out);
         narration.begin(program.name(), remarks);
-        try {
-            Judgement judgement;
-            try (var interruption = new Interruption(out, () -> "the nodes are stopped, and what was recorded is in " + directory);
-                    Hold hold = environment.hold().map(option -> new Hold(option, directory, RootlessRun.isChild()))
-                            .orElse(null)) {
-                var spec = new ClusterSpec(program, plan.scenario(), recording(directory).resolve("nodes"), toxiproxy,
-                        new SplittableRandom(seed).split());
-                var start = new AgedStart(plan.scenario(), directory, control.states(), terminal::println);
-                judgement = placeCluster(RootlessRun.inherited(spec), start, directory, terminal,
-                        control.holdingBy(hold));
-                if (hold != null) hold.explain(judgement);
-                // Not before: a second JVM needs an empty directory.
-                saveScenario(start.played(), directory, judgement, out);
-            }
-            return narration.end(judgement);
-        } catch (Exception | Error e) {
-            throw narration.failed(e);
+        try (var interruption = new Interruption(out,
+                () -> "the nodes are stopped, and what was recorded is in " + directory)) {
+            Judgement judgement = narration.tell(() -> play(directory, terminal, control, narration));
+            narration.end();
+            return judgement;
+        }
+    }
+
+    private Judgement play(Path directory, PrintWriter terminal, RunControl control, RunNarration narration)
+            throws Exception {
+        try (Hold hold = environment.hold().map(option -> new Hold(option, directory, RootlessRun.isChild()))
+                .orElse(null)) {
+            var spec = new ClusterSpec(program, plan.scenario(), recording(directory).resolve("nodes"), toxiproxy,
+                    new SplittableRandom(seed).split());
+            var start = new AgedStart(plan.scenario(), directory, control.states(), terminal::println);
+            Judgement judgement = placeCluster(RootlessRun.inherited(spec), start, directory, terminal,
+                    control.holdingBy(hold), narration);
+            if (hold != null && !narration.hasAnnounced()) hold.explain(judgement);
+            return judgement;
         }
     }
 
     /** Runs in this JVM, or in a second one if namespaces need that. A bypass of the proxies leads here again. */
     private Judgement placeCluster(ClusterSpec spec, AgedStart start, Path directory, PrintWriter terminal,
-            RunControl control) throws Exception {
+            RunControl control, RunNarration narration) throws Exception {
         boolean sweeps = !plan.scenario().sweep().isZero();
         boolean isRootless = RootlessRun.isNeededFor(spec.cluster());
         if (sweeps || isRootless) control.activity().enter(Phase.LOAD.text()); // They do not report their phases.
@@ -107,22 +106,15 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
         if (sweeps && segments > 1) {
             throw new ScenarioException("a long run cannot be swept; remove sweep, or shorten the run");
         }
-        return start.perform(sweeps || control.footprint().isPresent() ? spec.withPowerCuts() : spec,
-                cluster -> supervise(control, () -> sweeps ? sweep(cluster, directory, terminal, control)
-                        : run(cluster, options(directory), terminal, control), cluster),
-                inNamespaces -> placeCluster(inNamespaces, start, directory, terminal, control));
+        return start.perform(sweeps || control.footprint().isPresent() ? spec.withPowerCuts() : spec, cluster -> {
+            ScenarioCopy.write(directory, start.played(), seed);
+            return sweeps ? sweep(cluster, directory, terminal, control)
+                    : run(cluster, options(directory), terminal, control, narration);
+        }, inNamespaces -> placeCluster(inNamespaces, start, directory, terminal, control, narration));
     }
 
-    /** Commands and faults on other hosts may outlast the nodes, so they are healed in order. */
-    private Judgement supervise(RunControl control, Callable<Judgement> run, ManagedCluster cluster) throws Exception {
-        boolean endsWithNodes = !plan.scenario().hasFaultThat(FaultTrait.RUNS_COMMAND)
-                && plan.scenario().cluster().hosts().map(Hosts::areNamespaces).orElse(true);
-        return control.mayAbandon() && endsWithNodes ? Interrupts.heeding(run, cluster)
-                : environment.supervise(run, cluster);
-    }
-
-    private Judgement run(ManagedCluster cluster, Options options, PrintWriter terminal, RunControl control)
-            throws Exception {
+    private Judgement run(ManagedCluster cluster, Options options, PrintWriter terminal, RunControl control,
+            RunNarration narration) throws Exception {
         var progress = ProgressLine.withNotices(terminal);
         progress.whenNodesStop(control.nodesStopped());
         progress.endLoadWhen(control.isTimeUp());
@@ -130,7 +122,7 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
         control.activity().followMembers(cluster.capabilities().get(StuckMembers.class)::awaitedSinceNanos);
         control.hold().ifPresent(progress::holdBy);
         control.footprint().ifPresent(footprint -> footprint.observe(cluster.capabilities()));
-        try (var printer = ProgressLine.of(progress, terminal)) {
+        try (var printer = narration.follow(progress, terminal)) {
             if (segments > 1) {
                 return new LongRun(plan, options, segments, cluster, progress,
                         line -> terminal.println(PlainText.line(line))).perform();
@@ -147,7 +139,9 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
                     environment.baseline(), console);
             sweep.endWhen(control.isTimeUp());
             sweep.goOnBeside(control.isKnown());
-            sweep.perform(cluster);
+            if (sweep.perform(cluster) != Verdict.INVALID && GracePeriod.hasBegun()) {
+                throw new InterruptedException("the sweep was interrupted");
+            }
             cluster.close();
             return sweep.moveTo(directory);
         }
@@ -164,18 +158,5 @@ record PlannedRun(RunEnvironment environment, Plan plan, int segments, long seed
     private Path recording(Path directory) {
         return plan.scenario().sweep().isZero() ? directory
                 : directory.resolve(RecoverySweep.IN_RUN).resolve(RecoverySweep.RECORDING);
-    }
-
-    /** A full disk must not turn a violation into a failure of Minos. */
-    private void saveScenario(Scenario played, Path directory, Judgement judgement, PrintWriter terminal)
-            throws IOException {
-        try {
-            ScenarioCopy.write(directory, played, seed);
-        } catch (IOException e) {
-            if (judgement.verdict() != Verdict.INVALID) {
-                throw e;
-            }
-            terminal.println("The scenario could not be saved in " + directory + ": " + e.getMessage());
-        }
     }
 }

@@ -1,9 +1,11 @@
 package io.minos.scenarios.launch.internal;
 
 import io.minos.checker.history.Quantity;
+import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.cluster.BypassRestart;
 import io.minos.scenarios.cluster.ClusterSpec;
+import io.minos.scenarios.console.internal.Conclusion;
 import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.console.internal.Interruption;
 import io.minos.scenarios.console.internal.Screen;
@@ -18,7 +20,9 @@ import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.internal.ProgramProfile;
+import io.minos.scenarios.sweep.internal.AbandonedRun;
 import io.minos.scenarios.sweep.internal.RecoverySweep;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +80,25 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
         } catch (ScenarioException e) {
             throw e;
         } catch (Exception e) {
-            throw FailureLog.written(e, directory);
+            if (!printsViolation(directory, e, terminal)) throw FailureLog.written(e, directory);
+            return Verdict.INVALID.exitCode();
+        }
+    }
+
+    /** A failure of Minos hides no violation. */
+    private boolean printsViolation(Path directory, Exception failure, PrintWriter terminal) {
+        try {
+            Optional<AbandonedRun.Found> found = AbandonedRun.find(directory, environment.baseline())
+                    .filter(one -> environment.baseline().verdict(one.judgement()) == Verdict.INVALID);
+            found.ifPresent(one -> {
+                Conclusion.print(terminal, one.judgement());
+                terminal.println("The sweep ended early (" + FailureLog.line(failure) + "), but the violation in "
+                        + one.directory() + " stands.");
+            });
+            return found.isPresent();
+        } catch (IOException | RuntimeException further) {
+            failure.addSuppressed(further);
+            return false;
         }
     }
 

@@ -11,7 +11,7 @@ import io.minos.scenarios.console.internal.ExitCodes;
 import io.minos.scenarios.console.internal.LauncherProcess;
 import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.installation.Launcher;
-import io.minos.scenarios.process.internal.ShutdownHook;
+import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Scenario;
@@ -88,8 +88,7 @@ public final class RootlessRun {
 
     private static int follow(Process child, Path directory, ProgressLine progress)
             throws IOException, InterruptedException {
-        var atShutdown = new ShutdownHook("rootless-shutdown", () -> stop(child));
-        try {
+        try (var grace = GracePeriod.open(() -> stop(child))) {
             var errors = new FutureTask<>(() -> child.errorReader(StandardCharsets.UTF_8).lines().toList());
             new Thread(errors, "rootless-errors").start();
             // Reading a pipe cannot be interrupted.
@@ -100,7 +99,6 @@ public final class RootlessRun {
             throw new IOException(e.getCause());
         } finally {
             stop(child);
-            atShutdown.cancel();
         }
     }
 

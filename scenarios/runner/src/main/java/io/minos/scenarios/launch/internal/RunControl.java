@@ -14,30 +14,29 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodesStopped may be called before the judgement, as soon as another cluster can start
  * @param isTimeUp ends the load, or a sweep, early
- * @param mayAbandon whether the result of an interrupted run is of no use, so that its nodes are killed at once
  * @param isKnown says of a finding's id whether the search has it already, so that a sweep goes on beside it
  * @param footprint is to observe the cluster
  * @param hold is present if the run is to hold its cluster at the first violation
  * @param activity is told whether the run is under load
  * @param states from which an aged run may start, and to which it may add
  */
-public record RunControl(Runnable nodesStopped, BooleanSupplier isTimeUp, boolean mayAbandon, Predicate<String> isKnown,
+public record RunControl(Runnable nodesStopped, BooleanSupplier isTimeUp, Predicate<String> isKnown,
         Optional<ClusterFootprint> footprint, Optional<Hold> hold, RunActivity activity,
         Optional<StateCollection> states) {
-    static final RunControl NONE = new RunControl(() -> { }, () -> false, false, id -> false, Optional.empty());
+    static final RunControl NONE = new RunControl(() -> { }, () -> false, id -> false, Optional.empty());
 
-    public RunControl(Runnable nodesStopped, BooleanSupplier isTimeUp, boolean mayAbandon, Predicate<String> isKnown,
+    public RunControl(Runnable nodesStopped, BooleanSupplier isTimeUp, Predicate<String> isKnown,
             Optional<ClusterFootprint> footprint) {
-        this(nodesStopped, isTimeUp, mayAbandon, isKnown, footprint, Optional.empty(),
+        this(nodesStopped, isTimeUp, isKnown, footprint, Optional.empty(),
                 new RunActivity(System::nanoTime), Optional.empty());
     }
 
     RunControl holdingBy(@Nullable Hold atViolation) {
-        return new RunControl(nodesStopped, isTimeUp, mayAbandon, isKnown, footprint, Optional.ofNullable(atViolation),
+        return new RunControl(nodesStopped, isTimeUp, isKnown, footprint, Optional.ofNullable(atViolation),
                 activity, states);
     }
 
-    static RunControl abandonable(Optional<ClusterFootprint> footprint) {
-        return new RunControl(() -> { }, () -> false, true, id -> false, footprint);
+    static RunControl observedBy(Optional<ClusterFootprint> footprint) {
+        return new RunControl(() -> { }, () -> false, id -> false, footprint);
     }
 }

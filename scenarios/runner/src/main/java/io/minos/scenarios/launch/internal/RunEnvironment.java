@@ -1,7 +1,6 @@
 package io.minos.scenarios.launch.internal;
 
 import io.minos.checker.internal.format.Typos;
-import io.minos.checker.verdict.Judgement;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.console.internal.RunLine;
 import io.minos.scenarios.installation.Launcher;
@@ -11,11 +10,9 @@ import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.store.StoreProgram;
 import io.minos.scenarios.store.Stores;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,14 +75,5 @@ public interface RunEnvironment {
             throw new ScenarioException(parameter("--target") + " cannot be \"" + target + "\"; allowed are "
                     + String.join(", ", Stores.targets()) + Typos.hint(target, Stores.targets()));
         }
-    }
-
-    /**
-     * Performs a run. In a shared JVM an interrupt ends it without waiting until its faults are healed.
-     *
-     * @param cluster ends the run's nodes
-     */
-    default Judgement supervise(Callable<Judgement> run, Closeable cluster) throws Exception {
-        return ownsProcess() ? run.call() : Interrupts.heeding(run, cluster);
     }
 }

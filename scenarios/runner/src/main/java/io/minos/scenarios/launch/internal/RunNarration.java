@@ -3,19 +3,38 @@ package io.minos.scenarios.launch.internal;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.format.Quantities;
 import io.minos.checker.verdict.Judgement;
+import io.minos.checker.verdict.Verdict;
+import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.baseline.internal.BaselineReports;
 import io.minos.scenarios.console.internal.Conclusion;
 import io.minos.scenarios.console.internal.FailureLog;
+import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.runner.Options;
+import io.minos.scenarios.runner.Progress;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.sweep.internal.AbandonedRun;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /** What a run prints before and after it is performed: its seed first and last, and the judgement. */
-record RunNarration(RunEnvironment environment, Options options, PrintWriter terminal) {
+final class RunNarration {
+    private final RunEnvironment environment;
+    private final Options options;
+    private final PrintWriter terminal;
+    private volatile Optional<Judgement> announced = Optional.empty();
+
+    RunNarration(RunEnvironment environment, Options options, PrintWriter terminal) {
+        this.environment = environment;
+        this.options = options;
+        this.terminal = terminal;
+    }
+
     /** @param remarks sentences on how the run differs from its scenario */
     void begin(String store, List<String> remarks) {
         environment.logInto(options.directory());
@@ -27,16 +46,57 @@ record RunNarration(RunEnvironment environment, Options options, PrintWriter ter
         remarks.forEach(remark -> Screen.remark(terminal, remark));
     }
 
-    /** Returns the judgement under the baseline. */
-    Judgement end(Judgement found) {
-        Judgement judgement = BaselineReports.apply(environment.baseline(), found, options.directory(), terminal);
+    /** Shows the progress of a run, and in its place the verdict as soon as there is one. */
+    ProgressLine follow(Progress progress, PrintWriter out) {
+        ProgressLine line = ProgressLine.of(progress, out);
+        progress.whenJudged(found -> {
+            line.close();
+            progress.hold().ifPresent(hold -> hold.explain(found));
+            return announce(environment.baseline().given() ? environment.baseline().recordIn(found) : found);
+        });
+        return line;
+    }
+
+    private Judgement announce(Judgement judgement) {
+        announced = Optional.of(judgement);
         Conclusion.print(terminal, judgement, options.directory());
-        Screen.detail(terminal, "seed " + options.seed());
+        terminal.flush();
         return judgement;
     }
 
-    /** Returns what to throw. A failure other than a refusal is written down in the run's directory. */
-    RuntimeException failed(Throwable failure) {
-        return failure instanceof ScenarioException refusal ? refusal : FailureLog.written(failure, options.directory());
+    boolean hasAnnounced() {
+        return announced.isPresent();
+    }
+
+    /** Performs the run, and returns its judgement under the baseline. A failure of Minos hides no violation. */
+    Judgement tell(Callable<Judgement> run) {
+        Judgement judgement;
+        try {
+            judgement = run.call();
+        } catch (Exception | Error failure) {
+            judgement = violationDespite(failure).orElseThrow(() -> failure instanceof ScenarioException refusal
+                    ? refusal : FailureLog.written(failure, options.directory()));
+        }
+        return announced.isPresent() ? announced.get()
+                : announce(BaselineReports.apply(environment.baseline(), judgement, options.directory(), terminal));
+    }
+
+    void end() {
+        Screen.detail(terminal, "seed " + options.seed());
+    }
+
+    private Optional<Judgement> violationDespite(Throwable failure) {
+        Baseline baseline = environment.baseline();
+        Optional<Judgement> judged = announced;
+        try {
+            if (judged.isEmpty()) judged = AbandonedRun.conclude(options.directory(), baseline);
+        } catch (IOException | RuntimeException further) {
+            failure.addSuppressed(further);
+        }
+        judged = judged.filter(judgement -> baseline.verdict(judgement) == Verdict.INVALID);
+        if (judged.isPresent() && !(failure instanceof InterruptedException)) {
+            terminal.println("Minos failed, but the violation stands: " + FailureLog.line(failure));
+        }
+        return judged;
     }
 }

@@ -22,11 +22,13 @@ import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.console.internal.ProgressLine;
 import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.logs.internal.PlainText;
+import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.SeedRange;
 import io.minos.scenarios.suite.Suite;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,6 +128,8 @@ public final class RunSeries {
     private String endedBy = "";
     /** How many runs were not begun because of how an earlier one ended. */
     private int skipped;
+    /** How many runs the budget had no room for. */
+    private int late;
     private final PrintWriter terminal;
     private final List<Ended> ended = new ArrayList<>();
     private final Map<String, List<RunFinding>> findings = new LinkedHashMap<>();
@@ -204,20 +208,24 @@ public final class RunSeries {
 
     /** Performs those that fit into the budget. */
     public RunSeries perform() {
-        try (var progress = ProgressLine.of("", terminal)) {
+        try (var grace = GracePeriod.open(); var progress = ProgressLine.of("", terminal)) {
             for (int i = 0; i < runs.size(); i++) {
                 Part run = runs.get(i);
                 boolean isAlone = jobs == 1 || runsAlone.test(run);
                 awaitOpenRuns(isAlone ? 0 : jobs - 1);
+                if (GracePeriod.hasBegun()) break;
                 if (!ended.isEmpty() && endsSeries.test(ended.get(ended.size() - 1))) {
                     skipped++;
-                } else if (fits(run)) {
+                } else if (!fits(run)) {
+                    late++;
+                } else {
                     announce(i, progress);
-                    Path directory = place.apply(run.name());
+                    Path directory = placeFor(run);
+                    if (directory == null) break;
                     // A job that is killed must leave neither an earlier command's pass nor no verdict at all.
-                    summarize(i, warning -> { });
+                    summarize(warning -> { });
                     if (isAlone) {
-                        ended.add(end(run, directory, i, () -> run.perform(directory, terminal)));
+                        end(run, directory, i, () -> run.perform(directory, terminal)).ifPresent(ended::add);
                     } else {
                         begin(run, directory, i);
                     }
@@ -228,6 +236,17 @@ public final class RunSeries {
             open.forEach(run -> run.judgement().exceptionally(failure -> null).join());
         }
         return this;
+    }
+
+    /** Returns null if the disk takes no further run, which must not hide a violation of an earlier one. */
+    private @Nullable Path placeFor(Part run) {
+        try {
+            return place.apply(run.name());
+        } catch (ScenarioException | UncheckedIOException unwritable) {
+            if (exitCode() != Verdict.INVALID.exitCode()) throw unwritable;
+            terminal.println("minos: " + FailureLog.complaint(unwritable));
+            return null;
+        }
     }
 
     /** A brief screen shows only the end of a run in any case. */
@@ -249,7 +268,7 @@ public final class RunSeries {
             Screen.detail(terminal, "");
             Screen.detail(terminal, "run " + (done.position() + 1) + " of " + runs.size() + " has ended: " + run.name());
             done.output().toString().lines().forEach(terminal::println);
-            ended.add(end(run, done.directory(), done.position(), () -> judgement(done)));
+            end(run, done.directory(), done.position(), () -> judgement(done)).ifPresent(ended::add);
         }
     }
 
@@ -286,7 +305,8 @@ public final class RunSeries {
         return budget.map(all -> all.minus(spent())).filter(rest -> rest.compareTo(left) < 0).orElse(left);
     }
 
-    private Ended end(Part run, Path directory, int position, Supplier<Judgement> outcome) {
+    /** Returns nothing for a run that a signal has ended without a violation. */
+    private Optional<Ended> end(Part run, Path directory, int position, Supplier<Judgement> outcome) {
         foreseen = foreseen.plus(run.length());
         try {
             Judgement judgement = outcome.get();
@@ -296,19 +316,20 @@ public final class RunSeries {
             }
             baseline = Baseline.recordedIn(judgement);
             findings.put(String.valueOf(directory.getFileName()), RunFindings.of(judgement));
-            return new Ended(judgement.failed() ? null : judgement.verdict(), baseline.exitCode(judgement), directory, judgement.checks().stream()
+            return Optional.of(new Ended(judgement.failed() ? null : judgement.verdict(), baseline.exitCode(judgement), directory, judgement.checks().stream()
                     .filter(check -> check.verdict() == judgement.verdict() && check.verdict() != Verdict.VALID).map(CheckResult::check).collect(Collectors.joining(", ")),
-                    position, TriageText.outcome(judgement).orElseGet(() -> Headline.of(judgement).sentence()));
+                    position, TriageText.outcome(judgement).orElseGet(() -> Headline.of(judgement).sentence())));
         } catch (ScenarioException e) {
             throw e;
         } catch (RuntimeException e) {
+            if (GracePeriod.hasBegun()) return Optional.empty();
             Screen.brief(terminal).ifPresent(screen -> screen.show(brief -> brief.outcome("FAILED", run.name())));
             terminal.println("minos: " + FailureLog.complaint(e));
-            if (run instanceof ReportedExperiment experiment && experiment.run() instanceof AttachedRun attached
-                    && !attached.plan().scenario().faults().isEmpty()) {
+            if (run instanceof AttachedRun attached && !attached.plan().scenario().faults().isEmpty()) {
                 endAfterFault(true);
             }
-            return new Ended(null, ExitCodes.HARNESS_FAILED, directory, "", position, FailureLog.complaint(e));
+            return Optional.of(
+                    new Ended(null, ExitCodes.HARNESS_FAILED, directory, "", position, FailureLog.complaint(e)));
         }
     }
 
@@ -345,12 +366,17 @@ public final class RunSeries {
     private String word() {
         Verdict worst = ended.stream().flatMap(run -> Stream.ofNullable(run.verdict())).reduce(Verdict::and)
                 .orElse(Verdict.UNKNOWN);
+        if (reached() < runs.size()) worst = worst.and(Verdict.UNKNOWN);
         return hasFailed() && worst != Verdict.INVALID ? "FAILED" : worst.name();
     }
 
-    /** @param reached how many of the planned runs have ended, or have been skipped */
-    private String tally(int reached) {
-        int late = reached - ended.size() - skipped;
+    /** Returns how many of the planned runs have ended, or have been skipped. */
+    private int reached() {
+        return ended.size() + skipped + late;
+    }
+
+    private String tally() {
+        int reached = reached();
         return String.format(Locale.ROOT, "%s: %d valid, %d invalid, %d unknown", Quantity.of(ended.size(), "run"),
                 count(Verdict.VALID), count(Verdict.INVALID), count(Verdict.UNKNOWN))
                 + (hasFailed() ? ", " + count(null) + " failed" : "")
@@ -359,7 +385,7 @@ public final class RunSeries {
                 + (reached == runs.size() ? "" : "; " + (runs.size() - reached) + " did not finish");
     }
 
-    private void summarize(int reached, Consumer<String> warn) {
+    private void summarize(Consumer<String> warn) {
         if (summaryDirectory == null) {
             return;
         }
@@ -373,18 +399,17 @@ public final class RunSeries {
             if (run != null) {
                 summary.add(name, Objects.toString(run.verdict(), "FAILED"), run.exitCode(), run.reason(),
                         run.directory().resolve(Reports.HTML));
-            } else if (i < reached) {
+            } else if (reached() == runs.size()) {
                 summary.skip(name, "The series ended without this run.");
             } else {
                 summary.add(name, "UNKNOWN", Verdict.UNKNOWN.exitCode(), "The run did not finish.", null);
             }
         }
-        boolean isOpen = reached < runs.size() && count(Verdict.INVALID) == 0;
-        summary.write(summaryDirectory, isOpen ? "UNKNOWN" : word(), exitCode(), tally(reached) + ".", warn);
+        summary.write(summaryDirectory, word(), exitCode(), tally() + ".", warn);
     }
 
     public RunSeries conclude() {
-        summarize(runs.size(), warning -> terminal.println("minos: " + PlainText.line(warning)));
+        summarize(warning -> terminal.println("minos: " + PlainText.line(warning)));
         Screen.detail(terminal, "");
         for (Ended run : ended) {
             Screen.detail(terminal, String.format(Locale.ROOT, "%-8s %s%s", run.verdict() == null ? "FAILED" : run.verdict(),
@@ -392,7 +417,7 @@ public final class RunSeries {
         }
         terminal.println();
         TriageText.console(Triage.of(findings, baseline)).forEach(line -> Screen.remark(terminal, PlainText.line(line)));
-        String sentence = tally(runs.size());
+        String sentence = tally();
         String word = word();
         Screen.brief(terminal).ifPresentOrElse(screen -> screen.show(brief -> brief.verdict(word, sentence)),
                 () -> terminal.println(sentence));

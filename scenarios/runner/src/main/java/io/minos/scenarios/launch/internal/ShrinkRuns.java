@@ -25,7 +25,7 @@ public record ShrinkRuns(RunEnvironment environment) implements ScenarioRunner {
     Judgement run(Path file, Path directory, boolean failFast, Optional<ClusterFootprint> footprint) {
         RunRequest request = new RunRequest(environment).failFast(failFast);
         return request.unsegmented(file.toString(), request.scenario(file.toString()).seed().orElseThrow())
-                .perform(directory, new PrintWriter(Writer.nullWriter()), RunControl.abandonable(footprint));
+                .perform(directory, new PrintWriter(Writer.nullWriter()), RunControl.observedBy(footprint));
     }
 
     /** @throws ScenarioException if the store of a run is no longer here, or is another version now */

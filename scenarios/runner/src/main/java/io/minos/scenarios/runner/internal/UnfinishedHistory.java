@@ -12,7 +12,6 @@ import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckContext;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.verdict.CheckResult;
-import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +26,6 @@ public final class UnfinishedHistory {
     /** Returns the nodes' logs, or none while a fault is in force whose later evidence may excuse a crash. */
     public static CheckContext context(History soFar, Map<String, Supplier<Stream<String>>> logs) {
         return mayBeExcused(soFar) ? CheckContext.NONE : CheckContext.withLogs(logs);
-    }
-
-    /** Returns whether a judgement blames a node's log, although a fault in force may still excuse what that shows. */
-    public static boolean isPremature(Judgement judgement, History soFar) {
-        return mayBeExcused(soFar) && judgement.checks().stream()
-                .anyMatch(check -> check.check().equals(NodeLogs.NAME) && check.verdict() == Verdict.INVALID);
     }
 
     /** Returns whether a fault is in force whose later evidence may excuse a crash. */

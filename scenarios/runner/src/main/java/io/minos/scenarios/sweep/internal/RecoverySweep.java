@@ -23,6 +23,7 @@ import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.logs.internal.Brief;
 import io.minos.scenarios.plan.Plan;
+import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.runner.Faults;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Progress;
@@ -42,7 +43,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Records one run of a cluster, and then restarts the same cluster on crash states from that run. */
 public final class RecoverySweep {
@@ -122,13 +122,22 @@ public final class RecoverySweep {
      * @param cluster has recorded disks and is not started yet
      */
     public Verdict perform(ManagedCluster cluster) throws IOException, InterruptedException {
+        try (var grace = GracePeriod.open()) {
+            return recordAndSweep(cluster);
+        }
+    }
+
+    private Verdict recordAndSweep(ManagedCluster cluster) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
+        // If Minos is killed, the recorded run must not pass for the sweep.
+        new SweepResult(options.command(), List.of(), List.of(), List.of(), baseline).write(directory, false);
         var trial = new RecoveryTrial(cluster, options);
         Recorded run = record(trial, display, isTimeUp);
         Judgement recorded = run.judgement();
         if (hasNewViolation(recorded)) {
             Judgement unswept = baseline.recordIn(SweepCheck.add(recorded, Verdict.UNKNOWN, NOT_SWEPT));
             Run.report(options.directory(), unswept, RunLogs.in(options.directory()));
+            Files.delete(directory.resolve(SweepResult.FILE));
             int exitCode = baseline.verdict(unswept).exitCode();
             new CommandSummary(SweepCheck.NAME).findings(Triage.of(unswept))
                     .add(SweepCheck.TEST, unswept.verdict().name(), exitCode, Headline.of(unswept).sentence(),
@@ -179,16 +188,12 @@ public final class RecoverySweep {
      * is the first state with a violation, or else the recorded run with the sweep's verdict.
      */
     public Judgement moveTo(Path run) throws IOException {
-        try (Stream<Path> entries = Files.list(
-                directory.resolve(ended.flatMap(result -> result.example(isKnown)).orElse(RECORDING)))) {
-            for (Path entry : entries.toList()) {
-                Files.move(entry, run.resolve(entry.getFileName()));
-            }
-        }
+        Path example = directory.resolve(ended.flatMap(result -> result.example(isKnown)).orElse(RECORDING));
+        Judgement moved = JudgementFile.read(example.resolve(Reports.RESULT));
+        AbandonedRun.moveUp(example, run);
         keepLogsOfUndecidedStates(run);
         FileTrees.delete(directory);
         if (ended.isPresent()) ended.get().swept().writeTo(run);
-        Judgement moved = JudgementFile.read(run.resolve(Reports.RESULT));
         Judgement judgement = ended.map(result -> result.addedTo(moved)).orElse(moved);
         Run.report(run, judgement, RunLogs.in(run));
         return judgement;
@@ -271,8 +276,10 @@ public final class RecoverySweep {
                         + " them.");
             }
         }
-        result.write(directory, true);
-        result.summarize(directory, true, display::print);
+        boolean finished = !GracePeriod.hasBegun();
+        if (!finished) result.doubt("The sweep was interrupted.");
+        result.write(directory, finished);
+        result.summarize(directory, finished, display::print);
         ended = Optional.of(result);
         return result.outcome();
     }

@@ -3,6 +3,7 @@ package io.minos.scenarios.sweep.internal;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.internal.events.EventIndex;
+import io.minos.checker.internal.events.RunEnd;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
@@ -20,6 +21,7 @@ import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.liveness.internal.HangMonitor;
 import io.minos.scenarios.logs.RunLogs;
+import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.runner.Options;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
@@ -96,6 +98,7 @@ record RecoveryTrial(ManagedCluster cluster, Options options) {
             load = new RestartedLoad(options.scenario(), cluster, writer, ids, before.actions(), settle);
             if (turn.recordsRecovery()) load.writeOnceMore();
             recover(load, patience, writer, turn.recording().history(), directory);
+            RunEnd.record(writer, false);
         }
         deleteLogs();
         History history = Run.history(directory, Reports.history(directory));
@@ -117,7 +120,8 @@ record RecoveryTrial(ManagedCluster cluster, Options options) {
             assertions.recordIn(writer);
             try {
                 cluster.launchAll();
-                patience.ifPresent(time -> load.giveUpWhen(seemsStuck(time)));
+                BooleanSupplier seemsStuck = patience.map(this::seemsStuck).orElse(() -> false);
+                load.giveUpWhen(() -> GracePeriod.hasBegun() || seemsStuck.getAsBoolean());
                 load.reasonForStacks(Run.recoverAndRead(writer, load)).ifPresent(reason -> {
                     if (load.hasGivenUp()) return;
                     try (var hangs = new HangMonitor(cluster, writer, directory)) {

@@ -3,6 +3,7 @@ package io.minos.scenarios.sweep.internal;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.files.FileTrees;
+import io.minos.scenarios.process.internal.GracePeriod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ final class StateLedger {
     }
 
     synchronized boolean isDecided() {
-        return isDecided.test(result);
+        return GracePeriod.hasBegun() || isDecided.test(result);
     }
 
     /** Returns whether no further state may begin. */

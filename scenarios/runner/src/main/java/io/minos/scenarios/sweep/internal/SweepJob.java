@@ -28,6 +28,8 @@ final class SweepJob {
     private static final String SAVED_LOGS = "recording-logs";
     /** Holds the files of the states that have no verdict yet. */
     private static final String TRIALS = "trials";
+    /** Begins the name of a trial whose state may be one that no crash leaves. */
+    static final String INEXACT = "inexact-";
     /** An election may take this long, on top of a probe that was sent too early and has to time out. */
     private static final Duration PATIENCE_MIN = Duration.ofSeconds(3);
 
@@ -143,7 +145,9 @@ final class SweepJob {
     }
 
     private Tried start(CrashOrder.Turn turn, Optional<Duration> patience) throws IOException, InterruptedException {
-        Path files = directory.resolve(TRIALS).resolve(Integer.toString(++trials));
+        boolean isInDoubt = run.unseen().or(() -> outside(trial, OutsideFiles::changed)).or(() -> mapped(run, trial))
+                .or(() -> mapped(turn.recording(), trial)).isPresent();
+        Path files = directory.resolve(TRIALS).resolve((isInDoubt ? INEXACT : "") + ++trials);
         trial.disks().forEach(disk -> disk.outside().watchReads());
         RecoveryTrial.Outcome outcome = trial.perform(turn, files, patience);
         Judgement judgement = baseline.recordIn(SweepCheck.withoutLoad(outcome.judgement()));

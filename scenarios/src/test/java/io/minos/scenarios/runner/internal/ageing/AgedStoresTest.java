@@ -74,7 +74,7 @@ class AgedStoresTest {
         try {
             return new RunRequest(new RunEnvironment() {}).unsegmented(file.toString(), 1).perform(
                     Files.createDirectories(out), new PrintWriter(console), new RunControl(() -> { }, () -> false,
-                            false, id -> false, Optional.empty(), Optional.empty(), new RunActivity(System::nanoTime),
+                            id -> false, Optional.empty(), Optional.empty(), new RunActivity(System::nanoTime),
                             states));
         } finally {
             printed = console.toString();

@@ -1,80 +1,82 @@
 package io.minos.scenarios.process.internal;
 
-import io.minos.nemesis.internal.threads.Waits;
-import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import io.minos.nemesis.internal.threads.Daemons;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Delays every {@link ShutdownHook} until a run has ended in order. The JVM starts all hooks at once, and a history in
- * which they killed the nodes or deleted the keys would show violations that are not the store's.
+ * Lets work end in order when the JVM shuts down, as after Ctrl-C. Every {@link ShutdownHook} waits until all periods
+ * are closed. The JVM starts all hooks at once, and a history in which they killed the nodes or deleted the keys would
+ * show violations that are not the store's. Thread-safe.
  */
 public final class GracePeriod implements AutoCloseable {
     /** This outlasts a wait for recovery that has just begun. */
     private static final long SECONDS_MAX = 90;
-    private static volatile @Nullable GracePeriod current;
+    private static final Set<GracePeriod> OPEN = new HashSet<>();
+    private static final CompletableFuture<Boolean> ALL_CLOSED = new CompletableFuture<>();
+    private static boolean isOwned;
+    private static volatile boolean begun;
 
-    private final CountDownLatch closed = new CountDownLatch(1);
-    private final Runnable announcement;
-    private boolean wanted;
-    private boolean shuttingDown;
-    private volatile boolean begun;
+    private final Runnable stop;
 
-    private GracePeriod(Runnable announcement) {
-        this.announcement = announcement;
+    static {
+        try {
+            Runtime.getRuntime().addShutdownHook(new Thread(GracePeriod::awaitEnd, "grace-period"));
+        } catch (IllegalStateException shuttingDown) {
+            ALL_CLOSED.complete(true);
+        }
     }
 
-    /** Offers one to the run that the caller, who owns the process, is about to perform. */
-    public static GracePeriod offer(Runnable announcement) {
-        var offered = new GracePeriod(announcement);
-        current = offered;
-        return offered;
+    private GracePeriod(Runnable stop) {
+        this.stop = stop;
     }
 
-    /** Accepts the offer, if there is one. The run must watch {@link #hasBegun} from now on. */
-    public static void accept() {
-        Optional.ofNullable(current).ifPresent(GracePeriod::want);
+    /** @param stop asks the work to end; it is called on a thread of its own when the shutdown begins */
+    public static synchronized GracePeriod open(Runnable stop) {
+        var period = new GracePeriod(stop);
+        OPEN.add(period);
+        if (begun) Daemons.start("stop", stop);
+        return period;
     }
 
-    /** Returns whether the JVM is shutting down and waits for the run. */
+    /** Opens a period for work that watches {@link #hasBegun}. */
+    public static GracePeriod open() {
+        return open(() -> { });
+    }
+
+    /** Makes a shutdown that has found an open period wait until the caller halts the JVM with its exit code. */
+    public static synchronized void extendToExit() {
+        isOwned = true;
+    }
+
+    /** Returns whether the JVM is shutting down, and waits for the open periods. */
     public static boolean hasBegun() {
-        GracePeriod period = current;
-        return period != null && period.begun;
-    }
-
-    static void awaitEnd() {
-        GracePeriod period = current;
-        if (period != null && period.begin()) {
-            await(period.closed);
-        }
-    }
-
-    private synchronized void want() {
-        wanted = true;
-    }
-
-    /** The first hook decides for all. */
-    private synchronized boolean begin() {
-        if (!shuttingDown && wanted) {
-            begun = true;
-            announcement.run();
-        }
-        shuttingDown = true;
         return begun;
     }
 
-    private static void await(CountDownLatch latch) {
-        Waits.unlessInterrupted(() -> latch.await(SECONDS_MAX, TimeUnit.SECONDS));
+    static void awaitEnd() {
+        begin();
+        ALL_CLOSED.completeOnTimeout(false, SECONDS_MAX, TimeUnit.SECONDS).join();
     }
 
-    /** During a shutdown this waits for the JVM's end, so that the caller starts no further run. */
+    /** The first hook decides for all. */
+    private static synchronized void begin() {
+        if (begun || ALL_CLOSED.isDone()) return;
+        if (OPEN.isEmpty()) {
+            ALL_CLOSED.complete(true);
+        } else {
+            begun = true;
+            OPEN.forEach(period -> Daemons.start("stop", period.stop));
+        }
+    }
+
     @Override
     public void close() {
-        current = null;
-        closed.countDown();
-        if (begun) {
-            await(new CountDownLatch(1));
+        synchronized (GracePeriod.class) {
+            OPEN.remove(this);
+            if (begun && OPEN.isEmpty() && !isOwned) ALL_CLOSED.complete(true);
         }
     }
 }

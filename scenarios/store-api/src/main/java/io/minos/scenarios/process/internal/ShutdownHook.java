@@ -14,7 +14,8 @@ public final class ShutdownHook {
                 task.run();
             }
         }, name);
-        Runtime.getRuntime().addShutdownHook(thread);
+        // Work that goes on in a grace period cleans up after itself, and the JVM takes no further hook.
+        if (!GracePeriod.hasBegun()) Runtime.getRuntime().addShutdownHook(thread);
     }
 
     /** Returns false if it is too late, because the JVM is shutting down and runs the task. */

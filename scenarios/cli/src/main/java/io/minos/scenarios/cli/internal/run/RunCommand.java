@@ -14,7 +14,6 @@ import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.console.internal.TimeLine;
 import io.minos.scenarios.launch.internal.AttachedRun;
 import io.minos.scenarios.launch.internal.Preloading;
-import io.minos.scenarios.launch.internal.ReportedExperiment;
 import io.minos.scenarios.launch.internal.RunPlanner;
 import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.launch.internal.RunSeries;
@@ -206,7 +205,6 @@ public final class RunCommand extends StoreCommand {
                 .forEach(run -> attached.putIfAbsent(run.plan().scenario(), run));
         attached.values().forEach(AttachedRun::checkHosts);
         attach.confirm(List.copyOf(attached.keySet()), terminal);
-        runs.replaceAll(ReportedExperiment::of);
         int code = RunSeries.run(runs, out, Optional.ofNullable(budget).map(Overrides::duration),
                 failFast || hold.isGiven(), terminal);
         tallies.forEach(tally -> tally.sentence().ifPresent(line -> Screen.remark(terminal, PlainText.line(line))));
