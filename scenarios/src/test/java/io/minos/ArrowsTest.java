@@ -21,9 +21,12 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.runner.LoadDriver;
+import java.io.FileOutputStream;
+import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,7 +58,7 @@ class ArrowsTest {
     private static final List<Map.Entry<String, String>> CHECKER_ROOMS = List.of(
             Map.entry("ground", "history model verdict check workload logs internal.events internal.facts"
                     + " internal.profile internal.shape internal.excuse internal.origin internal.discovery"
-                    + " internal.format internal.workload internal.etcd linear.Budget linear.Span linear.PairMap"
+                    + " internal.format internal.output internal.workload internal.etcd linear.Budget linear.Span linear.PairMap"
                     + " txn.internal txn.ConsistencyModel txn.Phenomenon txn.Options txn.Names txn.Numbering"
                     + " txn.Txns txn.TxnsBuilder txn.Lists txn.Ints txn.Longs txn.Bytes"),
             Map.entry("readers", "interop internal.etcd.report"),
@@ -211,5 +214,24 @@ class ArrowsTest {
     @Test
     void only_a_stores_own_package_knows_what_is_particular_to_it() {
         assertNoUse(within("scenarios.store scenarios.bench scenarios.sim").negate(), within("scenarios.store.etcd"));
+    }
+
+    /** The other classes write what is masked already, or what has nothing of the user's, such as ports. */
+    @Test
+    void texts_reach_the_disk_only_through_the_writer_that_masks_secrets() {
+        Set<String> writing = Set.of("write", "writeString", "newBufferedWriter", "newOutputStream");
+
+        assertThat(minos.stream().filter(type -> !type.getName().matches("io\\.minos\\.(node|scenarios\\.bench)\\..*"))
+                .filter(type -> type.getCodeUnitCallsFromSelf().stream().anyMatch(call ->
+                        call.getTargetOwner().isEquivalentTo(Files.class) ? writing.contains(call.getName())
+                                : call.getTargetOwner().isEquivalentTo(FileOutputStream.class)
+                                        || (call.getTargetOwner().isEquivalentTo(ProcessBuilder.Redirect.class)
+                                                && call.getName().equals("appendTo"))))
+                .map(type -> type.getName().replaceAll(".*\\.|\\$.*", "")))
+                .isSubsetOf(("Artifacts OutputDirectory HistoryWriter CertificateFile DrawnRuns ContainerNode LogSlices"
+                        + " SegmentJudge KeptState CheckerProgram EtcdOperators LogStamper IoPoints ManagedCluster"
+                        + " LongRun Destination Ballast FullDiskTrial PowerCut ReadOnlyDisk DiskCanaries ContainerDisks"
+                        + " SimulationDirectory SimCommand ShrinkCommand InitCommand FileFormat MavenInstall WarmUp")
+                        .split(" ", -1));
     }
 }

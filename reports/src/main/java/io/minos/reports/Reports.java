@@ -1,15 +1,13 @@
 package io.minos.reports;
 
 import io.minos.checker.history.Event;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.timeline.TimelineData;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,25 +105,8 @@ public final class Reports {
         }
     }
 
-    /** Writes a file whole or not at all, in place of an older one. */
+    /** Writes a file whole or not at all, in place of an older one, and masks the secrets in it. */
     public static void replace(Path file, String content) throws IOException {
-        replace(file, out -> out.write(content.getBytes(StandardCharsets.UTF_8))); // a lone surrogate becomes a question mark, no failure
-    }
-
-    /** The content of a file that may be larger than the memory. */
-    interface Content {
-        void writeTo(OutputStream out) throws IOException;
-    }
-
-    static void replace(Path file, Content content) throws IOException {
-        Path aside = file.resolveSibling("." + file.getFileName() + ".new");
-        try {
-            try (OutputStream out = java.nio.file.Files.newOutputStream(aside)) {
-                content.writeTo(out);
-            }
-            java.nio.file.Files.move(aside, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            java.nio.file.Files.deleteIfExists(aside); // a part of a report, when the disk is full
-        }
+        Artifacts.replace(file, content);
     }
 }

@@ -1,6 +1,7 @@
 package io.minos.reports;
 
 import io.minos.checker.history.Event;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.logs.LogClock;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.plot.Markup;
@@ -57,7 +58,7 @@ final class TimelineFile implements AutoCloseable {
     Optional<String> write(RunReport report) throws IOException {
         TimelineData complete = data;
         try {
-            if (complete != null && failure == null) Reports.replace(file, out -> page(out, complete, report));
+            if (complete != null && failure == null) Artifacts.replace(file, out -> page(out, complete, report));
         } catch (IOException e) {
             failure = e;
         } catch (UncheckedIOException e) {
@@ -77,7 +78,7 @@ final class TimelineFile implements AutoCloseable {
         PageHead.under(TimelineAssets.POLICY, page, title, TimelineAssets.STYLE);
         String frame = page.open("body").raw(TimelineAssets.BODY).close().close().toString();
         int end = frame.lastIndexOf("</body>");
-        out.write(utf8(frame.substring(0, end)));
+        out.write(Artifacts.bytes(frame.substring(0, end)));
         complete.writeEagerParts(out, run(report));
         out.write(utf8("<script>" + TimelineAssets.SCRIPT + "</script>\n"));
         complete.writeLazyParts(out);

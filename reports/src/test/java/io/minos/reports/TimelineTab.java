@@ -29,6 +29,10 @@ record TimelineTab(Chromium browser) {
 
     void awaitOpen() throws Exception {
         browser.await("'timeline' in window && document.readyState === 'complete'");
+        // The first painting changes the layout, which the next frame follows.
+        browser.evaluate("requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame("
+                + "() => { window.isSettled = true; })))");
+        browser.await("window.isSettled === true");
     }
 
     String text(String selector) throws Exception {

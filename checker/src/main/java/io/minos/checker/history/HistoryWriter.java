@@ -2,6 +2,7 @@ package io.minos.checker.history;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.internal.CustomJson;
+import io.minos.checker.internal.output.Secrets;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
@@ -111,7 +112,7 @@ public final class HistoryWriter implements Recorder, Closeable {
     @Override
     public Event recordError(String process, @Nullable String node, Event.Type type, String f, Value request, String error,
             String text) {
-        String brief = text.isBlank() ? null : CustomJson.brief(text.strip(), ERROR_TEXT_MAX);
+        String brief = text.isBlank() ? null : CustomJson.brief(Secrets.maskedMessage(text.strip()), ERROR_TEXT_MAX);
         synchronized (this) {
             return append(new Event(nextIndex, timeNanos(), process, node, type, f, request, error, null, brief));
         }

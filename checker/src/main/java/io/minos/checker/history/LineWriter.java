@@ -1,6 +1,7 @@
 package io.minos.checker.history;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.minos.checker.history.internal.MaskingGenerator;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -10,15 +11,16 @@ import org.jspecify.annotations.Nullable;
  * tree is built, because clients wait while an event is written. For one thread.
  */
 final class LineWriter {
-    private final JsonGenerator json;
+    private final MaskingGenerator json;
 
     /** @param out is neither flushed nor closed by this writer */
     LineWriter(BufferedWriter out) throws IOException {
-        json = HistoryFormat.MAPPER.createGenerator(out).disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM)
-                .setRootValueSeparator(null);
+        json = new MaskingGenerator(HistoryFormat.MAPPER.createGenerator(out)
+                .disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM).setRootValueSeparator(null));
     }
 
     void write(Event event) throws IOException {
+        json.begin(event.process().equals(Event.RUNNER) || event.process().equals(Event.NEMESIS));
         json.writeStartObject();
         json.writeNumberField("index", event.index());
         json.writeNumberField("time", event.timeNanos());

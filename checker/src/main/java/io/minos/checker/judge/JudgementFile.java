@@ -1,16 +1,16 @@
 package io.minos.checker.judge;
 
-import io.minos.checker.history.HarnessFailure;
-import io.minos.checker.verdict.Judgement;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.internal.output.Artifacts;
+import io.minos.checker.verdict.Judgement;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 
 /** {@code result.json}. */
 public final class JudgementFile {
@@ -19,7 +19,7 @@ public final class JudgementFile {
     private JudgementFile() {}
 
     public static void write(Judgement judgement, Path file) throws IOException {
-        Files.writeString(file, toJson(judgement));
+        Artifacts.replace(file, toJson(judgement));
     }
 
     public static String toJson(Judgement judgement) {

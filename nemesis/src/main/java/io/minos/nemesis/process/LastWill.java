@@ -1,5 +1,6 @@
 package io.minos.nemesis.process;
 
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.nemesis.internal.shell.ShellScripts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,7 @@ public final class LastWill {
         Files.createDirectories(output.toAbsolutePath().getParent());
         this.line = line;
         executor = new ProcessBuilder(DefaultSignals.around("sh", "-c", IN_ITS_SESSION, "sh", "sh", "-c", WAIT, "minos", line, Long.toString(within.toSeconds() + 1)))
-                .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile())).start();
+                .redirectErrorStream(true).redirectOutput(Artifacts.outputTo(output)).start();
     }
 
     public String line() {

@@ -1,12 +1,12 @@
 package io.minos.nemesis.process;
 
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.nemesis.internal.shell.ShellScripts;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -41,12 +41,12 @@ public final class Shell {
     public static Ended run(String line, Path output, Duration within, Consumer<ProcessHandle> started)
             throws IOException {
         Files.createDirectories(output.toAbsolutePath().getParent());
-        Files.writeString(output, "$ " + line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Artifacts.append(output, "$ " + line + "\n");
         long printedFrom = Files.size(output);
         Process shell = new ProcessBuilder(DefaultSignals.around("sh", "-c", IN_ITS_SESSION, "sh", line))
                 .redirectInput(Path.of("/dev/null").toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
+                .redirectOutput(Artifacts.outputTo(output))
                 .start();
         started.accept(shell.toHandle());
         boolean inTime = endedWithin(shell, within);
@@ -62,12 +62,12 @@ public final class Shell {
             return run(line, output, within);
         }
         Files.createDirectories(output.toAbsolutePath().getParent());
-        Files.writeString(output, "$ " + line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Artifacts.append(output, "$ " + line + "\n");
         long printedFrom = Files.size(output);
         try {
-            Files.writeString(output, host.run(within, ON_HOST, line) + "\n", StandardOpenOption.APPEND);
+            Artifacts.append(output, host.run(within, ON_HOST, line) + "\n");
         } catch (IOException e) {
-            Files.writeString(output, e.getMessage() + "\n", StandardOpenOption.APPEND);
+            Artifacts.append(output, e.getMessage() + "\n");
             return new Ended(false, String.valueOf(e.getMessage()));
         }
         String printed = last(output, printedFrom);
@@ -91,6 +91,7 @@ public final class Shell {
 
     /** On one line. */
     private static String last(Path output, long from) throws IOException {
+        Artifacts.catchUp(output);
         try (RandomAccessFile file = new RandomAccessFile(output.toFile(), "r")) {
             file.seek(Math.max(from, file.length() - WORDS_BYTES_MAX));
             byte[] end = new byte[(int) Math.min(WORDS_BYTES_MAX, file.length() - file.getFilePointer())];

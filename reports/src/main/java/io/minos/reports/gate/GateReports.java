@@ -3,7 +3,7 @@ package io.minos.reports.gate;
 import io.minos.reports.JunitXml;
 import io.minos.reports.JunitXml.Case;
 import io.minos.reports.Reports;
-import io.minos.reports.internal.summary.CommandSummary;
+import io.minos.reports.internal.summary.OutputDirectory;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,12 +23,14 @@ public final class GateReports {
     public static final String MARKDOWN = "gate.md";
     public static final String JSON = "gate.json";
     public static final String SARIF = "gate.sarif";
+    /** The reports that only a gate writes. */
+    public static final List<String> OWN = List.of(JSON, HTML, MARKDOWN, SARIF);
 
     private GateReports() {}
 
     /** As below, with all alerts of SARIF on the policy's first line. */
     public static void write(Path directory, Decision decision) throws IOException {
-        write(directory, decision, finding -> 1);
+        write(directory, decision, finding -> 1, warning -> { });
     }
 
     /**
@@ -35,16 +38,17 @@ public final class GateReports {
      *
      * @param directory there already
      * @param line returns the line of the policy's file that a finding is about
+     * @param warn gets a sentence for each file that stays, because it is a run's or the user's
      */
-    public static void write(Path directory, Decision decision, ToIntFunction<Finding> line) throws IOException {
-        Reports.replace(directory.resolve(JSON), GateJson.of(decision));
-        Reports.replace(directory.resolve(HTML), GateHtml.of(decision, links(directory, decision)));
-        Reports.replace(directory.resolve(MARKDOWN), GateMarkdown.of(decision));
-        if (!CommandSummary.isTaken(directory)) {
-            Reports.replace(directory.resolve(Reports.SUMMARY), GateMarkdown.of(decision));
-        }
-        Reports.replace(directory.resolve(SARIF), GateSarif.of(decision, uri(fromHere(decision.policy())), line));
-        Reports.replace(directory.resolve(Reports.JUNIT), junit(decision));
+    public static void write(Path directory, Decision decision, ToIntFunction<Finding> line, Consumer<String> warn)
+            throws IOException {
+        var out = new OutputDirectory(directory);
+        out.write(JSON, GateJson.of(decision), warn);
+        out.write(HTML, GateHtml.of(decision, links(directory, decision)), warn);
+        out.write(MARKDOWN, GateMarkdown.of(decision), warn);
+        out.write(SARIF, GateSarif.of(decision, uri(fromHere(decision.policy())), line), warn);
+        out.write(Reports.SUMMARY, GateMarkdown.of(decision), warn);
+        out.write(Reports.JUNIT, junit(decision), warn);
     }
 
     /** Has one test case for each finding. A demand that is not met is an error, and a violation is a failure. */
@@ -64,14 +68,9 @@ public final class GateReports {
 
     /** Deletes the reports of an earlier decision, so that a gate that fails does not leave an old SHIP behind. */
     public static void withdraw(Path directory) throws IOException {
-        if (Files.isRegularFile(directory.resolve(JSON))) {
-            if (!CommandSummary.isTaken(directory)) {
-                Files.deleteIfExists(directory.resolve(Reports.SUMMARY));
-            }
-            for (String name : List.of(HTML, MARKDOWN, SARIF, Reports.JUNIT, JSON)) {
-                Files.deleteIfExists(directory.resolve(name));
-            }
-        }
+        var out = new OutputDirectory(directory);
+        if (Files.exists(directory.resolve(JSON))) out.withdraw(List.of(Reports.SUMMARY, Reports.JUNIT));
+        out.withdraw(OWN);
     }
 
     /** GitHub finds a file by its path from the root of the repository, which is where a job's commands run. */

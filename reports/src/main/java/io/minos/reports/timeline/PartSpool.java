@@ -1,5 +1,6 @@
 package io.minos.reports.timeline;
 
+import io.minos.checker.internal.output.Secrets;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -38,7 +39,10 @@ final class PartSpool implements AutoCloseable {
     void add(String id, byte[] content) {
         writePending();
         pendingId = id;
-        pending = CompletableFuture.supplyAsync(() -> Base64.getEncoder().encode(deflated(content)));
+        pending = CompletableFuture.supplyAsync(() -> {
+            Secrets.overwrite(content, Secrets.Scope.TEXT);
+            return Base64.getEncoder().encode(deflated(content));
+        });
     }
 
     private void writePending() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.SavedText;
 import io.minos.checker.internal.format.FileValue;
 import io.minos.checker.internal.format.YamlTree;
+import io.minos.checker.internal.output.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -32,6 +33,7 @@ final class ProfileFile {
                     (name, path, what) -> complaint(
                             name + YamlTree.line(yaml, path).map(line -> " line " + line).orElse(""), path, what));
             if (checkedLength(top) > BYTES_MAX) throw top.wrong("is larger than 256 KiB with its aliases; shorten it");
+            Secrets.learn(top.node().path("settings"));
             return top;
         } catch (IOException e) {
             throw complaint(file, "", "cannot be read; check its name and permissions");

@@ -2,6 +2,7 @@ package io.minos.nemesis.internal.crash;
 
 import io.minos.checker.internal.events.DroppedChange;
 import io.minos.checker.internal.events.EvidenceFacts;
+import io.minos.checker.internal.output.Artifacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +82,7 @@ public final class CrashedDisk {
             return text;
         }
         Path list = Files.createDirectories(commands).resolve(fault + "-" + node + "-dropped.txt");
-        Files.write(list, dropped);
+        Artifacts.replace(list, String.join("\n", dropped) + "\n");
         return text + "; and " + (dropped.size() - QUOTED_MAX) + " more, which " + commands.getFileName() + "/"
                 + list.getFileName() + " lists";
     }

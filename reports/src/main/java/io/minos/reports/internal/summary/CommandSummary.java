@@ -72,11 +72,6 @@ public final class CommandSummary {
         return outcome(exitCode).exitCode() == exitCode ? outcome(exitCode).name() : "FAILED";
     }
 
-    /** Returns whether the two files in this directory belong to a run or a campaign. */
-    public static boolean isTaken(Path directory) {
-        return Files.exists(directory.resolve(Reports.RESULT)) || Files.exists(directory.resolve("campaign.json"));
-    }
-
     /**
      * Writes both files, in place of those of an earlier command.
      *
@@ -84,16 +79,13 @@ public final class CommandSummary {
      */
     public void write(Path directory, String word, int exitCode, String sentence, Consumer<String> warn) {
         String problem = Reports.SUMMARY + " and " + Reports.JUNIT + " were not written to " + directory + ": ";
-        if (isTaken(directory)) {
-            warn.accept(problem + "it has those of an earlier run or campaign.");
-            return;
-        }
         try {
             if (!Files.isDirectory(directory)) {
                 Files.createDirectories(directory);
             }
-            Reports.replace(directory.resolve(Reports.JUNIT), junit(directory, outcome(exitCode), sentence));
-            Reports.replace(directory.resolve(Reports.SUMMARY), markdown(directory, word, sentence));
+            var out = new OutputDirectory(directory);
+            out.write(Reports.JUNIT, junit(directory, outcome(exitCode), sentence), warn);
+            out.write(Reports.SUMMARY, markdown(directory, word, sentence), warn);
         } catch (IOException e) {
             warn.accept(problem + FileProblem.in(e).orElseGet(e::toString));
         }

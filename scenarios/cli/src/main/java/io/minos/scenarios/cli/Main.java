@@ -1,6 +1,8 @@
 package io.minos.scenarios.cli;
 
 import io.minos.checker.internal.format.Typos;
+import io.minos.checker.internal.output.Artifacts;
+import io.minos.checker.internal.output.Secrets;
 import io.minos.checker.verdict.Verdict;
 import io.minos.scenarios.cli.internal.VerboseOption;
 import io.minos.scenarios.cli.internal.bench.BenchCommand;
@@ -35,7 +37,6 @@ import io.minos.scenarios.console.internal.Screen;
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.process.internal.GracePeriod;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -88,12 +89,14 @@ public final class Main implements Runnable {
     public static void main(String[] args) {
         new Preload(args).start();
         prepare();
-        GracePeriod.extendToExit();
-        LauncherProcess.follow();
         PrintWriter out = Console.on(System.out);
         PrintWriter err = Console.on(System.err);
         Screen screen = Screen.ofProcess(out).orElse(null);
+        GracePeriod.extendToExit(() -> (screen == null ? out : screen.above(out))
+                .println("interrupted; healing, and judging what was recorded"));
+        LauncherProcess.follow();
         int code = screen == null ? execute(args, out, err) : execute(args, screen.above(out), screen.above(err));
+        Artifacts.release(Path.of("/"));
         out.flush();
         if (isCutOff()) {
             err.println("minos: not all could be written to the file that the output goes to: its disk may be full");
@@ -139,7 +142,10 @@ public final class Main implements Runnable {
             each.getCommandSpec().versionProvider(new MinosVersion());
         }
         try {
-            return command.execute(args);
+            List<String> words = Stream.of(args).map(word -> Secrets.restored(word,
+                    missing -> new ScenarioException("the command line " + missing))).toList();
+            Secrets.learn(words);
+            return command.execute(words.toArray(String[]::new));
         } catch (Throwable e) { // errors too: a JVM that ends by itself ends with 1, and that is a verdict
             return failed(e, command);
         }
@@ -211,7 +217,7 @@ public final class Main implements Runnable {
     }
 
     private static int ended(CommandLine command, String message, int code) {
-        command.getErr().println("minos: " + PlainText.line(Passwords.masked(message)));
+        command.getErr().println("minos: " + PlainText.line(message));
         return code;
     }
 

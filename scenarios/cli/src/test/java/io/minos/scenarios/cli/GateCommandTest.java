@@ -72,8 +72,24 @@ class GateCommandTest {
     void the_reports_go_where_they_are_wanted_in_place_of_older_ones() throws IOException {
         assertThat(gate("{}", "new", "--out=" + directory.resolve("out"))).isEqualTo(2);
         assertThat(gate("faults: 0", "new/good", "--out=" + directory.resolve("out"))).isZero();
-        assertThat(directory.resolve("out").toFile().list()).containsExactlyInAnyOrder("gate.html", "gate.md", "gate.json", "gate.sarif", "junit.xml", "summary.md");
+        assertThat(directory.resolve("out").toFile().list()).containsExactlyInAnyOrder("gate.html", "gate.md", "gate.json", "gate.sarif", "junit.xml", "summary.md",
+                ".minos-files");
         assertThat(directory.resolve("out/gate.md")).content().contains("SHIP").doesNotContain("NOT ENOUGH");
+    }
+
+    @Test
+    void a_users_files_stay_through_a_decision_and_through_a_mistake() throws IOException {
+        Path out = Files.createDirectory(directory.resolve("out"));
+        Path own = Files.writeString(out.resolve("junit.xml"), "mine");
+
+        assertThat(gate("faults: 0", "new/good", "--out=" + out)).isZero();
+        assertThat(gate("faults: 0", "mistyped", "--out=" + out)).isEqualTo(Main.USAGE);
+        assertThat(out.toFile().list()).containsExactly("junit.xml");
+        assertThat(own).hasContent("mine");
+
+        Files.writeString(out.resolve("gate.json"), "mine too");
+        assertThat(gate("faults: 0", "new/good", "--out=" + out)).isEqualTo(Main.USAGE);
+        assertThat(out.resolve("gate.json")).hasContent("mine too");
     }
 
     @Test

@@ -126,7 +126,7 @@ class GateOversightsTest extends GateFixture {
 
         assertThat(gate("{}", "a")).isEqualTo(SHIP);
         assertThat(gate("unknown: 9", "b")).isEqualTo(NOT_ENOUGH);
-        assertThat(directory.resolve("b/summary.md")).content().contains("its history violates");
+        assertThat(directory.resolve("b/summary.md")).content().startsWith("# INVALID");
     }
 
     @Test

@@ -66,7 +66,7 @@ class TopLevelReportsTest extends GateFixture {
         write(directory.resolve("out/junit.xml/in-the-way"), "");
 
         assertThat(series(false, part("kills", 1, Verdict.VALID), part("kills", 2, Verdict.INVALID))).isEqualTo(1);
-        assertThat(printed).containsOnlyOnce("junit.xml were not written");
+        assertThat(printed).containsOnlyOnce("junit.xml stays as it is");
     }
 
     @Test
@@ -77,7 +77,7 @@ class TopLevelReportsTest extends GateFixture {
         series(false, part("kills", 1, Verdict.VALID), part("kills", 2, Verdict.VALID));
 
         assertThat(report("summary.md")).isEqualTo("earlier");
-        assertThat(printed).contains("it has those of an earlier run");
+        assertThat(printed).contains("summary.md stays as it is");
     }
 
     @Test

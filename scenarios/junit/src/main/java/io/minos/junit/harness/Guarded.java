@@ -1,5 +1,8 @@
 package io.minos.junit.harness;
 
+import io.minos.checker.internal.output.Artifacts;
+import io.minos.checker.internal.output.Secrets;
+import io.minos.junit.MinosException;
 import io.minos.scenarios.launch.internal.ClassPath;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -28,9 +31,20 @@ final class Guarded {
         thread.setContextClassLoader(context);
         try {
             return call.call();
+        } catch (Exception e) {
+            throw withoutSecrets(e);
         } finally {
             thread.setContextClassLoader(before);
         }
+    }
+
+    /** A build prints an exception with all its causes, and writes it into its reports. */
+    private static Exception withoutSecrets(Exception failure) {
+        String trace = Artifacts.trace(failure);
+        if (Secrets.masked(trace).equals(trace)) return failure;
+        var masked = new MinosException(Secrets.masked(String.valueOf(failure.getMessage())), null);
+        masked.setStackTrace(failure.getStackTrace());
+        return masked;
     }
 
     /** {@code side} as tests call it. */

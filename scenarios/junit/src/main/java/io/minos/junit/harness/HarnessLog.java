@@ -3,6 +3,8 @@ package io.minos.junit.harness;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.core.joran.spi.JoranException;
+import io.minos.scenarios.cli.internal.RunLog;
+import io.minos.scenarios.console.internal.Console;
 import io.minos.scenarios.logs.internal.PlainText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,20 +13,17 @@ import org.slf4j.LoggerFactory;
 
 /** What Minos logs goes into one file for all tests, and only warnings go to their console. */
 final class HarnessLog {
-    /** What Minos's configuration takes the file's name from; a property of the JVM would be the tests'. */
-    private static final String VARIABLE = "minos.log";
-
     private HarnessLog() {}
 
     static void in(Path directory) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.reset();
-        context.putProperty(VARIABLE, directory.resolve("minos.log").toAbsolutePath().toString());
         var configurator = new JoranConfigurator();
         configurator.setContext(context);
         try {
             Files.createDirectories(directory);
             configurator.doConfigure(HarnessLog.class.getResource("/minos-logback.xml"));
+            RunLog.in(directory);
         } catch (IOException | JoranException e) {
             context.reset(); // then nothing is logged
         }
@@ -32,6 +31,6 @@ final class HarnessLog {
 
     /** Says what was not tested, since a test that passes shows nothing of its verdict. */
     static void warn(String sentence) {
-        System.err.println("minos: " + PlainText.line(sentence));
+        PlainText.on(Console.on(System.err)).println("minos: " + PlainText.line(sentence));
     }
 }

@@ -168,7 +168,7 @@ final class ContainerNode extends NodeProcess {
         try (var lines = attached.inputReader(StandardCharsets.UTF_8);
                 var to = new FileOutputStream(log().toFile(), true)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                to.write((project.masked(line) + "\n").getBytes(StandardCharsets.UTF_8));
+                to.write((line + "\n").getBytes(StandardCharsets.UTF_8));
             }
             Waits.unlessInterrupted(() -> attached.waitFor(SECONDS_MAX, TimeUnit.SECONDS));
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.SegmentEnd;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.checker.internal.shape.ValueEncoding;
@@ -608,7 +609,14 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
 
     @Override
     public void keepData() throws IOException {
-        Attempts.each(roster.names(), node -> placement.fetch(node, spec.directory().resolve(node + ".data")));
+        Attempts.each(roster.names(), node -> {
+            Path kept = spec.directory().resolve(node + ".data");
+            try {
+                placement.fetch(node, kept);
+            } finally {
+                Artifacts.maskKept(kept);
+            }
+        });
     }
 
     @Override
@@ -625,6 +633,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
             placement.close();
             atShutdown.cancel();
         } finally {
+            Artifacts.release(spec.directory().resolveSibling(""));
             ports.release();
             Ports.release(ports.given());
             if (interrupted) {

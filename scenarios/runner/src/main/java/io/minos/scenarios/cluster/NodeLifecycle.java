@@ -13,7 +13,6 @@ import io.minos.nemesis.internal.members.StuckMembers;
 import io.minos.scenarios.cluster.internal.PolicyRestarts;
 import io.minos.scenarios.identity.internal.BuildObserver;
 import io.minos.scenarios.process.Pause;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreNodes;
 import java.io.IOException;
@@ -232,7 +231,7 @@ final class NodeLifecycle implements Processes {
 
     void exited(String node, int status, boolean wanted) {
         ObjectNode value = ExitFacts.of(wanted, status).writeTo(JsonNodeFactory.instance.objectNode().put("node", node));
-        String logged = wanted ? "" : Passwords.masked(roster.member(node).process().lastError());
+        String logged = wanted ? "" : roster.member(node).process().lastError();
         Optional<Placement.Restart> restart = wanted ? Optional.empty() : placement.restartAfter(node, status);
         restart.ifPresent(due -> new RestartFacts(due.policy(), placement.dependencies(node)).writeTo(value));
         Event exit = record(logged.isEmpty() ? value : value.put(NodeExit.LOGGED, logged));

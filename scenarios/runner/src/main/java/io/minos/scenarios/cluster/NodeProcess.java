@@ -1,5 +1,6 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.internal.profile.LineKind;
 import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.profile.OlderProfiles;
@@ -93,7 +94,7 @@ class NodeProcess {
         earlierLogBytes = log.toFile().length();
         var builder = new ProcessBuilder(command.get())
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+                .redirectOutput(Artifacts.outputTo(log));
         builder.environment().keySet().removeAll(unset);
         EnglishMessages.setIn(builder.environment());
         if (stamper != null) {

@@ -13,7 +13,6 @@ import io.minos.nemesis.network.NodeAddress;
 import io.minos.nemesis.process.Held;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.scenario.Hosts;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
@@ -171,7 +170,7 @@ final class OtherHosts implements Placement {
     public Map<String, String> facts() {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put(RunHeader.REMOTE, "true");
-        facts.put("hosts", seats.values().stream().map(seat -> seat.name() + ": " + Passwords.masked(seat.called()) + ", " + seat.address()).collect(Collectors.joining("; ")));
+        facts.put("hosts", seats.values().stream().map(seat -> seat.name() + ": " + seat.called() + ", " + seat.address()).collect(Collectors.joining("; ")));
         facts.put("network", network.describe());
         facts.put("disk", "a directory on each host");
         return facts;

@@ -1,7 +1,7 @@
 package io.minos.scenarios.cluster;
 
+import io.minos.checker.internal.output.Secrets;
 import io.minos.reports.RunFacts;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.StoreProgram;
 import java.util.ArrayList;
@@ -32,6 +32,7 @@ final class StartLine {
         this.program = program;
         this.started = program;
         this.flags = Map.copyOf(flags);
+        flags.forEach(Secrets::learn);
     }
 
     synchronized StoreProgram program() {
@@ -72,7 +73,7 @@ final class StartLine {
 
     /** A shell on another host must be able to read the value as one line, and to export the name. */
     private static boolean isSecret(String variable) {
-        return variable.matches("[A-Za-z_]\\w*=.*") && !Passwords.masked(variable).equals(variable);
+        return variable.matches("[A-Za-z_]\\w*=.*") && !Secrets.masked(variable).equals(variable);
     }
 
     private Map<String, String> allFlags() {
@@ -86,6 +87,7 @@ final class StartLine {
         List<String> words = new ArrayList<>();
         NodePlace now = place.get();
         Map<String, String> variables = new LinkedHashMap<>(program.environment(now, all));
+        variables.forEach(Secrets::learn);
         variables.keySet().removeAll(secrets().keySet());
         if (!variables.isEmpty()) {
             words.add("env");
@@ -93,6 +95,7 @@ final class StartLine {
         }
         started = program;
         lastCommand = joins ? program.commandToJoin(now, all) : program.command(now, all);
+        Secrets.learn(lastCommand.stream().filter(word -> !word.contains("\n")).toList()); // The others are scripts.
         words.addAll(lastCommand);
         return words;
     }
@@ -106,9 +109,9 @@ final class StartLine {
         return lastCommand;
     }
 
-    /** Returns the store's last command without passwords; empty if it is a shell script, which tells a reader little. */
+    /** Returns the store's last command; empty if it is a shell script, which tells a reader little. */
     synchronized String described() {
         return lastCommand.indexOf("-c") == 1 ? ""
-                : Passwords.masked(lastCommand.stream().map(RunFacts::quoted).collect(Collectors.joining(" ")));
+                : lastCommand.stream().map(RunFacts::quoted).collect(Collectors.joining(" "));
     }
 }

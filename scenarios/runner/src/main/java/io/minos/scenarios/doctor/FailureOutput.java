@@ -1,7 +1,6 @@
 package io.minos.scenarios.doctor;
 
 import io.minos.scenarios.logs.RunLogs;
-import io.minos.scenarios.scenario.Passwords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -79,7 +78,7 @@ final class FailureOutput {
         // The shell echoes each command after a plus, and an adapter that is tried again repeats its lines.
         List<String> lines = FRAMES.matcher(printed).replaceAll("$1").lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("+ ")).distinct().toList();
-        return lines.isEmpty() ? "" : lines.stream().skip(Math.max(0, lines.size() - LINES_MAX)).map(Passwords::masked)
+        return lines.isEmpty() ? "" : lines.stream().skip(Math.max(0, lines.size() - LINES_MAX))
                 .map(line -> "\n| " + (line.length() > LINE_MAX ? line.substring(0, LINE_MAX) + "…" : line))
                 .collect(Collectors.joining("", "\nFrom " + file + ":", "")).replace("\t", "    ");
     }

@@ -1,5 +1,6 @@
 package io.minos.scenarios.hunt;
 
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Reports;
@@ -17,7 +18,6 @@ import io.minos.scenarios.sweep.internal.AbandonedRun;
 import io.minos.scenarios.sweep.internal.SweptPoints;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -201,7 +201,7 @@ final class HuntDirectory implements AutoCloseable {
     void writeScenario(long seed, DrawnScenario drawn) throws IOException {
         List<String> swept = drawn.scenario().sweep().isZero() ? List.of() : SweptPoints.in(directory).ids();
         String text = drawn.text() + (swept.isEmpty() ? "" : "swept: " + swept + "\n");
-        Files.writeString(place(seed).resolve(SCENARIO), text, StandardCharsets.UTF_8);
+        Artifacts.replace(place(seed).resolve(SCENARIO), text);
     }
 
     /** @param scenario empty if none could be drawn */

@@ -1,7 +1,7 @@
 package io.minos.scenarios.hunt;
 
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.reports.Reports;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.suite.CampaignDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +54,7 @@ final class HuntSteps {
     static void writeFailure(Throwable failure, Path place) throws IOException {
         Path file = place.resolve(CampaignDirectory.FAILURE);
         if (failure instanceof DeadlineThread.HungException || !Files.exists(file)) {
-            Reports.replace(file, Passwords.maskedTrace(failure));
+            Reports.replace(file, Artifacts.trace(failure));
         }
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.hunt.HuntRunner.ShrinkOutput;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.shrink.ShrinkResult;
 import io.minos.scenarios.suite.CampaignDirectory;
 import java.io.IOException;
@@ -59,7 +58,7 @@ final class OpenShrinking {
             Throwable failure = Objects.requireNonNullElse(e.getCause(), e);
             HuntSteps.writeFailure(failure, out);
             output = new ShrinkOutput(
-                    "It could not be shrunk: " + Passwords.masked(String.valueOf(failure.getMessage())),
+                    "It could not be shrunk: " + String.valueOf(failure.getMessage()),
                     Map.of("failure", out.resolve(CampaignDirectory.FAILURE)));
         }
         Map<String, String> files = new LinkedHashMap<>();

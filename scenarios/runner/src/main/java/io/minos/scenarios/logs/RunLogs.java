@@ -1,5 +1,6 @@
 package io.minos.scenarios.logs;
 
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.logs.StampedLog;
 import io.minos.scenarios.files.FileTrees;
 import java.io.IOException;
@@ -47,11 +48,13 @@ public final class RunLogs {
     private record LogFile(Path file) implements StampedLog {
         @Override
         public Stream<String> get() {
+            Artifacts.catchUp(file);
             return LogLines.of(file);
         }
 
         @Override
         public Stream<String> lines(LongConsumer arrival) {
+            Artifacts.catchUp(file);
             return LogLines.stamped(file, arrival);
         }
     }
@@ -59,6 +62,7 @@ public final class RunLogs {
     /** Returns a node's log in this directory and, if it has them, its stamps. They are copied and removed together. */
     public static List<Path> files(Path nodes, String node) {
         Path log = nodes.resolve(node + SUFFIX);
+        Artifacts.catchUp(log);
         return Files.exists(LogStamps.of(log)) ? List.of(log, LogStamps.of(log)) : List.of(log);
     }
 

@@ -4,6 +4,7 @@ import io.minos.checker.certificate.internal.StoredCertificate;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.interop.Recording;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
@@ -60,6 +61,7 @@ final class ReportPhase {
             Path files = CrashFiles.of(run.directory.resolve(RunLogs.NODES), disk.node());
             try {
                 disk.writeLastCrash(files);
+                Artifacts.maskKept(files);
             } catch (IOException e) {
                 try {
                     FileTrees.delete(files);

@@ -3,6 +3,7 @@ package io.minos.scenarios.runner;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.WorkloadDefinition;
@@ -11,7 +12,6 @@ import io.minos.nemesis.internal.threads.Waits;
 import io.minos.reports.internal.NextCommands;
 import io.minos.reports.internal.finding.Baseline;
 import io.minos.scenarios.process.internal.GracePeriod;
-import io.minos.scenarios.scenario.Passwords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -121,7 +121,7 @@ final class RunEnding {
         String reason = Objects.toString(failure.getMessage(), "").lines().findFirst().orElse(failure.toString());
         try (run) {
             run.recorder.record(Event.RUNNER, null, Event.Type.INFO, F.HARNESS_FAILURE,
-                    JsonNodeFactory.instance.objectNode().put("reason", Passwords.masked(reason)), null, null);
+                    JsonNodeFactory.instance.objectNode().put("reason", reason), null, null);
         } catch (IOException | RuntimeException further) {
             failure.addSuppressed(further);
         }
@@ -157,6 +157,7 @@ final class RunEnding {
 
     private Judgement judgeAndReport(boolean keepData) {
         run.progress.phase("judging");
+        Artifacts.release(run.directory);
         JudgePhase.Result judged = JudgePhase.perform(run.directory, run.cluster.logs(), timePerCheck, workloads);
         boolean isViolated = judged.judgement().verdict() == Verdict.INVALID;
         if (isViolated) ReportPhase.keepCrashFiles(run); // The verdict names them.

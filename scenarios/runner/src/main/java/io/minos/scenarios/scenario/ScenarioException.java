@@ -1,6 +1,7 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.checker.internal.format.YamlTree;
+import io.minos.checker.internal.output.Secrets;
 import java.util.function.Supplier;
 
 /** A scenario that cannot be run as written: one line, naming the file, the field and what is allowed. */
@@ -23,7 +24,7 @@ public final class ScenarioException extends RuntimeException {
     }
 
     private ScenarioException(String message, String file, String path, String what) {
-        super(brief(Passwords.masked(message)));
+        super(brief(Secrets.masked(message)));
         this.file = file;
         this.path = path;
         this.what = what;

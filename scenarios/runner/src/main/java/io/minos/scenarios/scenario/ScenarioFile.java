@@ -9,6 +9,7 @@ import io.minos.checker.internal.format.Section;
 import io.minos.checker.internal.format.Typos;
 import io.minos.checker.internal.format.ValueType;
 import io.minos.checker.internal.format.YamlTree;
+import io.minos.checker.internal.output.Secrets;
 import io.minos.checker.verdict.Measure;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.reports.FileProblem;
@@ -98,16 +99,27 @@ public final class ScenarioFile {
 
     /** Returns the top level of a scenario with its parameters filled in. Values for other names are ignored. */
     public static Mapping open(String file, String yaml, Map<String, String> set) {
-        JsonNode tree = tree(file, yaml);
+        JsonNode tree = Secrets.restored(tree(file, yaml), missing -> new ScenarioException(file + " " + missing));
         if (tree.has("services") && !tree.has("cluster")) {
             throw new ScenarioException(file + " is a Compose file, and no scenario; 'minos init --compose " + file
                     + "' writes a scenario for it");
         }
         Mapping unfilled = ScenarioForm.TOP.open(top(file, tree));
         Map<String, String> values = new TreeMap<>(unfilled.get(ScenarioForm.PARAMETERS));
+        if (values.isEmpty()) return unfilled;
+        learnSecrets(tree, values); // A report may quote the file, with its own values.
         values.replaceAll(set::getOrDefault);
-        return values.isEmpty() ? unfilled : ScenarioForm.TOP.open(top(file, new ScenarioParameters(values,
-                Template::withValues, (path, what) -> new ScenarioException(file, path, what)).fill(tree)));
+        learnSecrets(tree, values);
+        return ScenarioForm.TOP.open(top(file, new ScenarioParameters(values, Template::withValues,
+                (path, what) -> new ScenarioException(file, path, what)).fill(tree)));
+    }
+
+    /** A parameter is a secret if its name says so, or if the file puts it where a secret belongs. */
+    private static void learnSecrets(JsonNode tree, Map<String, String> values) {
+        values.forEach((name, value) -> {
+            Secrets.learn(name, value);
+            if (Secrets.wouldMask(tree.toString(), "{" + name + "}")) Secrets.add(name, value);
+        });
     }
 
     /**
@@ -138,7 +150,9 @@ public final class ScenarioFile {
     }
 
     static JsonNode tree(String file, String yaml) {
-        return YamlTree.read(file, yaml, ScenarioException::new);
+        JsonNode tree = YamlTree.read(file, yaml, ScenarioException::new);
+        if (!tree.has("accepted") && !tree.has("waivers")) Secrets.learn(tree); // Those quote what a store has logged.
+        return tree;
     }
 
     private static <T> T unfilled(String file, String yaml, Function<Mapping, T> reader) {

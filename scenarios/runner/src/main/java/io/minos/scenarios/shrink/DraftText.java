@@ -2,12 +2,11 @@ package io.minos.scenarios.shrink;
 
 import io.minos.reports.Summary;
 import io.minos.reports.plot.Markup;
-import io.minos.scenarios.runner.internal.ScenarioCopy;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Puts the text of a store or a user into Markdown for a tracker: it stays text, and has no passwords. */
+/** Puts the text of a store or a user into Markdown for a tracker, so that it stays text. */
 final class DraftText {
     /** A tracker makes mentions, references, links, formulas and emoji of these, whatever is escaped. */
     private static final Pattern ACTIVE =
@@ -18,17 +17,17 @@ final class DraftText {
     private DraftText() {}
 
     static String code(String text) {
-        return Summary.code(ScenarioCopy.masked(text));
+        return Summary.code(text);
     }
 
     /** Returns running text, or a code span if the tracker would act on something in it. */
     static String prose(String text) {
-        return ACTIVE.matcher(text).find() ? code(text) : Summary.escaped(ScenarioCopy.masked(text));
+        return ACTIVE.matcher(text).find() ? code(text) : Summary.escaped(text);
     }
 
     /** Returns a fenced block, whose fence is longer than any run of backticks in it. */
     static String block(String language, String text) {
-        String plain = ScenarioCopy.masked(text).lines().map(Markup::visible).collect(Collectors.joining("\n"));
+        String plain = text.lines().map(Markup::visible).collect(Collectors.joining("\n"));
         String fence = "```";
         while (plain.contains(fence)) {
             fence += "`";
@@ -37,8 +36,7 @@ final class DraftText {
     }
 
     static String cut(String text, int length) {
-        String safe = ScenarioCopy.masked(text); // first, since a cut may remove what marks a password
-        return safe.length() <= length ? safe : safe.substring(0, length - 1) + "…";
+        return text.length() <= length ? text : text.substring(0, length - 1) + "…";
     }
 
     /** Returns the lines of a log, each cut to a length that a tracker can show. */

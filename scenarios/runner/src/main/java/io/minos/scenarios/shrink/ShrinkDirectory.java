@@ -15,7 +15,6 @@ import io.minos.reports.internal.finding.RunFinding;
 import io.minos.scenarios.files.FileTrees;
 import io.minos.scenarios.process.internal.GracePeriod;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.shrink.ShrinkSearch.Attempt;
@@ -122,7 +121,7 @@ final class ShrinkDirectory implements AutoCloseable {
         }
         ObjectNode row = list(number, job, attempt.outcome().name().toLowerCase(Locale.ROOT));
         (attempt.failure().isPresent() ? Optional.<String>empty() : judgement.map(this::instead).orElse(Optional.of(problem)))
-                .map(Passwords::masked).ifPresent(summary -> {
+                .ifPresent(summary -> {
                     row.put("instead", summary);
                     progress.accept("        instead: " + summary);
                 });
@@ -233,7 +232,7 @@ final class ShrinkDirectory implements AutoCloseable {
     private ObjectNode json(ShrinkResult result) {
         ObjectNode json = JSON.createObjectNode().put("formatVersion", FORMAT_VERSION)
                 .put("finding", state.failure().finding().id()).put("fingerprint", result.fingerprint().toString())
-                .put("matching", Passwords.masked(state.failure().symptom().message()))
+                .put("matching", state.failure().symptom().message())
                 .put("timeLimitMillis", budget.toMillis()).put("timedOut", timedOut)
                 .put("run", relative(original.directory())).put("failingRun", relative(result.failingRun()))
                 .put("repeated", result.repeated()).put("finished", result.finished()).put("runs", result.runs());

@@ -5,7 +5,6 @@ import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.Waits;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.shrink.ShrinkSearch.Attempt;
 import io.minos.scenarios.shrink.ShrinkSearch.Job;
@@ -119,7 +118,7 @@ final class ShrinkLoop {
                     Duration.ofNanos(nanos.getAsLong() - beganNanos)), Optional.of(judgement), "");
         } catch (RuntimeException e) {
             return unjudged(number, e instanceof ScenarioException ? Outcome.REFUSED : Outcome.INCONCLUSIVE,
-                    Passwords.masked(String.valueOf(e.getMessage()).lines().findFirst().orElse("")));
+                    String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
     }
 

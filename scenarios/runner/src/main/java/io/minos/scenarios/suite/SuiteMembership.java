@@ -2,6 +2,7 @@ package io.minos.scenarios.suite;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.reports.Reports;
 import io.minos.reports.runs.RecordedRun;
@@ -40,7 +41,7 @@ record SuiteMembership(String suite, String suiteSha256, int position, int runs,
     void write(Path run) throws IOException {
         JsonNode member = JSON.valueToTree(this);
         if (!isOfHunt()) {
-            Files.writeString(run.resolve(FILE), member + "\n");
+            Artifacts.replace(run.resolve(FILE), member + "\n");
         }
         JsonNode result = JSON.readTree(JudgementFile.toJson(JudgementFile.read(run.resolve(Reports.RESULT))));
         result.withObject("/run").set(FACT, member);

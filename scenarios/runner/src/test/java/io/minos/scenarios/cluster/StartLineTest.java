@@ -2,6 +2,7 @@ package io.minos.scenarios.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.nemesis.process.Host;
 import io.minos.scenarios.store.NodePlace;
 import io.minos.scenarios.store.SimpleStore;
@@ -38,7 +39,8 @@ class StartLineTest {
         node.startedBy(start).start();
 
         assertThat(exit.get(60, TimeUnit.SECONDS)).isZero();
-        assertThat(log).hasContent("tulip $x");
+        Artifacts.release(log);
+        assertThat(log).as("the stars of the whole password").hasContent("*".repeat("tulip $x".length()));
         assertThat(start.words()).noneMatch(word -> word.contains("tulip"));
     }
 

@@ -280,18 +280,19 @@ class ShrinkingTest {
     void the_text_of_a_store_stays_text_and_passwords_stay_out() throws IOException {
         String draft = draft("`<b>@all</b>\n# x",
                 LostWriteRun.SCENARIO.replace("target: etcd", "target: redis, flags: {requirepass: hunter2}"));
-        assertThat(draft).contains("`` write s/0/1=`<b>@all</b>", "````text\n", "requirepass: ***")
+        assertThat(draft).contains("`` write s/0/1=`<b>@all</b>", "````text\n", "requirepass: MINOS_SECRET_")
                 .doesNotContain("hunter2", "\n# x");
         assertThat(DraftText.prose("ask @all about #12")).isEqualTo("`ask @all about #12`");
         assertThat(DraftText.prose("[a](b) <i>")).isEqualTo("\\[a\\](b) \\<i\\>");
     }
 
     @Test
-    void a_scenario_with_a_password_is_not_saved_in_the_directory_of_its_run() throws IOException {
+    void a_scenario_is_saved_without_its_password_and_gets_it_back_when_it_is_read() throws IOException {
         ScenarioCopy.write(temporary,
-                ScenarioFile.parse("f", LostWriteRun.SCENARIO.replace("etcd", "redis, flags: {requirepass: x}")), 1);
-        assertThat(temporary.resolve(ScenarioCopy.FILE)).doesNotExist();
-        ScenarioCopy.write(temporary, ScenarioFile.parse("f", LostWriteRun.SCENARIO), 1);
+                ScenarioFile.parse("f", LostWriteRun.SCENARIO.replace("etcd", "redis, flags: {requirepass: tiger}")), 1);
+
+        assertThat(temporary.resolve(ScenarioCopy.FILE)).content().doesNotContain("tiger");
+        assertThat(ScenarioFile.read(temporary.resolve(ScenarioCopy.FILE)).cluster().flags()).containsValue("tiger");
         assertThat(ScenarioFile.read(temporary.resolve(ScenarioCopy.FILE)).seed()).hasValue(1);
     }
 

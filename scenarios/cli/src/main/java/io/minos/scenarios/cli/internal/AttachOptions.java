@@ -8,7 +8,6 @@ import io.minos.scenarios.console.internal.TimeLine;
 import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Hosts;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.internal.StoreUrls;
@@ -125,7 +124,7 @@ public final class AttachOptions implements RunRequest.ClusterAttachment {
             TestCommandsWorkload.in(run.definitions()).ifPresent(commands -> terminal.println("  the test commands in "
                     + commands.directory() + " run as written; only their keys under $MINOS_PREFIX are removed"));
             run.cluster().hosts().ifPresent(hosts ->
-                    terminal.println("  its hosts are reached through: " + String.join(", ", hosts.places().stream().map(Hosts.Place::run).map(Passwords::masked).toList())));
+                    terminal.println("  its hosts are reached through: " + String.join(", ", hosts.places().stream().map(Hosts.Place::run).toList())));
             if (run.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.COMMAND && !fault.runsOnHost()
                     && !fault.value("heal", String.class).startsWith("kube-fault "))) {
                 terminal.println("  heal runs on this machine: if it loses the network, the fault stays;"

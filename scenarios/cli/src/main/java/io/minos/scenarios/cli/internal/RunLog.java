@@ -4,12 +4,11 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.scenarios.launch.internal.Destination;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +34,7 @@ public final class RunLog extends AppenderBase<ILoggingEvent> {
     public static synchronized void in(Path directory) {
         Path file = directory.resolve(Destination.LOG);
         FILE.set(file);
-        write(file, "", StandardOpenOption.CREATE);
+        write(file, "");
         var logback = (LoggerContext) LoggerFactory.getILoggerFactory();
         var root = logback.getLogger(Logger.ROOT_LOGGER_NAME);
         if (root.getAppender(NAME) instanceof RunLog attached) {
@@ -52,12 +51,12 @@ public final class RunLog extends AppenderBase<ILoggingEvent> {
         if (!layout.isStarted()) {
             layout.start();
         }
-        write(Objects.requireNonNullElse(FILE.get(), latest), layout.doLayout(event), StandardOpenOption.WRITE);
+        write(Objects.requireNonNullElse(FILE.get(), latest), layout.doLayout(event));
     }
 
-    private static void write(Path file, String text, StandardOpenOption option) {
+    private static void write(Path file, String text) {
         try {
-            Files.write(file, text.getBytes(StandardCharsets.UTF_8), option, StandardOpenOption.APPEND);
+            if (text.isEmpty() || Files.exists(file)) Artifacts.append(file, text);
         } catch (IOException e) {
             // The run's directory was deleted, or the disk is full, which the run reports itself.
         }

@@ -9,6 +9,7 @@ import io.minos.checker.internal.assertion.CommandRole;
 import io.minos.checker.internal.assertion.TestCommandsCheck;
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
 import io.minos.checker.internal.format.Quantities;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.nemesis.cluster.DataFiles;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.nemesis.internal.threads.Waits;
@@ -18,7 +19,6 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.internal.CommandAccess;
 import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.process.TiedProcess;
-import io.minos.scenarios.scenario.Passwords;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -149,7 +149,7 @@ public final class CommandLauncher implements AutoCloseable {
         } else if (status.get() != 0) {
             end = recorder.recordError(process, null, Event.Type.INFO, action.f(), action,
                     TestCommandsCheck.NONZERO_EXIT, "exited with status " + status.get()
-                            + (log.toFile().length() == 0 ? "" : ": " + Passwords.masked(LastError.of(log))));
+                            + (log.toFile().length() == 0 ? "" : ": " + LastError.of(log)));
         } else {
             end = recorder.record(process, null, Event.Type.OK, action.f(), action.answered(0), null, null);
         }
@@ -160,7 +160,7 @@ public final class CommandLauncher implements AutoCloseable {
     /** Returns the exit status, or nothing if the command had to be killed. None of its children outlives it. */
     private Optional<Integer> execute(String command, Path log) {
         ProcessBuilder builder = new ProcessBuilder(workload.directory().resolve(command).toString())
-                .directory(run.resolve(WORK).toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
+                .directory(run.resolve(WORK).toFile()).redirectErrorStream(true).redirectOutput(Artifacts.outputTo(log));
         builder.environment().putAll(CommandRole.ANYTIME.includes(command) ? directEnvironment : environment);
         try {
             Files.createDirectories(run.resolve(WORK)); // An earlier command may have removed it.

@@ -1,9 +1,9 @@
 package io.minos.scenarios.console.internal;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.reports.FileProblem;
 import io.minos.scenarios.process.internal.GracePeriod;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.suite.CampaignDirectory;
 import java.io.IOException;
@@ -36,7 +36,7 @@ public final class FailureLog {
         Optional<String> users = failure instanceof Logged ? Optional.empty() : ofUsersCode(failure);
         if (users.isPresent()) return users.get();
         if (failure.getCause() != null && failure.getCause().toString().equals(failure.getMessage())) return line(failure.getCause()); // it only wraps
-        return Passwords.masked(FileProblem.in(failure).orElseGet(() -> firstLine(failure)));
+        return FileProblem.in(failure).orElseGet(() -> firstLine(failure));
     }
 
     /** Returns what the command line says about a failure that ends a command. */
@@ -55,8 +55,8 @@ public final class FailureLog {
             Optional<StackTraceElement> entry = Stream.of(cause.getStackTrace())
                     .filter(frame -> USER_LOADER.equals(frame.getClassLoaderName())).reduce((inner, outer) -> outer);
             if (entry.isPresent()) {
-                return Optional.of(Passwords.masked(entry.get().getClassName() + "." + entry.get().getMethodName()
-                        + " threw " + cause.toString().lines().findFirst().orElse("")));
+                return Optional.of(entry.get().getClassName() + "." + entry.get().getMethodName()
+                        + " threw " + cause.toString().lines().findFirst().orElse(""));
             }
         }
         return Optional.empty();
@@ -74,7 +74,7 @@ public final class FailureLog {
         Path file = directory.resolve(CampaignDirectory.FAILURE);
         try {
             Files.createDirectories(directory);
-            Files.writeString(file, Passwords.maskedTrace(failure));
+            Artifacts.replace(file, Artifacts.trace(failure));
             return new Logged(line(failure) + "; details in " + file, failure);
         } catch (IOException e) {
             file.toFile().delete(); // the disk is full, and what there is of it says nothing

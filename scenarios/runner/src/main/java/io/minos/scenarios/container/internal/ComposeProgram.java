@@ -3,6 +3,7 @@ package io.minos.scenarios.container.internal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.internal.output.Secrets;
 import io.minos.checker.internal.shape.Shapes;
 import io.minos.nemesis.cluster.Capability;
 import io.minos.nemesis.fault.Moment;
@@ -11,7 +12,6 @@ import io.minos.nemesis.process.InetSocket;
 import io.minos.scenarios.files.Sha256;
 import io.minos.scenarios.identity.internal.BuildSource;
 import io.minos.scenarios.identity.internal.MountedFiles;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.store.AttachableStore;
 import io.minos.scenarios.store.ClusterShape;
 import io.minos.scenarios.store.Journal;
@@ -84,7 +84,7 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
     private static ComposeSection withKnownClient(ComposeSection section) throws IOException {
         boolean isUrl = AttachableStore.of(section.client()).isPresent();
         if (!builtIn().containsKey(section.client()) && !isUrl && !section.client().matches("|[\\w$]+\\..*")) {
-            throw new IOException("cluster.compose.client cannot be " + Passwords.masked(section.client()) + "; give "
+            throw new IOException("cluster.compose.client cannot be " + section.client() + "; give "
                     + String.join(", ", builtIn().keySet()) + ", a database's URL or a store's class, or use an adapter");
         }
         return section;
@@ -201,7 +201,7 @@ public final class ComposeProgram implements ClusterShape, ReplicatedProgram, Sh
 
     /** Returns the resolved commands and variables, without secrets, which may change from day to day. */
     public String settings() {
-        return stack.model.settings().map(stack.secrets::masked).collect(Collectors.joining("\n"));
+        return stack.model.settings().map(Secrets::maskedMessage).collect(Collectors.joining("\n"));
     }
 
     /** Returns sentences on what runs, and on how that differs from the Compose file. */

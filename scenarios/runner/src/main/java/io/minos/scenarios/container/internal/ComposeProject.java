@@ -82,7 +82,7 @@ public final class ComposeProject implements Closeable {
             create(program, request);
         } catch (IOException | RuntimeException e) {
             close();
-            throw e instanceof RuntimeException own ? own : refusal(masked(String.valueOf(e.getMessage()))
+            throw e instanceof RuntimeException own ? own : refusal(String.valueOf(e.getMessage())
                     + (hasTurn ? "; its static addresses need a subnet that no other network has, so take the stack"
                             + " down or override the addresses in a second file" : ""));
         }
@@ -200,7 +200,7 @@ public final class ComposeProject implements Closeable {
         } catch (IOException e) {
             images.put(service, before);
             var failure = new IOException("the container of " + service + " cannot be created from " + image + ": "
-                    + masked(String.valueOf(e.getMessage())), e);
+                    + String.valueOf(e.getMessage()), e);
             failedUpgrade = Optional.of(failure);
             throw failure;
         }
@@ -277,10 +277,6 @@ public final class ComposeProject implements Closeable {
         return container(model.path("services").has(joining) ? joining : service);
     }
 
-    public String masked(String text) {
-        return stack.secrets.masked(text);
-    }
-
     /** Returns the TCP sockets that listen in the service's network, without Docker's name server. */
     public List<InetSocketAddress> listeners(String service) {
         return Stream.of("tcp", "tcp6").flatMap(table -> {
@@ -300,7 +296,7 @@ public final class ComposeProject implements Closeable {
 
     /** Probes the container in the background until this process, which is attached to it, ends. */
     public void watch(HealthMonitor monitor, String container, Process attached) {
-        Daemons.start("health", () -> monitor.watch(attached, engine().words("exec", container), this::masked));
+        Daemons.start("health", () -> monitor.watch(attached, engine().words("exec", container)));
     }
 
     /** Stops a container within its {@code stop_grace_period}, or else within these seconds or Compose's default. */

@@ -67,7 +67,7 @@ final class ComposeStack {
         try {
             fetchImages();
         } catch (IOException e) {
-            throw section.refusal(secrets.masked(String.valueOf(e.getMessage())));
+            throw section.refusal(String.valueOf(e.getMessage()));
         }
         mounts = new IsolatedMounts(model, service -> image(service).at("/Config/Volumes").properties().stream()
                 .map(Map.Entry::getKey).toList());
@@ -95,11 +95,7 @@ final class ComposeStack {
         if (!IMAGE_NAME.matcher(image).matches()) {
             throw new IOException("that is not the name of an image; write it as in image:NAME:TAG");
         } else if (!upgraded.containsKey(image)) {
-            try {
-                upgraded.put(image, new ComposeStack(this, image));
-            } catch (IOException e) {
-                throw new IOException(secrets.masked(String.valueOf(e.getMessage())), e);
-            }
+            upgraded.put(image, new ComposeStack(this, image));
         }
         return upgraded.get(image);
     }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.process.Question;
 import io.minos.scenarios.process.TiedProcess;
-import io.minos.scenarios.scenario.Passwords;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -99,9 +98,9 @@ public record ContainerEngine(List<String> command, List<String> compose) {
             });
             if (process.onExit().get(within.toMillis(), TimeUnit.MILLISECONDS).exitValue() != 0) {
                 String said = new String(Files.readAllBytes(errors), StandardCharsets.UTF_8);
-                throw new IOException(what + " failed: " + Passwords.masked(said.lines()
+                throw new IOException(what + " failed: " + said.lines()
                         .filter(line -> !line.isBlank()).reduce((earlier, last) -> last)
-                        .orElse("exit status " + process.exitValue()).strip()));
+                        .orElse("exit status " + process.exitValue()).strip());
             }
             return text(out).strip();
         } catch (ExecutionException | TimeoutException e) {

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
 
 /**
  * Runs a health check for one life of a container, by the rules of Docker's {@code daemon/health.go}. The engine's own
@@ -33,7 +32,7 @@ public final class HealthMonitor {
      *
      * @param exec the words that run a command in the container
      */
-    void watch(Process life, List<String> exec, UnaryOperator<String> masked) {
+    void watch(Process life, List<String> exec) {
         long startNanos = System.nanoTime();
         List<String> words = ContainerEngine.joined(exec, check.command().toArray(String[]::new));
         try {
@@ -41,8 +40,7 @@ public final class HealthMonitor {
                 Duration began = Duration.ofNanos(System.nanoTime() - startNanos);
                 Question.Ended probe = Question.run(words, check.timeout().plus(CLIENT_START));
                 if (life.isAlive()) {
-                    observe(new Question.Ended(masked.apply(probe.text()), probe.status()), began,
-                            Duration.ofNanos(System.nanoTime() - startNanos));
+                    observe(probe, began, Duration.ofNanos(System.nanoTime() - startNanos));
                 }
             }
         } catch (InterruptedException e) {

@@ -216,7 +216,7 @@ public final class ExperimentJob {
         values.put("PULL_SECRETS", references(pullSecrets));
         values.put("START_WITHIN_SECONDS", Integer.toString(START_WITHIN_SECONDS));
         values.put("MEMBER_PODS", quoted(String.join(" ", new LinkedHashSet<>(pods.byNode().values()))));
-        putConfigMaps(values, namespace);
+        putFiles(values, namespace);
         values.put("TIMER", chaosFiles.isEmpty() ? "" : filled("timer.yaml", values).strip());
         values.put("TIMER_VARIABLE",
                 chaosFiles.isEmpty() ? "" : "\n            - {name: TIMER, value: " + name + "-timer}");
@@ -234,14 +234,15 @@ public final class ExperimentJob {
                 .collect(Collectors.joining(", ", "[", "]"));
     }
 
-    private void putConfigMaps(Map<String, String> values, String namespace) {
+    private void putFiles(Map<String, String> values, String namespace) {
         List<String> manifests = new ArrayList<>();
         List<String> sources = new ArrayList<>();
-        files.configMaps(name).forEach((own, data) -> {
-            manifests.add("---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: " + own + namespace + "}\n" + data);
-            sources.add("{configMap: {name: " + own + "}}");
-        });
-        values.put("CONFIG_MAPS", String.join("\n", manifests));
+        for (String data : files.secrets()) {
+            String own = name + ".files-" + (sources.size() + 1); // The Job's own name is for the user's Secret.
+            manifests.add("---\napiVersion: v1\nkind: Secret\nmetadata: {name: " + own + namespace + "}\ndata:" + data);
+            sources.add("{secret: {name: " + own + "}}");
+        }
+        values.put("FILES", String.join("\n", manifests));
         values.put("FILE_SOURCES", String.join(", ", sources));
     }
 
@@ -275,6 +276,7 @@ public final class ExperimentJob {
             out.println("The pods must be in kubectl's current namespace; otherwise write POD.SERVICE.NAMESPACE.");
         }
         if (!usersFiles.isEmpty()) out.println("It has copies of " + String.join(", ", usersFiles) + ".");
+        out.println("Its Secrets hold the scenario and its files in Base64, so guard this file as you guard those.");
         out.println("Its output: " + kubectl + " logs -f job/" + name);
         out.println("Its report: " + kubectl + " cp " + reportName() + "-0:run report");
         out.println("To stop it, heal and keep the report: " + kubectl + " delete job/" + name

@@ -1,6 +1,7 @@
 package io.minos.scenarios.launch.internal;
 
 import io.minos.reports.FileProblem;
+import io.minos.reports.internal.summary.OutputDirectory;
 import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Where a command writes. Whether it may is found out before its work, and nobody else has the same directory. */
@@ -84,10 +86,16 @@ public final class Destination {
         }
     }
 
-    /** A directory for reports that replace older ones. */
-    public static Path shared(Path directory) {
+    /** A directory for reports that replace older ones. It is refused if the user has a file with one of these names. */
+    public static Path shared(Path directory, List<String> names) {
         try {
             made(directory);
+            for (String name : names) {
+                if (new OutputDirectory(directory).isForeign(name)) {
+                    throw new ScenarioException(directory.resolve(name) + " was not written by this command, or has"
+                            + " been changed; remove it, or give another --out");
+                }
+            }
             return directory;
         } catch (IOException e) {
             throw unusable(e, "; give another --out");

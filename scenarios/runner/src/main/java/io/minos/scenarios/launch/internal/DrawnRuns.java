@@ -41,7 +41,6 @@ import io.minos.scenarios.runner.internal.ageing.StateCollection;
 import io.minos.scenarios.runner.internal.hold.HoldOption;
 import io.minos.scenarios.scenario.Endpoints;
 import io.minos.scenarios.scenario.Overrides;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -131,7 +130,7 @@ public final class DrawnRuns implements HuntRunner {
         this.otherVersions = otherVersions;
         // A run that ended at an accepted violation would never reach a new one.
         this.failFast = failFast && !environment.baseline().given();
-        this.set = new TreeMap<>(set).entrySet().stream().map(each -> Passwords.masked(each.toString()))
+        this.set = new TreeMap<>(set).entrySet().stream().map(Object::toString)
                 .collect(Collectors.joining(", "));
         this.draw = ScenarioDraw.of(subject, nodeCounts, otherVersions);
     }

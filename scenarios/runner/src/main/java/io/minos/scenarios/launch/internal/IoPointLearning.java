@@ -1,6 +1,7 @@
 package io.minos.scenarios.launch.internal;
 
 import io.minos.checker.internal.assertion.TestCommandsWorkload;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.nemesis.disk.IoRule;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -81,7 +82,8 @@ public final class IoPointLearning {
             throws IOException {
         StoreProgram program = environment.program(scenario.cluster().target());
         FileTrees.delete(run); // of an attempt that was interrupted
-        Path file = Files.writeString(Destination.empty(run).resolve("scenario.yaml"), ScenarioText.full(scenario));
+        Path file = Destination.empty(run).resolve("scenario.yaml");
+        Artifacts.create(file, ScenarioText.full(scenario));
         String again = environment.line("run", file.toString()).with("--classpath", ClassPath.option(() -> scenario))
                 .toString();
         new PlannedRun(environment, Plan.of(scenario, program, false), 1, SEED, again, program, Optional.empty(), false,

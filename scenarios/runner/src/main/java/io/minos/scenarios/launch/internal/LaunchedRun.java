@@ -1,5 +1,6 @@
 package io.minos.scenarios.launch.internal;
 
+import io.minos.checker.internal.output.Secrets;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.reports.Reports;
@@ -31,6 +32,7 @@ public final class LaunchedRun {
         Path output = Files.createTempFile("minos-run-", ".log");
         String line = "exec " + command + " --out=" + RunFacts.quoted(directory.toString());
         var builder = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true).redirectOutput(output.toFile());
+        builder.environment().putAll(Secrets.variables());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put(Destination.CLAIMED, directory.toString());
         try {

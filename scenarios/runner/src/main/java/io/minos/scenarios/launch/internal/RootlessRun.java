@@ -1,5 +1,6 @@
 package io.minos.scenarios.launch.internal;
 
+import io.minos.checker.internal.output.Secrets;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.nemesis.internal.threads.Daemons;
@@ -81,8 +82,9 @@ public final class RootlessRun {
         Files.deleteIfExists(directory.resolve(Destination.LOG)); // the child claims the directory anew
         try (var progress = ProgressLine.of("", terminal)) {
             List<String> command = NamespacePrivileges.granting(command(line, bypass, directory, progress));
-            return follow(new ProcessBuilder(command).redirectInput(ProcessBuilder.Redirect.INHERIT).start(),
-                    directory, progress);
+            var builder = new ProcessBuilder(command).redirectInput(ProcessBuilder.Redirect.INHERIT);
+            builder.environment().putAll(Secrets.variables());
+            return follow(builder.start(), directory, progress);
         }
     }
 

@@ -13,6 +13,7 @@ import io.minos.checker.internal.facts.ServiceErrors;
 import io.minos.checker.internal.liveness.LivenessNotes;
 import io.minos.checker.internal.liveness.RecoveryCheck;
 import io.minos.checker.internal.logs.ThreadDump;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.internal.profile.LogFormat;
 import io.minos.checker.internal.profile.StoreProfile;
 import io.minos.nemesis.cluster.Capabilities;
@@ -243,7 +244,7 @@ public final class HangMonitor implements AutoCloseable {
         String file = DIRECTORY + "/" + node + "-" + dumps.merge(node, 1, Integer::sum) + ".txt";
         try {
             Files.createDirectories(directory.resolve(DIRECTORY));
-            Files.writeString(directory.resolve(file), stacks);
+            Artifacts.replace(directory.resolve(file), stacks);
             note.put("file", file);
         } catch (IOException e) {
             note.put("error", e.toString());

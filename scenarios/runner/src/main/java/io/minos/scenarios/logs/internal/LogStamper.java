@@ -1,5 +1,6 @@
 package io.minos.scenarios.logs.internal;
 
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.nemesis.internal.threads.Daemons;
 import io.minos.scenarios.logs.RunLogs;
 import java.io.IOException;
@@ -51,6 +52,7 @@ public final class LogStamper implements AutoCloseable {
     /** Stamps the last lines of a process that has ended. */
     @Override
     public synchronized void close() {
+        Artifacts.catchUp(log);
         stamp();
         closed = true;
         polling.cancel(false);

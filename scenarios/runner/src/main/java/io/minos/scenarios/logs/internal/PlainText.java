@@ -1,5 +1,6 @@
 package io.minos.scenarios.logs.internal;
 
+import io.minos.checker.internal.output.Secrets;
 import io.minos.reports.plot.Markup;
 import java.io.PrintWriter;
 import java.util.Arrays;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The console, on which everything is text. A key, a value, a name or a node's log may hold characters that begin a
- * line, move the cursor or give a command to a CI runner, and they come out visibly. A line ends only by
+ * line, move the cursor or give a command to a CI runner, and they come out visibly. Secrets are masked. A line ends only by
  * {@code println}, by the format of {@code printf}, or within a {@link #document}.
  */
 public final class PlainText extends PrintWriter {
@@ -58,7 +59,7 @@ public final class PlainText extends PrintWriter {
 
     @Override
     public void write(String text, int from, int length) {
-        String visible = Markup.visible(text.substring(from, from + length).replace('\n', LINE_FEED));
+        String visible = Markup.visible(Secrets.masked(text.substring(from, from + length)).replace('\n', LINE_FEED));
         var shown = new StringBuilder(visible.length());
         synchronized (lock) {
             visible.chars().forEach(character -> show((char) character, shown));

@@ -3,7 +3,6 @@ package io.minos.scenarios.runner.internal;
 import io.minos.checker.internal.format.YamlOutput;
 import io.minos.reports.Reports;
 import io.minos.scenarios.scenario.Components;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioText;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
@@ -15,26 +14,16 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 
 /** The scenario in a run's directory: as it was run, after the command line and the plan, and with its seed. */
 public final class ScenarioCopy {
     public static final String FILE = "scenario.yaml";
     /** The kept state from which the run has started, beside its scenario. */
     public static final String STATE = "start.zip";
-    /** {@code password: x} of YAML and JSON, and {@code requirepass x} of configuration files. */
-    private static final Pattern SECRET_SETTING = Pattern.compile(
-            "(?i)((?:pass(?:word|wd|phrase)|requirepass|masterauth|secret|token)\"?: ++|(?:password|secret|token)\":"
-                    + "|(?:requirepass|masterauth) ++)(?!\\*\\*\\*)(?:\"(?:\\\\.|[^\"\\\\\\n])*+\"|'[^'\\n]*+'|[^\\s,}\"']++)");
 
     private ScenarioCopy() {}
 
-    /** Masks the passwords in commands and in settings. */
-    public static String masked(String text) {
-        return SECRET_SETTING.matcher(Passwords.masked(text)).replaceAll("$1***");
-    }
-
-    /** Writes it, unless the directory has one or it holds a password: run directories are passed around. */
+    /** Writes it, unless the directory has one. */
     public static void write(Path directory, Scenario scenario, long seed) throws IOException {
         if (!Files.exists(directory.resolve(FILE))) {
             write(directory, text(carriedTo(directory, portable(scenario, seed))));
@@ -88,7 +77,7 @@ public final class ScenarioCopy {
 
     /** As {@link #write(Path, Scenario, long)}, for the text of a scenario file. */
     public static void write(Path directory, String text) throws IOException {
-        if (!Files.exists(directory.resolve(FILE)) && masked(text).equals(text)) {
+        if (!Files.exists(directory.resolve(FILE))) {
             Reports.replace(directory.resolve(FILE), text);
         }
     }

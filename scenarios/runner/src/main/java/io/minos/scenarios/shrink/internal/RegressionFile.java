@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.internal.format.YamlOutput;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.reports.FileProblem;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.runner.internal.ScenarioCopy;
@@ -20,7 +21,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -170,7 +170,7 @@ public final class RegressionFile {
             if (!Files.isDirectory(file.resolveSibling(""))) {
                 Files.createDirectories(file.resolveSibling(""));
             }
-            Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
+            Artifacts.create(file, text);
         } catch (IOException e) {
             throw new ScenarioException("nothing can be written to " + FileProblem.in(e).orElse(file.toString()));
         }

@@ -2,7 +2,6 @@ package io.minos.scenarios.store.program;
 
 import io.minos.checker.internal.format.Quantities;
 import io.minos.scenarios.process.Question;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Template;
 import java.time.Duration;
@@ -68,7 +67,7 @@ record CommandResult(String field, Duration limit, Question.Ended ended) {
     /** Returns a colon and the last lines, or nothing if the command printed nothing. */
     String output() {
         List<String> lines = lines();
-        return lines.isEmpty() ? "" : lines.stream().skip(Math.max(0, lines.size() - LINES_MAX)).map(Passwords::masked)
+        return lines.isEmpty() ? "" : lines.stream().skip(Math.max(0, lines.size() - LINES_MAX))
                 .map(line -> line.length() > LINE_MAX ? line.substring(0, LINE_MAX) + "…" : line)
                 .collect(Collectors.joining(" | ", ": ", ""));
     }

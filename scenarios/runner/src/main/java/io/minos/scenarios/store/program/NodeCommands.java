@@ -1,9 +1,10 @@
 package io.minos.scenarios.store.program;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.internal.output.Artifacts;
+import io.minos.checker.internal.output.Secrets;
 import io.minos.nemesis.network.DirectAccess;
 import io.minos.scenarios.process.Question;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.Template;
 import io.minos.scenarios.store.Backends;
@@ -89,7 +90,7 @@ final class NodeCommands {
         // A setup that exits with 0 may still be the reason why the cluster never serves.
         if (!result.ended().text().isBlank() && (field.equals("setup") || result.failure().isPresent())) {
             try {
-                Files.writeString(output(field, node), Passwords.masked(result.ended().text()));
+                Artifacts.replace(output(field, node), Secrets.maskedMessage(result.ended().text()));
             } catch (IOException e) {
                 log.warn("cannot keep the output of the command {}: {}", field, e.toString());
             }

@@ -5,6 +5,7 @@ import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.RunEnd;
 import io.minos.checker.internal.liveness.RecoveryCheck;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
@@ -165,6 +166,7 @@ record RecoveryTrial(ManagedCluster cluster, Options options) {
     }
 
     void copyLogs(Path directory) throws IOException {
+        Artifacts.catchUp(nodes());
         Path copies = Files.createDirectories(directory.resolve(RunLogs.NODES));
         for (Path file : files()) {
             Files.copy(file, copies.resolve(file.getFileName()));
@@ -188,7 +190,9 @@ record RecoveryTrial(ManagedCluster cluster, Options options) {
      */
     void keep(ClusterCrash crash, Judgement judgement, boolean exact, Path directory) throws IOException {
         for (RecordedDisk disk : cluster.capabilities().get(RecordedDisks.class).withoutSecrets()) {
-            crash.disk(disk.node()).write(CrashFiles.of(directory.resolve(RunLogs.NODES), disk.node()));
+            Path files = CrashFiles.of(directory.resolve(RunLogs.NODES), disk.node());
+            crash.disk(disk.node()).write(files);
+            Artifacts.maskKept(files);
         }
         if (exact) {
             Run.report(directory, judgement, RunLogs.in(directory));

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.internal.CustomJson;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.workload.HistoryChecker;
 import io.minos.scenarios.process.TiedProcess;
 import java.io.Closeable;
@@ -56,7 +57,7 @@ final class CheckerProgram implements HistoryChecker<CustomAction>, Closeable {
     private int run(Path input, Path output) throws IOException, InterruptedException {
         TiedProcess started = TiedProcess.start(new ProcessBuilder(command)
                 .directory(directory.toFile()).redirectInput(input.toFile()).redirectOutput(output.toFile())
-                .redirectError(files.errors().toFile()));
+                .redirectError(Artifacts.outputTo(files.errors())));
         process = started;
         try {
             boolean ended;

@@ -43,7 +43,7 @@ spec:
           resources: @SMALL_RESOURCES@
           volumeMounts: [{name: reports, mountPath: /reports}]
       volumes: [{name: reports, persistentVolumeClaim: {claimName: @NAME@}}]
-@CONFIG_MAPS@
+@FILES@
 @TIMER@
 ---
 apiVersion: batch/v1

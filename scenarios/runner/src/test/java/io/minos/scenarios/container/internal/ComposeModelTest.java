@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.minos.checker.internal.output.Secrets;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -240,10 +241,10 @@ class ComposeModelTest {
             """)
     void a_log_loses_its_passwords_and_keeps_what_checks_read(String field, String line, String masked)
             throws IOException {
-        var secrets = new ComposeSecrets(new ContainerEngine(List.of("false"), List.of("false")),
+        new ComposeSecrets(new ContainerEngine(List.of("false"), List.of("false")),
                 model("nodes: [a]", "services: {a: {" + field + "}}"));
 
-        assertThat(secrets.masked(line)).isEqualTo(masked);
+        assertThat(Secrets.maskedMessage(line).replaceAll("MINOS_SECRET_\\w+", "***")).isEqualTo(masked);
     }
 
     @Test

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.minos.scenarios.scenario.ScenarioException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -110,6 +111,10 @@ class ExperimentJobTest {
         assertThat(all.get(all.size() - 1).at("/spec/activeDeadlineSeconds").asInt()).isEqualTo(600);
     }
 
+    private static String decoded(JsonNode data) {
+        return new String(Base64.getDecoder().decode(data.asText()), StandardCharsets.UTF_8);
+    }
+
     @Test
     void the_longest_name_leaves_the_report_a_name_that_a_stateful_set_may_have() throws IOException {
         assertThat(manifest(SCENARIO.replace("My-test", "x".repeat(50)), "StatefulSet").at("/metadata/name").asText())
@@ -129,14 +134,14 @@ class ExperimentJobTest {
 
         for (JsonNode one : all) {
             assertThat(one.toString().replaceAll("[<>&]", "escape")).hasSizeLessThan(256 << 10);
-            one.path("binaryData").properties().forEach(part -> joined
+            one.path("data").properties().forEach(part -> joined
                     .computeIfAbsent(part.getKey().replaceFirst("-\\d{3}-", ""), name -> new ByteArrayOutputStream())
                     .writeBytes(Base64.getDecoder().decode(part.getValue().asText())));
         }
         assertThat(joined.get("adapter.jar").toByteArray()).isEqualTo(jar);
         assertThat(directory.resolve("data.xml")).hasBinaryContent(joined.get("data.xml").toByteArray());
         assertThat(all.get(all.size() - 1).findValue("sources").findValuesAsText("name")).isEqualTo(all.stream()
-                .filter(one -> one.path("kind").asText().equals("ConfigMap"))
+                .filter(one -> one.path("kind").asText().equals("Secret"))
                 .map(one -> one.at("/metadata/name").asText()).toList());
     }
 
@@ -169,7 +174,7 @@ class ExperimentJobTest {
                 - {apiGroups: [chaos.test], resources: [cutchaos], verbs: [get, create, patch, delete],
                    resourceNames: [minos-my-test-cut-db-1]}
                 """);
-        JsonNode resource = YAML.readTree(manifest(WITH_CHAOS, "ConfigMap").at("/data/db-1.cut.yaml.json").asText());
+        JsonNode resource = YAML.readTree(decoded(manifest(WITH_CHAOS, "Secret").at("/data/db-1.cut.yaml.json")));
         assertThat(resource.at("/spec/pods/0").asText()).isEqualTo("db-1");
         assertThat(resource.at("/metadata/ownerReferences/0/name").asText()).isEqualTo("minos-my-test-timer")
                 .isEqualTo(manifest(WITH_CHAOS, "Job").at("/metadata/name").asText());
@@ -194,12 +199,12 @@ class ExperimentJobTest {
                   adapter: python3 ./adapter.py {host} {port}
                   teardown: clean {prefix}""");
 
-        JsonNode data = manifest(scenario, "ConfigMap").path("data");
+        JsonNode data = manifest(scenario, "Secret").path("data");
 
         assertThat(data.fieldNames()).toIterable()
                 .containsExactly("job.sh", "kube-fault", "my-test.scenario.yaml", "adapter.py");
-        assertThat(data.path("my-test.scenario.yaml").asText()).isEqualTo(scenario);
-        assertThat(data.path("adapter.py").asText()).isEqualTo(adapter);
+        assertThat(decoded(data.path("my-test.scenario.yaml"))).isEqualTo(scenario);
+        assertThat(decoded(data.path("adapter.py"))).isEqualTo(adapter);
     }
 
     @Test
@@ -209,7 +214,7 @@ class ExperimentJobTest {
         for (String name : List.of("wire.py", "other.py", "json")) Files.writeString(directory.resolve(name), "");
         String scenario = withAdapter("python3 adapter.py");
 
-        assertThat(manifest(scenario, "ConfigMap").path("data").fieldNames()).toIterable()
+        assertThat(manifest(scenario, "Secret").path("data").fieldNames()).toIterable()
                 .endsWith("my-test.scenario.yaml", "adapter.py", "carts.py", "wire.py");
         assertThat(ExperimentJob.manifests(directory.resolve("s.yaml"), "m:1", List.of()))
                 .contains("# It has copies of adapter.py, carts.py, wire.py.\n", "kubectl's current namespace");

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Recorder;
+import io.minos.checker.internal.events.RunEnd;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.ModelSpec;
 import io.minos.checker.verdict.Judgement;
@@ -208,7 +209,7 @@ class MaelstromJudgeTest {
     void after_the_heal_a_request_must_succeed_and_each_node_must_respond(String failingNodes, ErrorCode error,
             Verdict verdict, String reason) {
         List<Event> events = underPartition(true);
-        long heal = events.size() - REQUESTS_AFTER_HEAL * 2 - 1;
+        long heal = events.size() - REQUESTS_AFTER_HEAL * 2 - 2;
 
         Judgement judgement = MaelstromJudge.judge(
                 failing(events, error, event -> event.index() >= heal && event.node().startsWith(failingNodes)), JUDGE);
@@ -248,18 +249,20 @@ class MaelstromJudgeTest {
             }
         }
         Phase.DONE.record(recorder);
+        RunEnd.record(recorder, false);
         return events;
     }
 
     @Test
     void a_run_that_broke_off_is_unknown() {
         List<Event> whole = underPartition(true);
+        ((ObjectNode) whole.get(0).value()).put(RunEnd.AWAITED, true);
 
         Judgement judgement = MaelstromJudge.judge(whole.subList(0, whole.size() - 1), JUDGE);
 
         assertThat(MaelstromJudge.judge(whole, JUDGE).verdict()).isEqualTo(Verdict.VALID);
         assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(judgement.reason()).contains("the run was interrupted in the phase final");
+        assertThat(judgement.reason()).contains("its history has no closing record");
     }
 
     @Test

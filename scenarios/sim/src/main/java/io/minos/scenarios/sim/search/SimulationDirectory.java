@@ -8,6 +8,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.internal.evidence.FaultsEffective;
 import io.minos.checker.internal.logs.InnerPromises;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.verdict.Judgement;
 import io.minos.node.sim.EventLog;
@@ -61,7 +62,7 @@ public final class SimulationDirectory {
      */
     public static Judgement write(Path directory, Played played, TracingSimulator replayer, Origin origin) throws IOException {
         Files.createDirectories(directory);
-        Files.writeString(directory.resolve(SCENARIO), ReplayFile.file(played));
+        Artifacts.replace(directory.resolve(SCENARIO), ReplayFile.file(played));
         Played again = replayed(directory.resolve(EVENTS), played, replayer);
         HistoryWriter.write(directory.resolve(Reports.HISTORY), events(again, origin));
         if (again.eventHash() != played.eventHash()) {

@@ -2,6 +2,7 @@ package io.minos.scenarios.process.internal;
 
 import io.minos.nemesis.internal.threads.Daemons;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +17,7 @@ public final class GracePeriod implements AutoCloseable {
     private static final long SECONDS_MAX = 90;
     private static final Set<GracePeriod> OPEN = new HashSet<>();
     private static final CompletableFuture<Boolean> ALL_CLOSED = new CompletableFuture<>();
-    private static boolean isOwned;
+    private static Optional<Runnable> owner = Optional.empty();
     private static volatile boolean begun;
 
     private final Runnable stop;
@@ -46,9 +47,13 @@ public final class GracePeriod implements AutoCloseable {
         return open(() -> { });
     }
 
-    /** Makes a shutdown that has found an open period wait until the caller halts the JVM with its exit code. */
-    public static synchronized void extendToExit() {
-        isOwned = true;
+    /**
+     * Makes a shutdown that has found an open period wait until the caller halts the JVM with its exit code.
+     *
+     * @param announcement tells the user that such a shutdown has begun
+     */
+    public static synchronized void extendToExit(Runnable announcement) {
+        owner = Optional.of(announcement);
     }
 
     /** Returns whether the JVM is shutting down, and waits for the open periods. */
@@ -68,6 +73,7 @@ public final class GracePeriod implements AutoCloseable {
             ALL_CLOSED.complete(true);
         } else {
             begun = true;
+            owner.ifPresent(announcement -> Daemons.start("announcement", announcement));
             OPEN.forEach(period -> Daemons.start("stop", period.stop));
         }
     }
@@ -76,7 +82,7 @@ public final class GracePeriod implements AutoCloseable {
     public void close() {
         synchronized (GracePeriod.class) {
             OPEN.remove(this);
-            if (begun && OPEN.isEmpty() && !isOwned) ALL_CLOSED.complete(true);
+            if (begun && OPEN.isEmpty() && owner.isEmpty()) ALL_CLOSED.complete(true);
         }
     }
 }

@@ -12,7 +12,6 @@ import io.minos.scenarios.console.internal.FailureLog;
 import io.minos.scenarios.launch.internal.Destination;
 import io.minos.scenarios.launch.internal.RunSeries;
 import io.minos.scenarios.logs.internal.PlainText;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.sim.Swarm;
 import java.io.IOException;
@@ -108,7 +107,7 @@ final class BenchMutationsCommand extends Subcommand {
                     .perform(Destination.empty(run), new PrintWriter(Writer.nullWriter()));
             return judgement.failed() ? Optional.of("the harness failed") : Optional.empty();
         } catch (RuntimeException e) {
-            return Optional.of(PlainText.line(Passwords.masked(FailureLog.complaint(e))));
+            return Optional.of(PlainText.line(FailureLog.complaint(e)));
         }
     }
 }

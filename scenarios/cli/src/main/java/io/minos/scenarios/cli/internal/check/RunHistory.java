@@ -12,7 +12,6 @@ import io.minos.scenarios.logs.RunLogs;
 import io.minos.scenarios.runner.Run;
 import io.minos.scenarios.runner.internal.StoredDispute;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A history in Minos's own format, judged as a run is, without a change to the run's directory. */
@@ -20,7 +19,6 @@ public final class RunHistory {
     private final Path file;
     private final Path directory;
     private final History history;
-    private final boolean restated;
 
     /** @param path a history, or the directory of a run */
     public RunHistory(Path path, GuaranteeOptions guarantees) {
@@ -28,7 +26,6 @@ public final class RunHistory {
         directory = file.toAbsolutePath().getParent();
         history = Run.history(directory, file);
         guarantees.restate(history);
-        restated = !guarantees.isEmpty();
     }
 
     /** Reads a history that keeps the guarantees of its run. */
@@ -55,11 +52,7 @@ public final class RunHistory {
 
     /** Writes the reports, and a history that states the guarantees by which it was judged. */
     public void report(Path out, Judgement judgement) throws IOException {
-        if (restated) {
-            HistoryWriter.write(out.resolve(Reports.HISTORY), history.events());
-        } else {
-            Files.copy(file, out.resolve(Reports.HISTORY));
-        }
+        HistoryWriter.write(out.resolve(Reports.HISTORY), history.events());
         StoredCertificate.write(history, out);
         Run.report(out, judgement, RunLogs.in(directory), history.events());
     }

@@ -1,6 +1,7 @@
 package io.minos.scenarios.cli.internal.results;
 
 import io.minos.checker.history.HarnessFailure;
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.compare.Comparison;
 import io.minos.reports.compare.ComparisonFile;
@@ -125,8 +126,8 @@ public final class CompareCommand extends Subcommand {
         Verdict verdict = comparison.verdict();
         int code = hasFailed && verdict != Verdict.INVALID ? ExitCodes.HARNESS_FAILED : verdict.exitCode();
         if (directory.isPresent()) {
-            Files.writeString(directory.get().resolve(ComparisonFile.NAME), ComparisonFile.json(comparison));
-            Files.writeString(directory.get().resolve(ComparisonPage.NAME), ComparisonPage.html(comparison));
+            Artifacts.replace(directory.get().resolve(ComparisonFile.NAME), ComparisonFile.json(comparison));
+            Artifacts.replace(directory.get().resolve(ComparisonPage.NAME), ComparisonPage.html(comparison));
             String word = CommandSummary.word(code);
             String reason = comparison.sentence() + comparison.findings(News.NEW).stream()
                     .map(finding -> " New: " + finding.id() + " – " + finding.bug().title() + ".").collect(Collectors.joining());

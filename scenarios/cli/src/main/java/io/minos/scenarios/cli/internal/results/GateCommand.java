@@ -1,5 +1,6 @@
 package io.minos.scenarios.cli.internal.results;
 
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.reports.gate.CandidatePattern;
 import io.minos.reports.gate.Decision;
 import io.minos.reports.gate.Draft;
@@ -96,7 +97,7 @@ public final class GateCommand extends StoreCommand {
         directories.forEach(GateCommand::check);
         List<RecordedRun> baseline = baseline(policy.performance(), directories);
         if (out != null) {
-            Destination.shared(out);
+            Destination.shared(out, GateReports.OWN);
         }
         Attributed runs = attribute(given, policy.targets().keySet(), directories, baseline);
         Decision decision = TestedParameters.demandedIn(
@@ -104,7 +105,8 @@ public final class GateCommand extends StoreCommand {
                 runs.evidence().runs().runs());
         GateText.print(terminal(), decision);
         if (out != null) {
-            GateReports.write(out, decision, finding -> PolicyFile.line(yaml, finding));
+            GateReports.write(out, decision, finding -> PolicyFile.line(yaml, finding),
+                    warning -> spec.commandLine().getErr().println("minos: " + warning));
             terminal().println("report " + out.resolve(GateReports.HTML));
         }
         return decision.verdict().exitCode();
@@ -162,7 +164,7 @@ public final class GateCommand extends StoreCommand {
             throw new ScenarioException(out + " exists already; --out names a new file");
         } else {
             Destination.check(out);
-            Files.writeString(out, FileFormat.POLICY.pointer() + policy);
+            Artifacts.create(out, FileFormat.POLICY.pointer() + policy);
             FileFormat.POLICY.writeSchemaBeside(out, terminal());
             terminal().println("policy " + out);
         }

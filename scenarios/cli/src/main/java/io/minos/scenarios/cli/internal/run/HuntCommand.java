@@ -16,7 +16,6 @@ import io.minos.scenarios.launch.internal.RunSeries;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.scenario.Hosts;
 import io.minos.scenarios.scenario.Overrides;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.suite.Shard;
 import java.nio.file.Path;
@@ -173,7 +172,7 @@ public final class HuntCommand extends StoreCommand {
             if (option.arity().max() == 0) {
                 line.flag(name, true);
             } else if (!List.of("--time-limit", "--extend", "--runs", "--shard", "--out", "--hold").contains(name)) {
-                option.originalStringValues().forEach(value -> line.with(name, Passwords.masked(value)));
+                option.originalStringValues().forEach(value -> line.with(name, value));
             }
         }
         return line;

@@ -6,6 +6,7 @@ import io.minos.checker.history.History;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.internal.custom.CustomChecks;
 import io.minos.checker.judge.Judge;
+import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.reports.LongRunReports;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -100,6 +102,7 @@ public final class RecheckCommand extends StoreCommand {
                 }
                 return checkBeside(workloads, baseline);
             }
+            if (!isLong) requireOwnReports();
             Judgement judgement = checkInPlace(isLong, workloads);
             judgement = BaselineReports.apply(baseline, judgement, directory, terminal());
             Conclusion.print(terminal(), judgement, directory);
@@ -109,6 +112,19 @@ public final class RecheckCommand extends StoreCommand {
             return baseline.exitCode(judgement);
         } catch (HarnessFailure e) {
             throw new ScenarioException(e.getMessage()); // the file is wrong, and Minos is not
+        }
+    }
+
+    /** A history that the user has recorded may lie among the user's own files. */
+    private void requireOwnReports() {
+        if (HistoryReader.run(Reports.history(directory)).filter(run -> run.has("command")).isPresent()) return;
+        try {
+            JudgementFile.read(directory.resolve(Reports.RESULT));
+        } catch (HarnessFailure neverJudged) {
+            Stream.of(Reports.RESULT, Reports.SUMMARY, Reports.JUNIT, Reports.HTML, Reports.TIMELINE)
+                    .map(directory::resolve).filter(Files::exists).findFirst().ifPresent(file -> {
+                        throw new ScenarioException(file + " is no report of Minos, and would be replaced; give --out");
+                    });
         }
     }
 

@@ -14,7 +14,6 @@ import io.minos.scenarios.launch.internal.RunRequest;
 import io.minos.scenarios.launch.internal.RunSeries;
 import io.minos.scenarios.launch.internal.SideBySide;
 import io.minos.scenarios.scenario.Overrides;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.internal.ConfiguredFile;
@@ -114,7 +113,7 @@ public final class SweepCommand extends StoreCommand {
                 .with("--time-limit", timeLimit).with("--states", states).flag("--fail-fast", failFast)
                 .flag("--posix", posix).with("--jobs", jobs)
                 .with("--baseline", accepted.given() ? accepted.file() : null);
-        set.values().forEach((name, value) -> again.with("--set", Passwords.masked(name + "=" + value)));
+        set.values().forEach((name, value) -> again.with("--set", name + "=" + value));
         return sweep.perform(RunSeries.directory("sweep", out), chosen, again.toString(), limits, sideBySide,
                 terminal());
     }

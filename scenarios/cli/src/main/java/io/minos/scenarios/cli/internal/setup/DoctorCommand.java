@@ -20,7 +20,6 @@ import io.minos.scenarios.launch.internal.RunSeries;
 import io.minos.scenarios.logs.internal.PlainText;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Hosts;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.store.StoreProgram;
@@ -161,7 +160,7 @@ public final class DoctorCommand extends StoreCommand {
 
     private void print(Diagnosis diagnosis) {
         String status = diagnosis.status().name();
-        List<String> lines = Stream.of(Passwords.masked(diagnosis.text()).split("\n")).map(PlainText::line).toList();
+        List<String> lines = Stream.of(diagnosis.text().split("\n")).map(PlainText::line).toList();
         Screen.row(terminal(), String.format(Locale.ROOT, "  %-8s %-15s ",
                 diagnosis.status() == Diagnosis.Status.FAILED ? status : status.toLowerCase(Locale.ROOT),
                 diagnosis.subject()), lines.get(0));

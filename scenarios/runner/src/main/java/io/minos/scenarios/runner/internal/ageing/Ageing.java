@@ -25,7 +25,6 @@ import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import io.minos.scenarios.cluster.internal.NodeStates;
 import io.minos.scenarios.process.internal.GracePeriod;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.segment.Handover;
 import io.minos.scenarios.segment.Segmentation;
@@ -128,7 +127,7 @@ public final class Ageing {
             system.start(history, ids);
         } catch (IOException | HarnessFailure e) {
             if (Thread.currentThread().isInterrupted() || GracePeriod.hasBegun()) throw e;
-            throw origin.refuse(Passwords.masked(String.valueOf(e.getMessage()).lines().findFirst().orElse("")));
+            throw origin.refuse(String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
         OldKeyWriter reader = writer(history);
         if (!reader.awaitService(COPY_SERVES_WITHIN)) throw origin.refuse("not every node answered a read");

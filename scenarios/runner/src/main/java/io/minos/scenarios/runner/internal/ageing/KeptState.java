@@ -10,6 +10,7 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
+import io.minos.checker.internal.output.Secrets;
 import io.minos.reports.Reports;
 import io.minos.scenarios.cluster.internal.NodeStates;
 import io.minos.scenarios.scenario.Scenario;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -72,7 +74,7 @@ record KeptState(Path file, Description description) {
             Map<String, String> settings, Life life) {
         Description(Layout layout, NodeStates nodes, Scenario scenario, Life life) {
             this(FORMAT_VERSION, layout, nodes.ports(), nodes.addresses(), scenario.promises().toString(),
-                    scenario.cluster().flags(), life);
+                    masked(scenario.cluster().flags()), life);
         }
     }
 
@@ -99,6 +101,13 @@ record KeptState(Path file, Description description) {
             }
             return bytes;
         }
+    }
+
+    /** A state is passed around with its run. */
+    private static Map<String, String> masked(Map<String, String> settings) {
+        Map<String, String> masked = new TreeMap<>(settings);
+        masked.replaceAll(Secrets::masked);
+        return masked;
     }
 
     /** Writes the state of nodes that are down. */
@@ -145,7 +154,9 @@ record KeptState(Path file, Description description) {
     Set<String> otherSettings(Map<String, String> settings) {
         Set<String> names = new TreeSet<>(settings.keySet());
         names.addAll(description.settings().keySet());
-        names.removeIf(name -> Objects.equals(settings.get(name), description.settings().get(name)));
+        Map<String, String> own = masked(description.settings());
+        Map<String, String> other = masked(settings);
+        names.removeIf(name -> Objects.equals(other.get(name), own.get(name)));
         return names;
     }
 }

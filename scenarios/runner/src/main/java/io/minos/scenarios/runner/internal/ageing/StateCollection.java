@@ -1,5 +1,6 @@
 package io.minos.scenarios.runner.internal.ageing;
 
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.scenarios.files.FileTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -193,14 +194,14 @@ public final class StateCollection {
             drop(state);
         } else {
             fixedSettings.addAll(others);
-            Files.write(directory.resolve(FIXED), fixedSettings, StandardCharsets.UTF_8);
+            Artifacts.replace(directory.resolve(FIXED), String.join("\n", fixedSettings) + "\n");
         }
     }
 
     /** Ends the collection, because the store's files cannot be moved. */
     synchronized void close(String why) throws IOException {
         for (KeptState state : List.copyOf(states)) drop(state);
-        Files.writeString(Files.createDirectories(directory).resolve(UNMOVABLE),
+        Artifacts.replace(Files.createDirectories(directory).resolve(UNMOVABLE),
                 "Each aged run ages its own store, because the files cannot be moved: " + why + "\n");
     }
 }

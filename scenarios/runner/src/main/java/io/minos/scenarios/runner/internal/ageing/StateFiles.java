@@ -1,5 +1,6 @@
 package io.minos.scenarios.runner.internal.ageing;
 
+import io.minos.checker.internal.output.Artifacts;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -93,6 +94,7 @@ final class StateFiles {
             target = Files.readSymbolicLink(file).toString();
             if (leavesNode(name, target)) throw new Unmovable(name + " is a link to " + target);
         } else if (Files.isRegularFile(file)) {
+            if (Artifacts.holdsSecret(file)) throw new Unmovable(name + " holds a secret");
             target = Objects.requireNonNullElse(inodes.putIfAbsent(field.apply("fileKey"), name), "");
             type = target.isEmpty() ? Type.FILE : Type.HARD_LINK;
         } else if (!Files.isDirectory(file)) {

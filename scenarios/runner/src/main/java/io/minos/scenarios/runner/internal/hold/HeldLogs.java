@@ -3,6 +3,7 @@ package io.minos.scenarios.runner.internal.hold;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.minos.checker.internal.output.Artifacts;
 import io.minos.scenarios.cluster.internal.HeldNodes;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -26,6 +27,7 @@ public record HeldLogs(Map<Path, Long> bytes) {
     public void setLaterLinesAside() throws IOException {
         for (Map.Entry<Path, Long> size : bytes.entrySet()) {
             Path log = size.getKey();
+            Artifacts.release(log);
             if (log.toFile().length() <= size.getValue()) continue;
             try (FileChannel whole = FileChannel.open(log, READ, WRITE)) {
                 try {

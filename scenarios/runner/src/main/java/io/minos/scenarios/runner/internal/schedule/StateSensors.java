@@ -14,7 +14,6 @@ import io.minos.nemesis.internal.trigger.LogWatch;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.internal.NodeInspection;
 import io.minos.scenarios.cluster.internal.NodeResources;
-import io.minos.scenarios.scenario.Passwords;
 import io.minos.scenarios.scenario.internal.EpisodeStep;
 import io.minos.scenarios.store.internal.Diagnostics;
 import java.io.File;
@@ -179,7 +178,7 @@ public final class StateSensors {
         return ofEach(among, node -> {
             var log = new LogWatch(nodes.capabilities(), node, sign);
             return () -> log.take()
-                    .map(line -> "it logged " + Passwords.masked(sign.in(line).map(MatchResult::group).orElse(line)));
+                    .map(line -> "it logged " + sign.in(line).map(MatchResult::group).orElse(line));
         });
     }
 
