@@ -1,7 +1,8 @@
 package io.minos.nemesis.process;
 
-import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -41,8 +42,16 @@ public final class Commands {
      * @throws IOException it could not start, or took too long
      */
     static CommandOutput complete(List<String> command, String name, Duration within) throws IOException {
-        try (var output = new CommandOutput(new ProcessBuilder(command).redirectInput(new File("/dev/null")))) {
+        return complete(command, "", name, within);
+    }
+
+    /** @param input short enough for a pipe to hold it */
+    static CommandOutput complete(List<String> command, String input, String name, Duration within) throws IOException {
+        try (var output = new CommandOutput(new ProcessBuilder(command))) {
             try {
+                try (OutputStream stdin = output.process().getOutputStream()) {
+                    stdin.write(input.getBytes(StandardCharsets.UTF_8));
+                }
                 if (output.process().waitFor(within.toMillis(), TimeUnit.MILLISECONDS)) {
                     return output;
                 }

@@ -103,7 +103,15 @@ public record Host(List<String> prefix, boolean parsesAgain, Duration heartbeatT
 
     /** The same for one that may take longer. */
     public String run(Duration within, String script, String... arguments) throws IOException {
-        CommandOutput output = Commands.complete(script(Framed.around(script), arguments), "a command", within);
+        return textOf(Commands.complete(script(Framed.around(script), arguments), "a command", within));
+    }
+
+    /** The same for a script that reads a secret of at most 4 KiB from stdin, where no other user can see it. */
+    public String runWithInput(String input, String script, String... arguments) throws IOException {
+        return textOf(Commands.complete(script(Framed.around(script), arguments), input, "a command", WITHIN));
+    }
+
+    private static String textOf(CommandOutput output) throws IOException {
         Framed framed = Framed.in(output.stdout());
         int status = framed.status().orElseThrow(() -> notRun(output, framed.text()));
         if (status != 0) {

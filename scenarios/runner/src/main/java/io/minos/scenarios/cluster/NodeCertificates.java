@@ -30,8 +30,8 @@ final class NodeCertificates {
         for (NodePlace place : placement.places()) {
             CertificateAuthority.Issued issued = authority.forNode(place.name(), hosts);
             Path directory = placement.certificates(place.name());
-            placement.machine(place.name()).run(WRITE, directory.toString(), authority.certificatePem(),
-                    issued.certificatePem(), issued.keyPem());
+            placement.machine(place.name()).runWithInput(issued.keyPem(), WRITE, directory.toString(),
+                    authority.certificatePem(), issued.certificatePem());
             places.add(place.withTls(new NodeTls(directory.resolve("ca.pem"), directory.resolve("cert.pem"),
                     directory.resolve("key.pem"), authority)));
         }
