@@ -37,7 +37,7 @@ public record MemberProof(HangMonitor monitor, SystemUnderTest system, JsonNode 
         if (obstacle.isPresent()) {
             monitor.record(MemberTrial.EVENT, MemberTrial.skipped(obstacle.get()));
         } else {
-            new MemberTrials(cluster, suspects(), isGuaranteed).perform();
+            new MemberTrials(cluster, suspects(), isGuaranteed).perform(pausedMax());
         }
     }
 
@@ -54,12 +54,16 @@ public record MemberProof(HangMonitor monitor, SystemUnderTest system, JsonNode 
     }
 
     private Optional<String> obstacleOfRun() {
-        int paused = MemberTrials.pausedMax(system.nodes().size());
-        if (run.path("blastRadiusNodes").asInt(paused) < paused) {
+        int paused = MemberTrials.minority(system.nodes().size());
+        if (pausedMax() < paused) {
             return Optional.of("the blast radius allows no pause of " + paused + " nodes");
         }
         return MajorityHeal.obstacle(monitor.faults(), Guarantees.of(run)).or(() -> system.nodes().stream()
                 .filter(system::isCrashed).findFirst().map(node -> node + " has crashed"));
+    }
+
+    private int pausedMax() {
+        return run.path("blastRadiusNodes").asInt(system.nodes().size());
     }
 
     /** Puts the members with the latest faults first, since the first trial finds the cluster undisturbed. */

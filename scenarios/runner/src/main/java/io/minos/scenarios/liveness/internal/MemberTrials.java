@@ -55,13 +55,17 @@ final class MemberTrials {
         unshown = new HashSet<>(suspects);
     }
 
-    /** Returns how many nodes the control pauses, which is one more than any other trial does. */
-    static int pausedMax(int nodes) {
-        return (nodes + 1) / 2;
+    /** Returns how many nodes a trial pauses. The control pauses one more. */
+    static int minority(int nodes) {
+        return (nodes - 1) / 2;
     }
 
-    /** Each round shows a further member or misses a further node, so the rounds end. */
-    void perform() throws InterruptedException {
+    /**
+     * Each round shows a further member or misses a further node, so the rounds end.
+     *
+     * @param pausedMax there is no control if it would pause more nodes
+     */
+    void perform(int pausedMax) throws InterruptedException {
         List<List<String>> failed = new ArrayList<>();
         for (List<String> paused = nextMinority(); !paused.isEmpty(); paused = nextMinority()) {
             Outcome outcome = isGuaranteed ? insist(paused) : cluster.writeWithout(paused, BRIEFLY);
@@ -79,7 +83,7 @@ final class MemberTrials {
         if (!failed.isEmpty() && !unshown.isEmpty() && unshown.size() < suspects.size()) {
             if (insist(failed.get(0)) != Outcome.COMMITTED) return;
         }
-        if (!dispensable.isEmpty()) cluster.writeWithout(oneTooMany(), CONTROL);
+        if (!dispensable.isEmpty() && minority(suspects.size()) < pausedMax) cluster.writeWithout(oneTooMany(), CONTROL);
     }
 
     /** Returns the nodes whose pause leaves one less than a majority. The trials show nothing if those commit too. */
@@ -87,7 +91,7 @@ final class MemberTrials {
         String leader = cluster.leader().orElse("");
         return suspects.stream().filter(node -> !node.equals(leader))
                 .sorted(Comparator.comparing(node -> !dispensable.contains(node)))
-                .limit(pausedMax(suspects.size())).sorted().toList();
+                .limit(minority(suspects.size()) + 1L).sorted().toList();
     }
 
     /**
@@ -104,7 +108,7 @@ final class MemberTrials {
     /** Returns the nodes to pause next, or none if no further trial can show a member. */
     private List<String> nextMinority() {
         if (unshown.isEmpty()) return List.of();
-        int size = (suspects.size() - 1) / 2;
+        int size = minority(suspects.size());
         String leader = cluster.leader().orElse("");
         List<String> minority = suspects.stream().filter(node -> !node.equals(leader))
                 .sorted(Comparator.<String, Boolean>comparing(missed::contains).thenComparing(unshown::contains)

@@ -29,6 +29,11 @@ class MemberTrialsTest {
     /** The nodes with lower numbers had the later faults. */
     private static List<Trial> trials(int size, String leader, boolean isGuaranteed,
             Predicate<List<String>> commitsWithout) throws InterruptedException {
+        return trials(size, leader, isGuaranteed, commitsWithout, size);
+    }
+
+    private static List<Trial> trials(int size, String leader, boolean isGuaranteed,
+            Predicate<List<String>> commitsWithout, int pausedMax) throws InterruptedException {
         List<Trial> trials = new ArrayList<>();
         new MemberTrials(new MemberTrials.Cluster() {
             @Override
@@ -47,8 +52,16 @@ class MemberTrialsTest {
                 trials.add(new Trial(paused, within.toSeconds(), commits));
                 return commits ? MemberTrials.Outcome.COMMITTED : MemberTrials.Outcome.FAILED;
             }
-        }, nodes(size), isGuaranteed).perform();
+        }, nodes(size), isGuaranteed).perform(pausedMax);
         return trials;
+    }
+
+    @Test
+    void a_blast_radius_of_one_node_takes_only_the_control_away() throws InterruptedException {
+        assertThat(trials(3, "n1", true, paused -> true, 1)).extracting(Trial::paused)
+                .containsExactlyInAnyOrder(List.of("n2"), List.of("n3"));
+        assertThat(trials(3, "n1", true, paused -> paused.contains("n2"), 1)).last()
+                .isEqualTo(new Trial(List.of("n3"), 60, false));
     }
 
     @ParameterizedTest
