@@ -22,6 +22,7 @@ import io.minos.checker.internal.state.StateReach;
 import io.minos.checker.linear.internal.check.CrossCheck;
 import io.minos.checker.verdict.ApiCoverage;
 import io.minos.checker.verdict.CheckResult;
+import io.minos.checker.verdict.Experiment;
 import io.minos.checker.verdict.Experiment.Abort;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.Counts;
@@ -71,6 +72,12 @@ final class RunVerdict {
             reason = unfinished.get();
         }
         endedEarly(experiments.abort(), failures);
+        Experiment experiment = experiments.of(verdict, reason, results);
+        Experiment.Hypothesis hypothesis = experiment.hypothesis();
+        if (verdict == Verdict.VALID && hypothesis != null && hypothesis.outcome() != Verdict.VALID) {
+            verdict = Verdict.UNKNOWN;
+            reason = "The hypothesis is undecided, because " + hypothesis.why() + ".";
+        }
         Map<String, Object> facts = facts(logs);
         unfinished.ifPresent(why -> facts.put(RunEnd.UNFINISHED, why));
         lostUnderHint.ifPresent(hint -> facts.put(Judge.LOST_UNDER_HINT, hint));
@@ -79,7 +86,7 @@ final class RunVerdict {
                 .toList();
         return new Judgement(Judgement.FORMAT_VERSION, verdict, reason, facts, results, faults,
                 ServiceSummary.of(main).availability(),
-                counts, Performances.of(history), experiments.of(verdict, reason, results), checked.skipped(),
+                counts, Performances.of(history), experiment, checked.skipped(),
                 coverage(history));
     }
 

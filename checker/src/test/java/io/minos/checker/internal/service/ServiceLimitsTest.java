@@ -207,7 +207,8 @@ class ServiceLimitsTest {
     void a_store_that_stays_slow_is_named_and_confirms_no_hypothesis() {
         Judgement slow = withHypothesis(run("10 5 0", "80 80 0"));
 
-        assertThat(slow.verdict()).isEqualTo(Verdict.VALID);
+        assertThat(slow.verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(slow.reason()).contains("The hypothesis is undecided, because the service stayed degraded");
         assertThat(slow.availability().service().degradation().orElseThrow())
                 .contains("did not return to its steady state", "at a median of 80 ms", "100 requests a second");
         assertThat(slow.experiment().hypothesis().outcome()).isEqualTo(Verdict.UNKNOWN);
@@ -215,6 +216,7 @@ class ServiceLimitsTest {
         Judgement recovered = withHypothesis(run("80 80 0", "10 5 0"));
         assertThat(recovered.availability().service().degradation()).isEmpty();
         assertThat(recovered.experiment().hypothesis().outcome()).isEqualTo(Verdict.VALID);
+        assertThat(recovered.verdict()).isEqualTo(Verdict.VALID);
     }
 
     @Test
