@@ -90,7 +90,7 @@ class AttachedHostsTest {
                 cluster: {attach: '%s', hosts: {%s}}
                 workloads: [{kind: set}]
                 duration: 5s
-                faults: [{kind: reorder, target: leader, at: 1s, for: 2s}, {kind: partition, target: follower, at: 3500ms, for: 500ms}, {kind: kill}]
+                faults: [{kind: reorder, target: leader, at: 1s, for: 2s}, {kind: partition, target: follower, at: 3500ms, for: 500ms}, {kind: kill, optional: true}]
                 """.formatted(ofEach(AttachedHostsTest::url), ofEach(i -> " n" + (i + 1) + ": " + String.join(" ", hosts.host((i + shift) % 3).prefix()))));
         return Cli.execute(new String[] {"run", scenario.toString(), "--yes", "--out", directory.resolve(name).toString()}, new PrintWriter(out, true), new PrintWriter(out, true));
     }

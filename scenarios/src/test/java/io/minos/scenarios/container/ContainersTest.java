@@ -57,7 +57,7 @@ class ContainersTest {
                   - {kind: partition, target: follower, at: 200ms, for: 500ms}
                   - {kind: latency, target: follower, at: 1s, for: 500ms}
                   - {kind: power-cut, target: follower, at: 2s, for: 200ms}
-                  - {kind: read-only-disk, at: 2s, for: 200ms}' >>etcd/minos.yaml
+                  - {kind: read-only-disk, at: 2s, for: 200ms, optional: true}' >>etcd/minos.yaml
                 $MINOS run etcd/minos.yaml --out etcd/run
                 """);
 

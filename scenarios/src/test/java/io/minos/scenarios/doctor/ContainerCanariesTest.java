@@ -47,7 +47,7 @@ class ContainerCanariesTest {
     }
 
     @Test
-    void without_it_a_sync_that_would_lose_no_pages_is_skipped_by_name(@TempDir Path directory) throws IOException {
+    void without_it_a_sync_that_would_lose_no_pages_is_refused_by_name(@TempDir Path directory) throws IOException {
         Path scenario = Files.writeString(directory.resolve("syncs.yaml"), """
                 name: syncs
                 workloads: [{kind: register}]
@@ -60,7 +60,7 @@ class ContainerCanariesTest {
                 """);
 
         assertThat(minos(List.of(), "run", scenario.toString(), "--dry-run")).contains(
-                "Skipped faults: disk-error, io-point (fails its canary on this machine: a failed sync loses no pages",
+                "the fault disk-error fails its canary on this machine: a failed sync loses no pages",
                 "--cap-add SYS_PTRACE");
     }
 }

@@ -63,6 +63,9 @@ public enum Canary {
     /** The {@link Failure#reason} of every canary that lacks Perl. */
     public static final String NEEDS_PERL = "needs perl: apt install perl-base";
 
+    /** Begins the {@link Failure#reason} of a mechanism that has only a part of its effect. */
+    public static final String FAILS = "fails its canary on this machine: ";
+
     private static final Map<Canary, Optional<Failure>> RESULTS = new ConcurrentHashMap<>();
 
     private final String subject;
@@ -128,7 +131,7 @@ public enum Canary {
         } catch (Unavailable e) {
             return Optional.of(new Failure(String.valueOf(e.getMessage()), true));
         } catch (IOException | UncheckedIOException e) {
-            return Optional.of(new Failure("fails its canary on this machine: "
+            return Optional.of(new Failure(FAILS
                     + String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " "), false));
         }
     }

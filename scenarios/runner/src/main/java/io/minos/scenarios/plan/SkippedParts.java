@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 /** Finds the workloads, faults and checks of a scenario that a cluster cannot have, each with its reason. */
 final class SkippedParts {
     static final String WITHHELD = "Minos does not send to a cluster that others may use";
+    /** Begins the reason for a workload that the cluster cannot run, unlike one that the scenario rules out. */
+    static final String NEEDS = "needs ";
 
     private SkippedParts() {}
 
@@ -29,12 +31,12 @@ final class SkippedParts {
         for (Workload workload : asked.workloads()) {
             List<String> lacking = workload.missing(offer::supports).stream().sorted().toList();
             if (!lacking.isEmpty()) {
-                skipped.put(workload.kind(), "needs " + String.join(", ", lacking) + ", which "
+                skipped.put(workload.kind(), NEEDS + String.join(", ", lacking) + ", which "
                         + (isWithheld(asked, lacking) ? WITHHELD : "the store does not support"
                                 + Endpoints.of(asked.cluster().target()).filter(all -> !all.client().isEmpty())
                                         .map(any -> " under a prefix of the run's own").orElse("")));
             } else if (workload.definition() instanceof CompanionWorkload && !offer.hasRealClients()) {
-                skipped.put(workload.kind(), "needs a real cluster");
+                skipped.put(workload.kind(), NEEDS + "a real cluster");
             }
             workload.definition().whyUnjudged(asked.promises(), offer.notJudged(), offer::supports)
                     .ifPresent(reason -> skipped.putIfAbsent(workload.kind(), "no check would apply to it: " + reason));
@@ -42,7 +44,7 @@ final class SkippedParts {
         List<WorkloadDefinition> running =
                 asked.definitions().stream().filter(workload -> !skipped.containsKey(workload.kind())).toList();
         running.forEach(workload ->
-                workload.missingAmong(running).ifPresent(other -> skipped.put(workload.kind(), "needs " + other)));
+                workload.missingAmong(running).ifPresent(other -> skipped.put(workload.kind(), NEEDS + other)));
         if (!skipped.isEmpty()
                 && asked.workloads(Workload.Operating.class).allMatch(workload -> skipped.containsKey(workload.kind()))) {
             throw new ScenarioException(asked.name() + ": none of its workloads can run: " + grouped(skipped)

@@ -5,6 +5,7 @@ import io.minos.scenarios.catalogue.internal.Rehearsal;
 import io.minos.scenarios.maelstrom.cluster.MaelstromFile;
 import io.minos.scenarios.maelstrom.cluster.MaelstromProgram;
 import io.minos.scenarios.maelstrom.cluster.MaelstromScenario;
+import io.minos.scenarios.plan.LeftOut;
 import io.minos.scenarios.plan.Plan;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
@@ -79,7 +80,7 @@ public final class RunPlanner {
     Planned planSegments(String source, Scenario chosen, int segments) {
         Scenario written = Catalogue.written(source, set);
         StoreProgram program = environment.program(chosen.cluster().target());
-        Plan plan = rated(source, remarked(located(source, () -> Plan.of(chosen, program, askHosts)),
+        Plan plan = rated(source, remarked(whole(source, written, () -> Plan.of(chosen, program, askHosts)),
                 Rehearsal.remark(written, chosen)));
         if (askHosts) { // A dry run needs no digest.
             Preloading.digest(program);
@@ -105,7 +106,7 @@ public final class RunPlanner {
         }
         Scenario written = Catalogue.written(source, set);
         MaelstromProgram program = MaelstromFile.of(chosen.cluster());
-        Plan plan = located(source, () -> MaelstromScenario.of(chosen, program, Optional.empty())).plan();
+        Plan plan = whole(source, written, () -> MaelstromScenario.of(chosen, program, Optional.empty()).plan());
         var scenario = new MaelstromScenario(rated(source, plan), program, Optional.empty());
         Executables.missing("cluster.maelstrom.command", program.command(), program.directory()).ifPresent(missing -> {
             throw new ScenarioException(chosen.name() + ": " + missing);
@@ -115,8 +116,15 @@ public final class RunPlanner {
                         Optional.empty()));
     }
 
-    /** Lets a refusal name the line of the scenario's file. */
-    static <T> T located(String source, Supplier<T> step) {
-        return ScenarioException.located(source, Catalogue.text(source), step);
+    /** Makes a plan that leaves out nothing that a file requires. A refusal names the line of the file. */
+    static Plan whole(String source, Scenario written, Supplier<Plan> planner) {
+        return ScenarioException.located(source, Catalogue.text(source), () -> {
+            Plan plan = planner.get();
+            Scenario.Cluster cluster = plan.asked().cluster();
+            boolean isOwn = cluster.target().equals(written.cluster().target())
+                    && cluster.nodes() == written.cluster().nodes();
+            if (Catalogue.isFile(source)) LeftOut.refuse(plan, !isOwn);
+            return plan;
+        });
     }
 }

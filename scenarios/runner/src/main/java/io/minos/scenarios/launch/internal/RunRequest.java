@@ -361,7 +361,7 @@ public final class RunRequest {
             throw new ScenarioException(why);
         });
         // The store has now seen the cluster, on whose settings its guarantees may depend.
-        Plan plan = RunPlanner.rated(source, RunPlanner.located(source,
+        Plan plan = RunPlanner.rated(source, RunPlanner.whole(source, written(source),
                 () -> plugIn.map(store -> Plan.of(chosen, endpoints, store, !dryRun))
                         .orElseGet(() -> Plan.of(chosen, endpoints, !dryRun))));
         String store = plugIn.map(StoreProgram::name).orElse(ExistingCluster.STORE);
