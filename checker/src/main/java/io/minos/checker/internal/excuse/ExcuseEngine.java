@@ -16,6 +16,7 @@ import io.minos.checker.check.Guarantees;
 import io.minos.checker.history.History;
 import io.minos.checker.internal.events.EventIndex;
 import io.minos.checker.internal.events.EvidenceKind;
+import io.minos.checker.internal.events.ExitFacts;
 import io.minos.checker.internal.events.FaultTrait;
 import io.minos.checker.internal.events.NodeExit;
 import io.minos.checker.internal.events.RecordedFault;
@@ -51,12 +52,14 @@ public final class ExcuseEngine {
     private static final Set<String> CRASH_SIGNALS = Set.of("SIGILL", "SIGABRT", "SIGBUS", "SIGFPE", "SIGSEGV");
     /** A failed write to a mapped file raises SIGBUS, and many stores stop by SIGABRT. */
     private static final Set<String> FAIL_STOP_SIGNALS = Set.of("SIGABRT", "SIGBUS");
+    /** The statuses for SIGHUP, SIGINT and SIGKILL, with which a command ends a process. */
+    private static final Set<Integer> KILLED_FROM_OUTSIDE = Set.of(129, 130, 137);
     /** How runtimes name an exception that nothing has caught, and how Rust reports a panic. */
     private static final Pattern UNCAUGHT = Pattern.compile(
             "^[\\w.$]*(\\wError|Exception)\\b|^Error: |\\(\\w+Error\\)$| panicked at ");
     /** The faults to which a node may respond by stopping, if it says why. */
     private static final Set<FaultTrait> STOPPING =
-            Set.of(FILLS_DISK, FAILS_DISK, WRITE_PROTECTS_DISK, DAMAGES_FILES, CHANGES_MEMBERS);
+            Set.of(FILLS_DISK, FAILS_DISK, WRITE_PROTECTS_DISK, DAMAGES_FILES, CHANGES_MEMBERS, RUNS_COMMAND);
     /** The faults after which a node cannot trust its files, so that it may also abort. */
     private static final Set<FaultTrait> BREAKING_DISK = Set.of(FAILS_DISK, WRITE_PROTECTS_DISK, DAMAGES_FILES);
 
@@ -143,10 +146,12 @@ public final class ExcuseEngine {
 
     /**
      * Returns a fault that does not excuse the exit, and yet may be behind it. An abort must have hinted at the fault,
-     * unless the fault breaks the disk. So must an uncaught exception, unless the fault damages files.
+     * unless the fault breaks the disk. So must an uncaught exception, unless the fault damages files. A command
+     * may be behind any exit, because it can send any signal.
      */
     Optional<FaultRecord> suspectFor(NodeExit exit, Supplier<List<String>> lastWords, boolean mayBeExplained) {
         return exitPeriod(exit, fault -> {
+            if (fault.has(RUNS_COMMAND)) return true;
             if (!hadAny(fault, exit.node(), STOPPING) || (isCrash(exit) && !isAbort(exit))) return false;
             boolean hints = lastWords.get().stream().anyMatch(line -> reasons.hintsAt(line, had(fault, exit.node())));
             return hints || ((!isAbort(exit) || hadAny(fault, exit.node(), BREAKING_DISK))
@@ -162,8 +167,7 @@ public final class ExcuseEngine {
 
     /** Returns the lines of a profile that would excuse the exit, as one line of YAML; nothing if none can. */
     public Optional<String> entryToExcuse(NodeExit exit) {
-        return stoppingFault(exit).filter(fault -> !isCrash(exit) || (isAbort(exit)
-                        && hadAny(fault, exit.node(), BREAKING_DISK)))
+        return stoppingFault(exit).filter(fault -> mayBeDeliberate(fault, exit))
                 .flatMap(fault -> StopReasons.entry(exit.logged(), stoppingTraits(fault, exit.node())));
     }
 
@@ -243,7 +247,11 @@ public final class ExcuseEngine {
     /** Returns whether the fault may end the process in this way, whatever its log says. */
     private boolean mayEnd(RecordedFault fault, NodeExit exit) {
         // A store that does not guarantee to survive damage may crash on what it reads.
-        if (fault.has(RUNS_COMMAND) || (fault.has(DAMAGES_FILES) && !isCovered(fault))) return true;
+        if (fault.has(DAMAGES_FILES) && !isCovered(fault)) return true;
+        if (fault.has(RUNS_COMMAND)) {
+            return exit.isOrderly() || exit.facts().map(ExitFacts::status).filter(KILLED_FROM_OUTSIDE::contains)
+                    .isPresent();
+        }
         if (isCrash(exit) && !FAIL_STOP_SIGNALS.contains(exit.signal())) return false;
         if (fault.hadOn(exit.node(), SETS_FAILPOINT)) return true;
         // A wrapper reports the kill of its child in a way of its own.
@@ -266,8 +274,14 @@ public final class ExcuseEngine {
     private boolean explains(RecordedFault fault, NodeExit exit, Supplier<List<String>> lastWords) {
         boolean breaksDisk = hadAny(fault, exit.node(), BREAKING_DISK);
         if (exit.signal().equals("SIGBUS")) return breaksDisk || fault.hadOn(exit.node(), FILLS_DISK);
-        return hadAny(fault, exit.node(), STOPPING) && (!isCrash(exit) || (isAbort(exit) && breaksDisk))
+        return hadAny(fault, exit.node(), STOPPING) && mayBeDeliberate(fault, exit)
                 && lastWords.get().stream().anyMatch(line -> reasons.excuse(line, had(fault, exit.node())).isPresent());
+    }
+
+    /** Returns whether a node that stops on purpose under this fault may end in this way. */
+    private static boolean mayBeDeliberate(RecordedFault fault, NodeExit exit) {
+        return !isCrash(exit)
+                || (isAbort(exit) && (fault.has(RUNS_COMMAND) || hadAny(fault, exit.node(), BREAKING_DISK)));
     }
 
     private static Predicate<FaultTrait> had(RecordedFault fault, String node) {

@@ -91,10 +91,12 @@ public final class UnloggedExits {
             Optional<FaultRecord> suspect =
                     engine.suspectFor(exit, lastWords, mayBeExplained || OF_SHUTDOWN.matcher(exit.logged()).find());
             // The crash is excused, and this is how it ended the process.
-            if (isLogged && (suspect.isPresent() || ExcuseEngine.isAbort(exit))) continue;
+            if (isLogged && ((suspect.isPresent() && !crashed) || ExcuseEngine.isAbort(exit))) continue;
             Optional<FaultRecord> ofServer = engine.lostServer(exit).filter(any -> !hasOutsideCause(exit));
             if (suspect.isPresent()) {
-                doubt(exit, " under the fault " + suspect.get().describe() + ", which may not be the cause", suspect);
+                // No message excuses a signal such as SIGSEGV, so there is no entry to suggest for it.
+                doubt(exit, " under the fault " + suspect.get().describe() + ", which may not be the cause",
+                        crashed && !ExcuseEngine.isAbort(exit) ? Optional.empty() : suspect);
             } else if (ofServer.isPresent()) {
                 if (!isLogged) doubt(exit, ", perhaps because of a fault of a service on which it depends", ofServer);
             } else if (crashed || (!mayBeExplained && isFailureOfStore(exit))) {

@@ -67,7 +67,13 @@ class UnloggedExitsTest {
             INVALID; bit-flip n1, wanted 137, started, unexpected 139
             VALID;   failpoint n1, unexpected 2
             INVALID; failpoint n1, unexpected 139
-            VALID;   command n1, unexpected 139
+            VALID;   command n1, unexpected 0
+            VALID;   command n1, unexpected 130
+            VALID;   command n1, unexpected 137
+            VALID;   command n1, unexpected 143
+            UNKNOWN; command n1, unexpected 1
+            UNKNOWN; command n1, unexpected 134
+            UNKNOWN; command n1, unexpected 139
             VALID;   memory-limit n1, unexpected 137, oom-kill n1
             VALID;   memory-limit n1, unexpected 1, oom-kill n1
             INVALID; memory-limit n1, unexpected 134, oom-kill n1
@@ -87,6 +93,8 @@ class UnloggedExitsTest {
             true;  partition n2, unexpected 1; cannot recover
             true;  unexpected 0;               cannot recover
             true;  disk-full n1, unexpected 1; cannot recover
+            true;  command n1, unexpected 139; cannot recover
+            true;  command n1, unexpected 1;   KeyError: 7
             false; unexpected 1;               bind: address already in use
             """)
     void an_undecided_exit_is_to_be_confirmed_unless_the_machine_caused_it(boolean listed, String happened, String error) {
@@ -213,6 +221,25 @@ class UnloggedExitsTest {
 
         assertThat(result.verdict()).isEqualTo(expected);
         assertThat(result.reason().contains("logs: {excused: [")).isEqualTo(expected == Verdict.UNKNOWN);
+    }
+
+    @ParameterizedTest(name = "{0}: {1}, {2}")
+    @CsvSource(delimiter = ';', textBlock = """
+            VALID;   unexpected 1;   too many open files
+            VALID;   unexpected 134; too many open files
+            UNKNOWN; unexpected 1;   cannot recover
+            UNKNOWN; unexpected 139; too many open files
+            UNKNOWN; unexpected 139; panic: too many open files
+            """)
+    void a_command_excuses_a_failure_only_by_a_declared_message(Verdict expected, String exit, String error) {
+        run.putObject("profile").putObject("logs").putArray("excused").addObject().put("message", "too many open files")
+                .put("why", "it must stop").putArray("under").add("runs-command");
+        lastError = error;
+
+        CheckResult result = check("command n1, " + exit, error);
+
+        assertThat(result.verdict()).isEqualTo(expected);
+        assertThat(result.reason().contains("under: [runs-command]")).isEqualTo(error.equals("cannot recover"));
     }
 
     @Test
